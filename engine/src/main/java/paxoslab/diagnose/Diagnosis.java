@@ -8,15 +8,16 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Why something that a lesson waits for does not happen.
+ * Explains why a run doesn't make the progress that a test waits for.
  *
- * @param cause its kind
- * @param text the same with the names and numbers of the run, as a clause
- * @param peer the peer that should have done otherwise
- * @param evidence ids of the events that show it, rising; the last is where it shows
+ * @param cause the kind of problem
+ * @param text a clause that describes it with the run's names and numbers
+ * @param peer the peer at fault
+ * @param evidence ids of the events that show the problem, ascending; it becomes visible at the
+ *     last
  * @param where the student's line, or null
- * @param steps the same as a proof for pictures; empty if the clause is all
- * @param headline a few words, if those of the cause don't fit; else ""
+ * @param steps the explanation as steps for a diagram; empty if there is only the text
+ * @param headline a short title that replaces the cause's own, or ""
  */
 public record Diagnosis(
     Cause cause,
@@ -35,7 +36,7 @@ public record Diagnosis(
     return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline);
   }
 
-  /** The same with a further clause. */
+  /** Returns a copy with a clause appended to the text. */
   public Diagnosis and(String clause) {
     return new Diagnosis(cause, text + "; " + clause, peer, evidence, where, steps, headline);
   }
@@ -48,7 +49,7 @@ public record Diagnosis(
     return new Diagnosis(cause, text, peer, evidence, where, steps, words);
   }
 
-  /** Sorts the evidence. */
+  /** Creates a diagnosis from events in any order, ignoring duplicates. */
   public static Diagnosis of(
       Cause cause,
       String text,

@@ -7,37 +7,40 @@ import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 
-/** How much a failure tells: an instructor may want students to look for themselves. */
+/** How much a failure report reveals. An instructor may want students to find bugs themselves. */
 public enum Hints {
-  /** Only the sentence that says what broke. */
+  /** Only the sentence that describes the violation. */
   NONE,
   /** Also the rule with its source, and the line. */
   RULE,
-  /** The same; {@code ./lab why} then tells one step more each time: a question, the run, … */
+  /**
+   * Like {@link #RULE}, but each {@code ./lab why} reveals one more hint: a question, the run, …
+   */
   STEPS,
-  /** Also the run, the quorums, and a question that leads on. */
+  /** Also the run, the quorums, and a guiding question. */
   FULL;
 
-  /** The names of all levels, as a sentence lists them. */
+  /** The names of all levels, for use in messages. */
   public static final String NAMES = "none, rule, steps, full";
 
-  /** A place in the student's code, with or without its method. */
+  /** Matches a source location in the student's code, with or without its method. */
   private static final Pattern LINE =
       Pattern.compile(
           "(?:(?:[\\w$]+\\.[\\w$<>]+|the \\w+(?: \\w+)? of [\\w$.]+), )?[\\w$]+\\.java:\\d+");
 
-  /** The level of this name, such as {@code rule}. */
+  /** Returns the level with this name, such as {@code rule}. */
   public static Optional<Hints> named(String name) {
     return Stream.of(values()).filter(level -> level.toString().equals(name)).findFirst();
   }
 
-  /** A violation's sentence as students may see it. */
+  /** Returns the violation's sentence as students may see it at this level. */
   public String permitted(Finding finding) {
     return permitted(finding.rule(), finding.text());
   }
 
   /**
-   * {@link #NONE} hides the lines that a sentence names, unless they are unwritten or forbidden.
+   * At level {@link #NONE}, hides the source locations in a sentence, unless the violation is about
+   * unimplemented or forbidden code.
    */
   public String permitted(String rule, String sentence) {
     boolean puzzle =
@@ -45,7 +48,7 @@ public enum Hints {
     return this == NONE && puzzle ? LINE.matcher(sentence).replaceAll("[line hidden]") : sentence;
   }
 
-  /** Its name on the command line. */
+  /** Returns the name used on the command line. */
   @Override
   public String toString() {
     return name().toLowerCase(Locale.ROOT);

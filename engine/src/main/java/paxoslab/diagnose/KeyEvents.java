@@ -22,8 +22,8 @@ final class KeyEvents {
   private KeyEvents() {}
 
   /**
-   * Some of the evidence, the calls of its results, and the crashes and restarts of its nodes
-   * meanwhile, in order.
+   * Returns up to {@code most} evidence events, plus the calls of the results among them and the
+   * crashes and restarts of the nodes involved, in event order.
    */
   static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
     return Stream.concat(fitting(finding, evidence, most), crashes(finding, evidence, trace))
@@ -33,7 +33,7 @@ final class KeyEvents {
         .toList();
   }
 
-  /** A result's row lacks the arguments, and says nothing of when the operation began. */
+  /** Finds a result's call, because the result's row shows neither arguments nor start time. */
   private static Optional<Call> call(TraceEvent event, Trace trace) {
     return event instanceof TraceEvent.Result result
         ? RunIndex.all(trace.events(), Call.class)
@@ -43,7 +43,10 @@ final class KeyEvents {
         : Optional.empty();
   }
 
-  /** Retries go first, then the middle: both ends show how it began and what went wrong. */
+  /**
+   * Limits the evidence to {@code most} events. Sends are dropped first, then events in the middle,
+   * because the two ends show how the problem began and what went wrong.
+   */
   private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence, int most) {
     int last = evidence.size() - 1;
     return evidence.stream()
@@ -57,7 +60,7 @@ final class KeyEvents {
         .limit(most);
   }
 
-  /** The heading of the rows. It counts the evidence, and the crashes amid it, that get no row. */
+  /** Returns the table's heading, which counts the omitted evidence and crashes. */
   static String heading(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
     List<TraceEvent> shown = of(finding, evidence, trace, most);
     long others = evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
@@ -76,7 +79,7 @@ final class KeyEvents {
     return "Key events" + (omitted.isEmpty() ? "" : " (without " + Names.listed(omitted) + ")");
   }
 
-  /** True if the evidence is one step, whose node's fields date from its last restart. */
+  /** True if the evidence is a single step, so only its node's last restart is relevant. */
   private static boolean isOneStep(Finding finding) {
     return finding.kind() == Finding.Kind.EXPECTATION
         || finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());

@@ -8,9 +8,9 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
-/** The words before a violation's line, which say how certain it is. */
+/** The label before a violation's source line, which says how certain the attribution is. */
 public enum LineLabel {
-  /** A replay that changed this line avoided the violation, and nobody has edited it since. */
+  /** A replay that changed this line avoided the violation, and the line is unedited since. */
   CAUSE("Cause"),
   /** The violating event happened at this line, or a task failed there. */
   DETECTED("Detected at"),
@@ -23,7 +23,7 @@ public enum LineLabel {
     this.words = words;
   }
 
-  /** The label for a run of the present code. */
+  /** Chooses the label for a violation in a run of the current code. */
   public static LineLabel of(Finding finding, RunIndex run) {
     String line = finding.line();
     if (line == null) {
@@ -31,8 +31,8 @@ public enum LineLabel {
     } else if (finding.origin().proved()) {
       return CAUSE;
     }
-    // A deadline or a budget is missed at no line, a write was right until its instance was
-    // forgotten, and an arrival is not where its handler later returns.
+    // A missed deadline or budget has no line of its own, a write was correct until its instance
+    // was forgotten, and a delivery doesn't happen at the line where its handler later returns.
     boolean ofEvent =
         finding.facts().waited() == 0
             && !finding.rule().equals(Rules.VALUES_RELEASED.id())

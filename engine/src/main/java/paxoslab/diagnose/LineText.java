@@ -10,10 +10,10 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
- * A violation's line with its event, such as {@code Peer.java:41, at event 39}.
+ * Formats a violation's source line with its event, such as {@code Peer.java:41, at event 39}.
  *
- * <p>A line is dated only if the trace or a replay has recorded when it ran. Many lines come from a
- * search or from a waiting task, and ran long before the violation, or after it.
+ * <p>The text ties a line to an event only if the trace or a replay recorded when the line ran.
+ * Many lines come from a search or from a waiting task, and ran long before or after the violation.
  */
 record LineText(Finding finding, TraceIndex index) {
   /** How a line relates to an event. */
@@ -32,7 +32,7 @@ record LineText(Finding finding, TraceIndex index) {
 
   private record Anchor(Link link, int event) {}
 
-  /** Empty if the violation has neither a line nor an event. */
+  /** Returns the text, which is empty if the violation has neither a line nor an event. */
   String text(LineLabel label) {
     String line = finding.line();
     // The trace of a run that hit its limits ends long before the run did.
@@ -59,7 +59,7 @@ record LineText(Finding finding, TraceIndex index) {
     } else if (hasLine(event, line) || isReplayed(event)) {
       return Optional.of(new Anchor(Link.RAN, event));
     }
-    // A client's wrong result shows at the client, but has the line of a server's reply.
+    // A wrong result appears at the client, but its line is that of a server's reply.
     return finding.evidence().stream()
         .filter(id -> hasLine(id, line))
         .max(Integer::compare)
@@ -67,8 +67,8 @@ record LineText(Finding finding, TraceIndex index) {
   }
 
   /**
-   * A step has its own line only if a replay ran that line. For a message or a write, that may have
-   * been in an earlier turn of its task; an arrival has just one turn.
+   * A step has its own line only if a replay ran that line. For a send or a write, the line may
+   * have run in an earlier turn of the task; a delivery has only one turn.
    */
   private Link link(Finding.Step blamed, String line) {
     if (hasLine(blamed.event(), line)) {
@@ -79,7 +79,9 @@ record LineText(Finding finding, TraceIndex index) {
     return isOutput(blamed.event()) ? Link.LEADS : Link.RAN;
   }
 
-  /** A lab's violation takes that event from its text, so only the others have it from a replay. */
+  /**
+   * True if a replay found this event. A {@code Law}'s violation takes it from its text instead.
+   */
   private boolean isReplayed(int event) {
     return finding.law() == null && finding.origin().event() == event;
   }
@@ -93,7 +95,7 @@ record LineText(Finding finding, TraceIndex index) {
     return (anchor.link == Link.RAN ? ", at event " : ", leading to event ") + finding.at();
   }
 
-  /** The line may have sent a message in one round of a loop, and failed in the next. */
+  /** The line may have sent a message in one iteration of a loop, and failed in the next. */
   private boolean failsAfterOutput() {
     return LineLabel.isOfTask(finding) && isOutput(finding.at());
   }
@@ -103,7 +105,7 @@ record LineText(Finding finding, TraceIndex index) {
       // The tasks are counted at the end, whichever event explains them.
       return ", after event " + last();
     } else if (LineLabel.isOfTask(finding)) {
-      // A task fails at no event of its own, so the violation has an earlier one.
+      // A task's failure is not an event, so the violation refers to an earlier one.
       boolean thrown = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
       boolean handling = thrown && isEvidence() && !isElsewhere() && !isOutput(finding.at());
       return (handling ? ", at event " : ", after event ") + finding.at();
@@ -119,17 +121,17 @@ record LineText(Finding finding, TraceIndex index) {
 
   private String shows() {
     if (!isEvidence()) {
-      return "; the violation shows after event " + finding.at(); // That is merely the latest one.
+      return "; the violation shows after event " + finding.at(); // It is only the latest event.
     }
     return isBound() ? "" : "; the violation shows at event " + finding.at();
   }
 
-  /** A deadline or a budget is missed at no event: the violation has one that explains it. */
+  /** True for a missed deadline or budget, whose event only explains the violation. */
   private boolean isBound() {
     return finding.severity() == Severity.BOUND || finding.facts().waited() > 0;
   }
 
-  /** The run's last event, which a trace that was cut short lacks. */
+  /** The id of the run's last event, which may be missing from a truncated trace. */
   private int last() {
     return Math.max(finding.at(), index.lastEvent());
   }
@@ -138,7 +140,7 @@ record LineText(Finding finding, TraceIndex index) {
     return finding.evidence().contains(finding.at());
   }
 
-  /** True if the violation shows at another node than the accused one, such as a client. */
+  /** True if the violation appears at a node other than the blamed one, such as a client. */
   private boolean isElsewhere() {
     int shows = index.event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
     return finding.peer() != TraceEvent.NONE && shows != TraceEvent.NONE && shows != finding.peer();
@@ -148,7 +150,7 @@ record LineText(Finding finding, TraceIndex index) {
     return index.event(event).map(TraceEvent::at).filter(line::endsWith).isPresent();
   }
 
-  /** True for what the student's code did, as opposed to what made it run. */
+  /** True for an action of the student's code, as opposed to an input that made it run. */
   private boolean isOutput(int event) {
     return index
         .event(event)

@@ -2,11 +2,11 @@ package paxoslab.diagnose;
 
 import java.util.List;
 
-/** Several names in a sentence. */
+/** Joins names for use in a sentence. */
 public final class Names {
   private Names() {}
 
-  /** Such as {@code a, b and c}. */
+  /** Returns a list such as {@code a, b and c}. */
   public static String listed(List<String> names) {
     int last = names.size() - 1;
     return last < 1

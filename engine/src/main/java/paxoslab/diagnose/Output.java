@@ -15,17 +15,17 @@ public record Output(Trace trace) {
     return lines(logs()).toList();
   }
 
-  /** The lines of one node; those of all nodes if it printed nothing. */
+  /** Returns this node's lines, or all nodes' lines if it printed nothing. */
   List<String> preferring(int node) {
     List<String> own = lines(logs().filter(log -> log.peer() == node)).toList();
     return own.isEmpty() ? lines() : own;
   }
 
-  /** All lines, where "+" marks those that an earlier recording of the run doesn't have. */
+  /** Returns all lines, marking with "+" those that an earlier recording of the run lacks. */
   public List<String> comparedWith(Trace recorded) {
     Map<String, Integer> old = new HashMap<>();
     new Output(recorded).lines().forEach(line -> old.merge(line, 1, Integer::sum));
-    // A recording that lacks its end can't tell which lines are new.
+    // If the recording is truncated, it is unknown which lines are new.
     String added = recorded.header().omitted().events() > 0 ? " " : "+";
     return lines(logs())
         .map(line -> (old.merge(line, -1, Integer::sum) < 0 ? added : " ") + line)

@@ -6,22 +6,25 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
-/** A question that leads from what broke to why, with the names and numbers of one run. */
+/**
+ * Builds the question that guides a student from a violation to its cause, using the run's names
+ * and numbers.
+ */
 public final class Question {
   private Question() {}
 
-  /** The question for a finding; empty for a rule that is not in the catalogue. */
+  /** Returns the question for a violation, or "" if its rule is not in the catalogue. */
   public static String of(Finding finding, TraceIndex index) {
     return of(finding, index, place(finding));
   }
 
-  /** A law's id may also be that of a Paxos rule, so its own question comes first. */
+  /** A {@code Law} may share its id with a Paxos rule, so its own question takes precedence. */
   private static String template(Finding finding, boolean ofStore) {
     String own = finding.law() == null ? "" : finding.law().question();
     return own.isEmpty() ? Cause.question(finding.ruleInWords(ofStore), finding.cause()) : own;
   }
 
-  /** The finding's line, such as {@code MyServer.java:47}; without one, its event. */
+  /** Returns the violation's line, such as {@code MyServer.java:47}, or else its event. */
   private static String place(Finding finding) {
     String line = finding.line();
     if (line != null) {
@@ -30,7 +33,7 @@ public final class Question {
     return finding.at() == TraceEvent.NONE ? "the violation" : "event " + finding.at();
   }
 
-  /** The same with other words for the finding's line, such as {@code step 2}. */
+  /** Returns the question with another name for the violation's line, such as {@code step 2}. */
   public static String of(Finding finding, TraceIndex index, String place) {
     TraceEvent at = index.event(finding.at()).orElse(null);
     String ballot = "n";

@@ -26,8 +26,8 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
 /**
- * The votes in the instance of a finding, up to the event at which it shows: the quorums, and the
- * acceptor that two of them share ("Paxos Made Simple", section 2.2: any two majorities have a
+ * Describes the votes in a violation's instance, up to the violating event: the quorums, and the
+ * acceptors that two of them share ("Paxos Made Simple", section 2.2: any two majorities have a
  * member in common).
  */
 record QuorumStory(EventText words, int majority) {
@@ -43,12 +43,12 @@ record QuorumStory(EventText words, int majority) {
   private static final int MOST_SHARED = 2;
 
   /**
-   * The votes for one proposer at one ballot, which another one may use as well: for each acceptor
-   * the answer with which it gave its own.
+   * The votes for one proposer's ballot, as a map from each acceptor to its reply. Another proposer
+   * may have used the same ballot number.
    */
   private record Votes(
       int ballot, Round round, Map<Integer, Reply> promised, Map<Integer, Reply> accepted) {
-    /** The promises that have reached the proposer. */
+    /** The acceptors whose promises reached the proposer. */
     Set<Integer> heard() {
       Set<Integer> heard = new TreeSet<>(promised.keySet());
       heard.retainAll(round.promisers());
@@ -56,7 +56,10 @@ record QuorumStory(EventText words, int majority) {
     }
   }
 
-  /** A line for each ballot, then some on the shared acceptors; none where quorums don't matter. */
+  /**
+   * Returns a line per ballot, then lines on the shared acceptors; empty if the rule isn't about
+   * quorums.
+   */
   static List<String> of(Finding finding, Trace trace, EventText words) {
     TraceIndex index = words.index;
     Optional<TraceEvent> at = index.event(finding.at());
@@ -112,7 +115,7 @@ record QuorumStory(EventText words, int majority) {
   private String line(Votes votes) {
     Round round = votes.round;
     String proposer = name(round.proposer);
-    // A proposer that calls its own handler leaves no trace of what it answered.
+    // If a proposer calls its own handler directly, the trace doesn't show that reply.
     boolean unseen = !round.asksItself();
     String promised =
         "%s's ballot %d: %s promised"
@@ -134,7 +137,9 @@ record QuorumStory(EventText words, int majority) {
     return promised + (votes.accepted.isEmpty() ? "" : accepted) + (unseen ? own : "");
   }
 
-  /** The members of the last two majorities of different ballots, and what each of them said. */
+  /**
+   * Describes the overlap of the last two ballots with majorities, and those acceptors' replies.
+   */
   private List<String> shared(List<Votes> shown) {
     for (int high = shown.size() - 1; high > 0; high--) {
       for (int low = high - 1; low >= 0; low--) {

@@ -10,20 +10,20 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 
-/** The peers that live and can talk to each other after some events of a run. */
+/** Tracks which peers are alive and can reach each other as a run's events are applied. */
 public final class Reachability {
   private final int peers;
 
-  /** By peer, the event that ended it. */
+  /** The kill event of each dead peer. */
   private final Map<Integer, TraceEvent> dead = new HashMap<>();
 
-  /** Null if nothing is cut but links in one direction: peers may get round those. */
+  /** The current partition, or null. One-way cuts are ignored, as peers may route around them. */
   private TraceEvent.@Nullable Partition partition;
 
   /**
-   * The network before the first event.
+   * Creates the state before the first event.
    *
-   * @param peers their number; the nodes above are clients
+   * @param peers the number of peers; nodes with higher indices are clients
    */
   public Reachability(int peers) {
     this.peers = peers;
@@ -51,7 +51,10 @@ public final class Reachability {
     return dead.containsKey(peer);
   }
 
-  /** A peer that a partition doesn't name is alone, and such a client reaches everybody. */
+  /**
+   * True if no partition separates two nodes. A peer that the partition doesn't list is isolated,
+   * and an unlisted client reaches every node.
+   */
   public boolean join(int one, int other) {
     Optional<String> here = group(one);
     Optional<String> there = group(other);
@@ -62,7 +65,7 @@ public final class Reachability {
         || (here.isPresent() && here.equals(there));
   }
 
-  /** The event since which a client's requests don't reach a server; null if they may. */
+  /** Returns the kill or partition that keeps a client from reaching a server, or null. */
   public @Nullable TraceEvent parted(int client, int server) {
     TraceEvent killed = dead.get(server);
     return killed == null && !join(client, server) ? partition : killed;
@@ -80,12 +83,12 @@ public final class Reachability {
     return IntStream.range(0, peers).filter(p -> !isDead(p) && join(peer, p)).count();
   }
 
-  /** A clause that says that a server is cut off from a majority; empty if it isn't. */
+  /** Returns a clause saying that a server is cut off from a majority, or "" if it isn't. */
   public String alone(int server) {
     return alone(server, IntStream.range(0, peers).boxed().toList());
   }
 
-  /** The same for a majority of the server's group. */
+  /** Like {@link #alone(int)}, for a majority of the server's replica group. */
   public String alone(int server, List<Integer> group) {
     long reached = group.stream().filter(peer -> !isDead(peer) && join(server, peer)).count();
     String of = group.size() + (group.size() < peers ? " servers of its group" : " servers");

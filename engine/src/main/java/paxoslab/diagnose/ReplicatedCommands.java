@@ -20,13 +20,16 @@ import paxoslab.wire.ValueText;
 
 /**
  * Decodes the messages of a consensus protocol that replicates a service's commands as strings.
- * Students wrote no such string, so a row shows {@code c2's get(b)} instead.
+ * Students never wrote those strings, so a report shows {@code c2's get(b)} instead.
  */
 final class ReplicatedCommands {
-  /** A command, or a result after the number of commands executed so far. */
+  /** Matches a command, or a result preceded by the number of commands executed so far. */
   private static final Pattern ENCODED = Pattern.compile("(?:\\d+ )?([\\w.$]+\\(.*\\))|\\d+ ");
 
-  /** A base without state machines keeps one string, in which each command has an id and an end. */
+  /**
+   * Matches one command in a protocol without state machines, which replicates a single string
+   * where each command has an id and a terminator.
+   */
   private static final Pattern APPENDED = Pattern.compile("\\d+\\.\\d+\\.\\d+ ([^;]*);");
 
   /** On Paxos, a proposal is a list of this unique name and a command. */
@@ -35,7 +38,7 @@ final class ReplicatedCommands {
   private final boolean onBase;
   private final int servers;
 
-  /** By the encoding of a client's request: its operation, or its fields if several sent it. */
+  /** Maps an encoded client request to its operation, or to its fields if several sent it. */
   private final Map<String, String> operations = new HashMap<>();
 
   ReplicatedCommands(Trace trace) {
@@ -60,7 +63,7 @@ final class ReplicatedCommands {
     }
   }
 
-  /** The body of this request, for display. Clients' strings stay as they are. */
+  /** Returns a request's body for display. Clients' strings are left unchanged. */
   Value.Struct request(Send request, Value.Struct body) {
     if (!isEncoded(request)) {
       return body;
@@ -72,7 +75,10 @@ final class ReplicatedCommands {
         .orElseGet(() -> (Value.Struct) decoded(body, false));
   }
 
-  /** The body of its reply. If that has the whole log, it only confirms a submitted command. */
+  /**
+   * Returns a reply's body for display. One that holds the whole log is shown as a confirmation of
+   * the submitted command.
+   */
   Value.Struct reply(Send request, Value.Struct body) {
     if (!isEncoded(request)) {
       return body;
@@ -100,13 +106,16 @@ final class ReplicatedCommands {
     return onBase && request.from() < servers;
   }
 
-  /** An operation of the log's client that submits no command. */
+  /** True for a request from the log's client that submits no command. */
   private static boolean isRead(Value.Struct request) {
     return request.fields().stream().anyMatch(field -> field.name().equals("opId"))
         && texts(request).toList().equals(List.of(""));
   }
 
-  /** The command that a server submits: the protocol's own messages have theirs in entries. */
+  /**
+   * Returns the command that a server submits. The protocol's own messages don't match, because
+   * their commands are nested in entries.
+   */
   private Optional<String> submitted(Value.Struct request) {
     return texts(request).flatMap(text -> shown(text, false).stream()).findFirst();
   }

@@ -13,16 +13,17 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
 /**
- * The requests behind a wrong result whose cause is unknown, with all their fields and the clients'
- * lines. The violation has a server's line, but a correct server may have got a wrong request.
+ * Describes the client requests behind a wrong result of unknown cause, with all their fields and
+ * source lines. The violation points to a server's line, but a correct server may have received a
+ * wrong request.
  */
 final class SentRequests {
-  /** The operation with the wrong result, and the last one before it. */
+  /** Two operations are shown: the one with the wrong result, and the one before it. */
   private static final int MOST = 2;
 
   private SentRequests() {}
 
-  /** A sentence for each operation's last request; none for other violations. */
+  /** Returns a sentence on each operation's last request; empty for other kinds of violation. */
   static List<String> of(Finding finding, TraceIndex index) {
     if (finding.kind() != Finding.Kind.WRONG_ANSWER || finding.cause() != null) {
       return List.of();

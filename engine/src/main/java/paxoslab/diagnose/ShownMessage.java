@@ -7,11 +7,11 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 
-/** A lab's message as reports show it, with replicated commands decoded. */
+/** Converts a lab's message to the form that reports show, with replicated commands decoded. */
 public final class ShownMessage {
   private ShownMessage() {}
 
-  /** Empty unless the event sends a lab's request, or the reply to one. */
+  /** Returns empty unless the event sends a lab's request or reply. */
   public static Optional<Record> of(TraceEvent event, TraceIndex index) {
     if (event instanceof Send send && send.msg() instanceof LabRequest lab) {
       return Optional.of(new LabRequest(index.commands().request(send, lab.body())));

@@ -22,14 +22,14 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** Calls and messages between clients and servers in a few words: {@code append(k, "a")}. */
+/** Formats client calls and client-server messages briefly, such as {@code append(k, "a")}. */
 public final class StoreText {
-  /** Parts of other labs' messages that are told in another way, or not at all. */
+  /** Fields of a lab's messages that are shown in another way, or not at all. */
   private static final Set<String> SILENT = Set.of("opId", "clientId", "ok");
 
   private StoreText() {}
 
-  /** A request, with its number among those of its client: {@code append(k, "a") #3}. */
+  /** Formats a request with its client's operation number: {@code append(k, "a") #3}. */
   public static String request(Request<?> msg) {
     if (msg instanceof PutArgs p) {
       return "put(%s, %s) #%d".formatted(brief(p.key()), quoted(p.value()), p.opId());
@@ -43,8 +43,8 @@ public final class StoreText {
   }
 
   /**
-   * Another lab's request by the names of its parts: {@code add(5) #1}. A part {@code opId} numbers
-   * the operation, and {@code clientId} says nothing that a run doesn't show.
+   * Formats a lab's request from its type and fields: {@code add(5) #1}. The field {@code opId}
+   * numbers the operation, and {@code clientId} is omitted because the run shows the sender.
    */
   private static String request(Value.Struct body) {
     String type = Value.shortType(body.type()).replaceAll("^.*\\$|(?<=[^$])Args$", "");
@@ -76,7 +76,7 @@ public final class StoreText {
         .toList();
   }
 
-  /** True if a server of a store says this. */
+  /** True if the message is a reply from a store's or a lab's server. */
   public static boolean isReply(Record msg) {
     return msg instanceof GetReply
         || msg instanceof PutReply
@@ -84,12 +84,12 @@ public final class StoreText {
         || msg instanceof LabReply;
   }
 
-  /** True for a reply of another lab whose part {@code ok} is false. */
+  /** True for a lab's reply whose field {@code ok} is false. */
   public static boolean isRefusal(Record msg) {
     return msg instanceof LabReply reply && reply.isRefusal();
   }
 
-  /** A server's answer: {@code done}, {@code retry}, or the value that was read. */
+  /** Formats a server's reply: {@code done}, {@code retry}, or the value that was read. */
   public static String outcome(Record msg) {
     if (msg instanceof GetReply g) {
       return g.result() == KvResult.DONE ? quoted(g.value()) : word(g.result());
@@ -105,7 +105,7 @@ public final class StoreText {
     return word(((AppendReply) msg).result());
   }
 
-  /** The numbers that a refusal gives as its reason: {@code (term 11)}. */
+  /** Formats the positive numbers that a rejection gives as its reason: {@code (term 11)}. */
   private static String numbers(Value.Struct body) {
     String all =
         body.fields().stream()
@@ -119,9 +119,9 @@ public final class StoreText {
     return all.isEmpty() ? "" : " (" + all + ")";
   }
 
-  /** An application's call of a client: {@code append(k, "a")}. */
+  /** Formats an application's call to a client: {@code append(k, "a")}. */
   public static String call(Call call) {
-    // A call stores its first text as a key, but alone that may be a value: write("a").
+    // A call stores its first string as the key, but a sole argument may be a value: write("a").
     boolean hasKey = call.arguments().size() > 1 || call.op().equals("get");
     String key = hasKey && call.key() != null ? call.key() : "";
     return Stream.concat(
@@ -138,7 +138,7 @@ public final class StoreText {
     return text == null ? "null" : Brief.of(new Value.Text(text));
   }
 
-  /** A name of several words needs its quotation marks, as other texts do. */
+  /** Formats a key, in quotation marks only if it contains a space. */
   private static String brief(String key) {
     String quoted = Brief.of(new Value.Text(key));
     return key.contains(" ") ? quoted : quoted.substring(1, quoted.length() - 1);

@@ -20,10 +20,11 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
 
 /**
- * A whole run as one would tell it at the blackboard: a line for each request that was handled,
- * with its answer, each call of the application, each decision, each fault and each timeout of a
- * client. A reply has a line of its own where its receiver did something else between answer and
- * arrival, and a request where its receiver sent something before it replied.
+ * Turns a run into the rows of a report: one for each handled request with its reply, each
+ * application call, decision, fault and client timeout.
+ *
+ * <p>A reply's arrival gets a separate row if its receiver did something else while it was in
+ * flight. So does a request's arrival if its receiver sent something before replying.
  */
 final class Story {
   private final Finding finding;
@@ -32,16 +33,16 @@ final class Story {
   private final int last;
   private final List<Step> steps = new ArrayList<>();
 
-  /** By reply: the index of its line. */
+  /** Maps a reply's id to the index of its row. */
   private final Map<Integer, Integer> lineOf = new HashMap<>();
 
   /** The arrivals of requests whose receivers sent something before they replied. */
   private final Set<Integer> busy = new HashSet<>();
 
-  /** The last line at each peer. */
+  /** The index of each peer's last row. */
   private final Map<Integer, Integer> lastAt = new HashMap<>();
 
-  /** The deaf nodes, and NONE for a partition. */
+  /** The active network faults: the deaf nodes, and NONE for a partition. */
   private final Set<Integer> faults = new HashSet<>();
 
   private Story(Finding finding, EventText words, int last, List<Integer> evidence) {
@@ -51,14 +52,16 @@ final class Story {
     this.last = last;
   }
 
-  /** The story up to the event at which the finding shows. */
+  /** Returns the rows up to the violating event. */
   static List<Step> of(Finding finding, Trace trace, EventText words) {
     return upTo(end(finding), finding, trace, words);
   }
 
-  /** A line for each of some events. A message has its fate, as in the whole story. */
+  /**
+   * Returns a row for each given event. As in the full story, a row says if its message was lost.
+   */
   static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText words) {
-    // A missed deadline is also about what came after the last evidence.
+    // A missed deadline also concerns the events after the last evidence.
     int last = finding.facts().waited() > 0 ? Integer.MAX_VALUE : end(finding);
     Story story = new Story(finding, words, last, events.stream().map(TraceEvent::id).toList());
     for (TraceEvent event : events) {
@@ -73,7 +76,10 @@ final class Story {
     return story.steps;
   }
 
-  /** The row of a reply suggests that its receiver had it in all later rows. */
+  /**
+   * Marks a reply as in flight if later rows precede its arrival. Otherwise a reader would assume
+   * that the receiver already had it.
+   */
   private void markOvertaken(int line, List<TraceEvent> rows) {
     int id = steps.get(line).id();
     words
@@ -103,7 +109,7 @@ final class Story {
     return finding.evidence().stream().reduce(finding.at(), Math::max);
   }
 
-  /** The story of the whole run. */
+  /** Returns the rows of the whole run. */
   static List<Step> toTheEnd(Finding finding, Trace trace, EventText words) {
     return upTo(Integer.MAX_VALUE, finding, trace, words);
   }
@@ -111,7 +117,7 @@ final class Story {
   private static List<Step> upTo(int last, Finding finding, Trace trace, EventText words) {
     Story story = new Story(finding, words, last, finding.evidence());
     Predicate<TraceEvent> replicates = withinGroups(words.index);
-    // The protocol below a lab's servers would fill the page, so it is told only if it matters.
+    // Replication traffic would fill the page, so it is shown only if the evidence includes it.
     boolean matters =
         finding.at() == TraceEvent.NONE
             || finding.evidence().stream()
@@ -180,7 +186,7 @@ final class Story {
     }
   }
 
-  /** The line of an event; it says that its request was lost, unless the loss has a line itself. */
+  /** Returns an event's row, which notes a lost request unless the loss has its own row. */
   private Step withLoss(TraceEvent event) {
     Step step = Step.of(event, words);
     if (!(event instanceof Send || event instanceof Timeout)
@@ -209,7 +215,7 @@ final class Story {
         && !isCited(drop);
   }
 
-  /** A reply, with its fate unless it arrived. */
+  /** Returns a reply's row, which says what happened to the reply if it didn't arrive. */
   private Step told(TraceEvent.Reply reply) {
     Step step = Step.of(reply, words);
     if (reply.id() == finding.at() || became(reply, DeliverReply.class).isPresent()) {
@@ -235,19 +241,19 @@ final class Story {
         .findFirst();
   }
 
-  /** A message that is dropped as it leaves was never in flight, even in the last row. */
+  /** A message that is dropped when it is sent was never in flight, even in the last row. */
   private boolean isKnown(TraceEvent fate) {
     return isTold(fate) || (fate instanceof Drop && fate.id() == fate.send() + 1);
   }
 
-  /** True until the finding is proved: what comes later had no part in it. */
+  /** True for events up to the end of the evidence; later ones had no part in the violation. */
   private boolean isTold(TraceEvent event) {
     return finding.at() == TraceEvent.NONE || event.id() <= last;
   }
 
   /**
-   * A reply arrives: that goes without saying, unless its receiver did something meanwhile, or the
-   * report cites the arrival.
+   * Handles a reply's arrival, which gets a row only if the receiver did something while the reply
+   * was in flight, or if the report cites the arrival.
    */
   private void arrives(DeliverReply event, boolean proves) {
     Integer line = lineOf.get(event.send());
@@ -275,12 +281,15 @@ final class Story {
     lastAt.put(event.peer(), steps.size() - 1);
   }
 
-  /** A server that starts calls done(-1), which says nothing. */
+  /** True for a call such as the done(-1) of a starting server, which has no effect. */
   private static boolean isIdle(TraceEvent.Call call) {
     return !call.isStores() && call.seq() < 0;
   }
 
-  /** Tracks the network's faults, because a shortened run may end one that never began. */
+  /**
+   * True if the event starts or ends a fault. Tracks the active network faults, because a shrunk
+   * run may end one that never began.
+   */
   private boolean changesTheWorld(TraceEvent event) {
     if (event instanceof TraceEvent.Partition) {
       faults.add(TraceEvent.NONE);

@@ -19,12 +19,12 @@ record StoryTable(List<Step> steps, String pointer) {
   private static final int MOST_WHAT = 36;
   private static final int MOST_OUTCOME = 20;
 
-  /** The most lines for the message or the outcome of a step: of the evidence, and of others. */
+  /** Line limits for a step's message or outcome: for evidence, and for other steps. */
   private static final int OF_EVIDENCE = 4;
 
   private static final int OF_OTHERS = 2;
 
-  /** The last step is where the finding shows: a star there alone would mark nothing. */
+  /** True if evidence is starred. The last step is the violation, so it alone needs no star. */
   boolean hasStars() {
     return steps.stream().limit(Math.max(0, steps.size() - 1)).anyMatch(Step::proves);
   }
@@ -78,7 +78,7 @@ record StoryTable(List<Step> steps, String pointer) {
         + String.join(GAP, id, Block.pad(step.who(), widest(Step::who)), "");
   }
 
-  /** Adds text to the last row, not before a column; false if there is no room. */
+  /** Appends text to the last row, at or after a column. Returns false if it doesn't fit. */
   private static boolean append(List<String> rows, int column, String text) {
     String longer = Block.pad(rows.get(rows.size() - 1).stripTrailing(), column) + text;
     if (longer.length() <= WIDTH) {
@@ -87,7 +87,10 @@ record StoryTable(List<Step> steps, String pointer) {
     return longer.length() <= WIDTH;
   }
 
-  /** A text that is too long loses its middle, because a list often ends with what is new. */
+  /**
+   * Wraps text to at most {@code most} lines by cutting its middle, because a list often ends with
+   * the newest item.
+   */
   private static List<String> wrapped(String text, int width, int most) {
     List<String> all = Block.wrap(text, width).toList();
     if (all.size() <= most) {

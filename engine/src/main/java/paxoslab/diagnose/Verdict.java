@@ -19,14 +19,14 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /**
- * The verdict on a run in a few words, to be read first: on a slide, above a picture, in a report.
- * The finding's own sentence gives the ballots, values and times.
+ * Summarizes a violation in a short headline for slides, diagrams and reports. The violation's own
+ * sentence adds the ballots, values and times.
  */
 public final class Verdict {
-  /** The most letters that the last row of a class reads at a glance. */
+  /** The most characters that can be read at a glance from the back of a classroom. */
   public static final int LONGEST = Summary.BRIEF;
 
-  /** So many letters fit into two lines of a small window, and most often into one. */
+  /** The number of characters that fit in two lines of a small window, and usually in one. */
   private static final int WIDE = 110;
 
   private static final Map<String, String> WORDS =
@@ -51,8 +51,7 @@ public final class Verdict {
           Map.entry("task-leak", "{p}'s tasks pile up"));
 
   /**
-   * By cause, where the first clause of the sentence would only tell how it came to that, or even
-   * what went right.
+   * Headlines by cause, for causes whose sentence begins with background or with what went right.
    */
   private static final Map<String, String> CAUSES =
       Map.ofEntries(
@@ -97,7 +96,7 @@ public final class Verdict {
               Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after a lower done number"));
 
   /**
-   * Where the finding's own sentence is too long: what the rule's title would say the other way.
+   * Headlines by rule, used if the violation's sentence is too long. Each negates a rule's title.
    */
   private static final Map<String, String> SHORT =
       Map.ofEntries(
@@ -139,11 +138,11 @@ public final class Verdict {
           Map.entry("kv-progress", "A client's operation didn't complete"),
           Map.entry("progress", "A client's operation didn't complete"));
 
-  /** The same where a store's server breaks a rule of Paxos. */
+  /** Overrides {@link #SHORT} when a store's server violates a Paxos rule. */
   private static final Map<String, String> SHORT_OF_STORE =
       Map.of("values-released", "{p} still holds a value after a later put to its key");
 
-  /** Causes that a sentence begins with, and that say more than the answer does. */
+  /** Causes that open the violation's sentence and explain more than the wrong result does. */
   private static final Set<String> MISTAKEN =
       Set.of(Cause.NUMBER_REUSED.id(), Cause.TAKEN_FOR_ANOTHER.id());
 
@@ -151,14 +150,14 @@ public final class Verdict {
 
   private Verdict() {}
 
-  /** The verdict on a finding, on one line and without a full stop. */
+  /** Returns the headline for a violation, on one line and without a full stop. */
   public static String of(Finding finding, Trace trace) {
     return Brief.oneLine(verdict(finding, trace));
   }
 
   /**
-   * The same for a wide line. A clause alone, or a rule's title, may name nothing that is wrong, so
-   * there it is the whole fault.
+   * Returns the headline for a wide line. A single clause or a rule's title may not say what is
+   * wrong, so the full description replaces it if it fits.
    */
   public static String inFull(Finding finding, Trace trace) {
     String brief = of(finding, trace);
@@ -169,7 +168,8 @@ public final class Verdict {
   }
 
   /**
-   * What the finding's text adds to {@link #inFull}, without asides and full stop; "" if nothing.
+   * Returns the part of the violation's text that {@link #inFull} doesn't cover, without asides or
+   * a full stop; "" if there is none.
    */
   public static String detail(Finding finding, Trace trace) {
     return finding
@@ -180,7 +180,7 @@ public final class Verdict {
 
   private static String verdict(Finding finding, Trace trace) {
     TraceIndex index = new TraceIndex(trace);
-    // A lab's own law may have the id of a rule of Paxos.
+    // A lab's Law may have the same id as a Paxos rule.
     String rule = finding.law() == null ? finding.rule() : null;
     Optional<String> brief = Optional.of(finding.summary().brief()).filter(not(String::isEmpty));
     // The cause may be the violation of another rule.
@@ -223,7 +223,7 @@ public final class Verdict {
         .map(words -> words.replace("{p}", index.name(finding.peer())));
   }
 
-  /** A client's answer that fits nowhere, and the one before it that shows so. */
+  /** Describes a non-linearizable result, and the earlier operation that contradicts it. */
   private static Optional<String> answers(Finding finding, TraceIndex index) {
     if (finding.kind() != Kind.WRONG_ANSWER
         || (finding.cause() != null && MISTAKEN.contains(finding.cause()))
@@ -262,7 +262,7 @@ public final class Verdict {
         .map(TraceEvent.Call::key);
   }
 
-  /** The other client's operation, such as {@code c1 had got 6}. */
+  /** Describes the other client's operation, such as {@code c1 had got 6}. */
   private static Optional<String> did(Result before, Finding finding, TraceIndex index) {
     String client = index.name(before.peer());
     Value answer = before.value();

@@ -10,9 +10,9 @@ import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
-/** The record in a disk write. Of a long one, a report shows what the write changes. */
+/** Formats the record in a disk write. For a long record, it shows only the changed fields. */
 final class WrittenValue {
-  /** One line of a report. */
+  /** The longest record that is shown in full: one line of a report. */
   private static final int SHORT = 80;
 
   private WrittenValue() {}
@@ -29,7 +29,7 @@ final class WrittenValue {
         + (changed.size() < now.fields().size() ? " (the rest is unchanged)" : "");
   }
 
-  /** Empty after a deletion or a lost write, too. */
+  /** Returns the record that a write replaces; empty also after a deletion or a lost write. */
   private static Optional<Value.Struct> replaced(Disk write, Value.Struct now, RunIndex run) {
     return run.before(write.id(), Disk.class)
         .filter(other -> other.peer() == write.peer() && Objects.equals(other.name(), write.name()))
@@ -41,7 +41,7 @@ final class WrittenValue {
         .filter(old -> old.type().equals(now.type()));
   }
 
-  /** A list of records leaves out the beginning that it had before. */
+  /** Formats a changed field. For a list of records, omits the unchanged prefix. */
   private static String change(Value.Field field, Value.Struct before) {
     Value old =
         before.fields().stream()

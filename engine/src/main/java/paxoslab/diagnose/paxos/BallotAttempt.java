@@ -24,17 +24,17 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** One proposer's use of one ballot in one instance, as its messages show it. */
+/** One proposer's round with one ballot in one instance, reconstructed from its messages. */
 final class BallotAttempt {
   final int proposer;
   final int ballot;
   final Phase prepare = new Phase("prepare", "promised");
   final Phase accept = new Phase("accept", "accepted");
 
-  /** The acceptors that were asked to promise: a peer may ask each of them thousands of times. */
+  /** The acceptors that were sent a prepare. A buggy peer may send each one thousands. */
   private final Set<Integer> prepared = new HashSet<>();
 
-  /** By acceptor that refused to promise: the event at which the proposer first heard of it. */
+  /** Maps an acceptor that rejected a prepare to the event at which the proposer first heard so. */
   private final Map<Integer, Integer> refused = new HashMap<>();
 
   BallotAttempt(int proposer, int ballot) {
@@ -48,7 +48,7 @@ final class BallotAttempt {
         || (!accept.asked.isEmpty() && prepared.contains(next.to()));
   }
 
-  /** The proposer sends a request of this ballot. */
+  /** Records a request that the proposer sent with this ballot. */
   void ask(Asked one) {
     if (one.send.msg() instanceof PrepareArgs) {
       prepare.asked.add(one);
@@ -61,12 +61,12 @@ final class BallotAttempt {
     }
   }
 
-  /** The furthest phase that it reached. */
+  /** The furthest phase that the round reached. */
   Phase latest() {
     return accept.asked.isEmpty() ? prepare : accept;
   }
 
-  /** Its last request: a prepare to one more acceptor may follow its accepts. */
+  /** The round's last request, which may be a prepare to one more acceptor after the accepts. */
   Send last() {
     Send last = latest().last();
     return prepare.asked.isEmpty() || prepare.last().id() < last.id() ? last : prepare.last();
@@ -76,7 +76,7 @@ final class BallotAttempt {
     return (prepare.asked.isEmpty() ? accept : prepare).asked.get(0).send;
   }
 
-  /** The mistake that its messages show until this request. */
+  /** Creates a diagnosis whose evidence is the latest phase's messages up to the given request. */
   Diagnosis diagnosis(Cause cause, String text, Send shows) {
     Stream<TraceEvent> asked =
         latest().asked.stream().map(one -> one.reply() == null ? one.send() : one.reply());
@@ -88,13 +88,15 @@ final class BallotAttempt {
         Stream.concat(asked.filter(event -> event.id() <= shows.id()), Stream.of(shows)));
   }
 
-  /** A majority that led to nothing: it shows where the reply that completed it arrived. */
+  /**
+   * Creates a diagnosis for an unused majority, ending at the reply that completed the majority.
+   */
   Diagnosis unusedMajority(Cause cause, String text, int majority) {
     Phase phase = latest();
     return Diagnosis.of(cause, text, proposer, phase.last().at(), phase.arrivals().limit(majority));
   }
 
-  /** The refusals that reached the proposer. */
+  /** The rejections that reached the proposer. */
   List<Asked> refusals() {
     return Stream.of(prepare, accept)
         .flatMap(phase -> phase.asked.stream())
@@ -102,15 +104,16 @@ final class BallotAttempt {
         .toList();
   }
 
-  /** True for a promise, and for an acceptor's yes to an accept. */
+  /** True for a promise or an acceptance. */
   static boolean isYes(@Nullable Reply reply) {
     return reply != null && Messages.isYes(reply.msg());
   }
 
   /**
-   * A request, and what its sender heard of it.
+   * A request and its reply.
    *
-   * @param reply the one that arrived, or else the last one that was given
+   * @param reply the reply that arrived, or else the last one that was sent
+   * @param heard the reply's arrival, or null if none arrived
    */
   record Asked(Send send, @Nullable Reply reply, @Nullable DeliverReply heard) {
     static Asked of(Send send, RunIndex run) {
@@ -128,7 +131,7 @@ final class BallotAttempt {
       return Messages.ballot(send.msg());
     }
 
-    /** The id of the reply; above all others if there is none. */
+    /** The id of the reply, or {@code Integer.MAX_VALUE} if there is none. */
     int answeredAt() {
       return reply == null ? Integer.MAX_VALUE : reply.id();
     }
@@ -140,7 +143,7 @@ final class BallotAttempt {
     }
   }
 
-  /** The requests of one kind. */
+  /** The prepare requests or the accept requests of a round. */
   static final class Phase {
     private static final Comparator<DeliverReply> BY_ID = Comparator.comparingInt(DeliverReply::id);
 
@@ -157,12 +160,12 @@ final class BallotAttempt {
       return asked.get(asked.size() - 1).send;
     }
 
-    /** The acceptors whose yes reached the proposer. */
+    /** The acceptors whose ok reply reached the proposer. */
     Set<Integer> yes() {
       return firstYes().keySet();
     }
 
-    /** The arrival of the yes that completed a majority. */
+    /** The arrival of the ok reply that completed a majority. */
     DeliverReply won(int majority) {
       return arrivals().toList().get(majority - 1);
     }
@@ -181,11 +184,11 @@ final class BallotAttempt {
       return yes;
     }
 
-    /** The answers so far, such as {@code p0 promised, p1 refused, no reply from p2}. */
+    /** Summarizes the replies, such as {@code p0 promised, p1 rejected, no reply from p2}. */
     String outcome(InstanceLog log) {
       Map<Integer, String> answers = new TreeMap<>();
       for (Asked one : asked) {
-        // Asked again, an acceptor may answer otherwise, but can't take back its vote.
+        // An acceptor may reply differently to a retry, but can't take back its vote.
         String answer = one.heard == null ? "" : isYes(one.reply) ? done : "rejected";
         answers.merge(
             one.send.to(),

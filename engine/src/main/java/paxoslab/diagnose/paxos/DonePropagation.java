@@ -25,14 +25,14 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * The news of done that peers send each other. min can't rise at a peer before it has heard from
- * all others, and they tell by {@code updateDoneSeqs} alone.
+ * Explains why min() doesn't rise at a peer, by following the done numbers that peers exchange. A
+ * peer needs a number from every other peer, and only {@code updateDoneSeqs} carries them.
  */
 public final class DonePropagation {
-  /** A peer that tries again sooner than this can't have missed a bound by its pauses. */
+  /** A peer that retries within this time can't have missed a deadline because of its pauses. */
   private static final long PAUSE_MICROS = 2_000_000;
 
-  /** A message that says how far its sender is done. */
+  /** A message that carries its sender's done number. */
   private record News(Send send, SeqArgs told) {
     static Stream<News> of(Send send) {
       return send.msg() instanceof SeqArgs told ? Stream.of(new News(send, told)) : Stream.of();
@@ -43,7 +43,7 @@ public final class DonePropagation {
     }
   }
 
-  /** News that arrived. */
+  /** A done number that was delivered. */
   private record Heard(Deliver event, News news) {
     int number() {
       return news.told.seq();
@@ -63,7 +63,7 @@ public final class DonePropagation {
     this.run = new RunIndex(events);
   }
 
-  /** Why a peer may not know that all are done up to an instance. */
+  /** Explains why a peer may not know that all peers are done up to an instance. */
   public Diagnosis missingAt(int peer, int seq) {
     List<Deliver> heard = new ArrayList<>();
     for (int other = 0; other < names.size(); other++) {
@@ -118,9 +118,10 @@ public final class DonePropagation {
   }
 
   /**
-   * Older news came after the newer: a peer that lets the last count has lost the newer.
+   * Detects a lower done number that arrived after a higher one. A peer that keeps the latest
+   * number loses the higher one.
    *
-   * @param complete the event since which the peer has had every number that it needs
+   * @param complete the event from which the peer had every number that it needs
    */
   private Optional<Diagnosis> olderAfter(int peer, int seq, int complete) {
     List<Heard> all = heard(peer).toList();
@@ -172,7 +173,7 @@ public final class DonePropagation {
         .reduce(0, (earlier, later) -> later);
   }
 
-  /** Nobody told it, or what was sent did not arrive. */
+  /** Explains why a peer lacks another's done number: it was never sent, or never arrived. */
   private Diagnosis untold(int peer, int other, int seq) {
     List<News> all =
         TraceIndex.all(events, Send.class)
@@ -225,11 +226,14 @@ public final class DonePropagation {
         Stream.of(last.send()));
   }
 
-  /** A lesson calls done at each peer before it waits, so only a store's server can forget to. */
+  /**
+   * Explains a missing done call. Only a store's server can omit it, because a Paxos test calls
+   * done at each peer before it waits.
+   */
   private Diagnosis uncalled(int server, int seq) {
     Optional<Call> last = dones(server).max(Comparator.comparingInt(Call::seq));
     if (last.isEmpty() && !isAsked(server)) {
-      // The code for done may be there, but only clients make it run; or there is none.
+      // This server may call done only on a client's request, so prefer one that got requests.
       OptionalInt asked =
           IntStream.range(0, names.size())
               .filter(other -> isAsked(other) && dones(other).findAny().isEmpty())
@@ -261,7 +265,7 @@ public final class DonePropagation {
         .anyMatch(send -> Messages.isOfStore(send.msg()));
   }
 
-  /** The longest series of news for one peer that never answered. */
+  /** The longest series of done messages to one peer that never replied. */
   private List<News> toldInVain(List<News> all) {
     return all.stream()
         .collect(Collectors.groupingBy(one -> one.send().to(), TreeMap::new, Collectors.toList()))
@@ -277,7 +281,7 @@ public final class DonePropagation {
     return run.about(one.send(), TraceEvent.DeliverReply.class).findAny().isPresent();
   }
 
-  /** The first done of a peer that covers this instance. */
+  /** A peer's first done call that covers this instance. */
   private Optional<Call> doneCall(int peer, int seq) {
     return dones(peer).filter(call -> call.seq() >= seq).findFirst();
   }
@@ -287,7 +291,7 @@ public final class DonePropagation {
         .filter(call -> call.peer() == peer && call.op().equals("done"));
   }
 
-  /** The line at which the handler of this news replied, or began to wait for its disk. */
+  /** The line at which this message's handler replied, or began to wait for its disk. */
   private @Nullable String handledAt(Deliver arrival) {
     return events.stream()
         .filter(event -> event instanceof TraceEvent.Reply || event instanceof TraceEvent.Disk)

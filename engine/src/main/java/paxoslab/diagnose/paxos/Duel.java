@@ -24,20 +24,20 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * A livelock: proposers that keep overtaking each other. Each round is refused, because another
- * proposer has prepared a higher ballot meanwhile, whose round is refused for the same reason.
+ * Detects a livelock of dueling proposers: each round is rejected because another proposer has
+ * prepared a higher ballot, whose round is then rejected for the same reason.
  */
 public final class Duel {
-  /** Rounds that each of the proposers loses; random pauses end a duel far earlier. */
+  /** Lost rounds per proposer that count as a duel. Random backoff ends one much earlier. */
   private static final int MANY = 8;
 
   private final int seq;
   private final RunIndex run;
 
-  /** By acceptor: the highest prepare that it promised. */
+  /** The highest prepare that each acceptor promised. */
   private final Map<Integer, Send> promised = new HashMap<>();
 
-  /** By proposer: the ballots of its that were refused for another's sake. */
+  /** Each proposer's ballots that were rejected because of another proposer's higher one. */
   private final Map<Integer, TreeSet<Integer>> lost = new TreeMap<>();
 
   private final Set<Integer> overtook = new HashSet<>();
@@ -50,7 +50,7 @@ public final class Duel {
     this.seq = seq;
   }
 
-  /** The duel that still keeps an instance from being decided at this virtual time, if any. */
+  /** Diagnoses a duel that still keeps an instance undecided at this virtual time, if any. */
   public static Optional<Diagnosis> in(
       List<TraceEvent> events, int seq, long now, IntFunction<String> names) {
     Duel duel = new Duel(events, seq);
@@ -58,7 +58,7 @@ public final class Duel {
       if (event instanceof TraceEvent.Heal
           || event instanceof TraceEvent.Partition
           || event instanceof TraceEvent.Kill) {
-        // Events in another network, or with another rival, say nothing about this one.
+        // Rounds before a network change or a crash say nothing about the current duel.
         duel.lost.clear();
         duel.overtook.clear();
         duel.since = event.t();

@@ -18,16 +18,19 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
-/** The mistakes that a proposer, or its acceptor, makes in each round, whatever the others do. */
+/**
+ * Detects bugs that make every round of a proposer fail, regardless of competing proposers. The bug
+ * may be in the proposer or in an acceptor.
+ */
 public final class FailedRounds {
-  /** So many rounds that fail alike are no accident. */
+  /** Consecutive rounds that must fail in the same way to count as a bug. */
   static final int ALIKE = 3;
 
   private final InstanceLog log;
 
   private final List<BallotAttempt> all;
 
-  /** The latest rounds of one proposer; the last is still under way. */
+  /** The latest rounds of one proposer; the last is still in progress. */
   private final List<BallotAttempt> rounds;
 
   private FailedRounds(InstanceLog log, List<BallotAttempt> all) {
@@ -36,7 +39,7 @@ public final class FailedRounds {
     this.rounds = all.subList(all.size() - 1 - ALIKE, all.size());
   }
 
-  /** The mistake of the first proposer that makes it each time. */
+  /** Applies a detector to each proposer with enough rounds, and returns the first diagnosis. */
   public static Optional<Diagnosis> in(
       InstanceLog log, Function<FailedRounds, Optional<Diagnosis>> mistake) {
     return log.attempts.stream()
@@ -49,18 +52,19 @@ public final class FailedRounds {
         .findFirst();
   }
 
-  /** Rounds that are lost because another proposer uses the same ballots. */
+  /** Detects rounds that are lost because another proposer uses the same ballots. */
   public Optional<Diagnosis> sharedBallot() {
     return new SharedBallot(log).in(rounds);
   }
 
-  /** Rounds that could not succeed, whatever the answers. */
+  /** Detects rounds that send prepare to too few peers to get a majority. */
   public Optional<Diagnosis> tooFewAsked() {
     BallotAttempt last = rounds.get(rounds.size() - 1);
     Set<Integer> asked = new TreeSet<>();
     rounds.forEach(round -> round.prepare.asked.forEach(one -> asked.add(one.send().to())));
-    asked.remove(last.proposer); // It may ask itself without a message.
-    // A proposer that asks one peer after another may stop at the first rejection.
+    asked.remove(
+        last.proposer); // The proposer may ask itself without a message. One that asks peers in
+    // sequence may stop at the first rejection.
     if (asked.size() + 1 >= log.majority() || inEachRound((round, refusal) -> true).isPresent()) {
       return Optional.empty();
     }
@@ -76,15 +80,15 @@ public final class FailedRounds {
   }
 
   /**
-   * Rounds that had a majority, early or late, and were given up. The last two may still get
-   * theirs.
+   * Detects rounds that were abandoned although they got a majority, early or late. Ignores the
+   * last two rounds, which may still get one.
    */
   public Optional<Diagnosis> majorityUnused() {
     List<BallotAttempt> over = rounds.subList(0, rounds.size() - 2);
     if (over.stream().allMatch(round -> log.isMajority(round.latest()))) {
       return givenUp(over.get(over.size() - 1));
     }
-    // Rejections in the latest rounds don't explain why earlier ones without any led nowhere.
+    // Rejections in the latest rounds don't explain why earlier rounds failed without any.
     List<BallotAttempt> won =
         all.subList(0, all.size() - 1).stream()
             .filter(round -> log.isMajority(round.prepare) && round.refusals().isEmpty())
@@ -124,14 +128,14 @@ public final class FailedRounds {
             : lost.diagnosis(Cause.MAJORITY_UNUSED, text, next.first()));
   }
 
-  /** Not "keeps starting": the last of them may be long ago. */
+  /** Says "has begun" and not "keeps starting", because the last round may be long ago. */
   private String begun() {
     int proposer = all.get(0).proposer;
     return "%s has begun %d rounds%s"
         .formatted(log.name(proposer), all.size(), log.sinceRestart(proposer));
   }
 
-  /** The accept with another ballot that a proposer sent after these promises. */
+  /** Finds an accept with a different ballot that the proposer sent between these two rounds. */
   private Optional<Send> acceptOfAnother(BallotAttempt promised, BallotAttempt next) {
     return log.attempts.stream()
         .filter(other -> other.proposer == promised.proposer && other.ballot != promised.ballot)
@@ -141,7 +145,7 @@ public final class FailedRounds {
         .findFirst();
   }
 
-  /** Refusals that don't tell how high to go. */
+  /** Detects rejections that don't report the ballot to beat. */
   public Optional<Diagnosis> unclearRefusals() {
     int latest = rounds.get(rounds.size() - 1).ballot;
     return inEachRound(
@@ -168,7 +172,7 @@ public final class FailedRounds {
             });
   }
 
-  /** Refusals that tell how high to go, and are not heeded. */
+  /** Detects a proposer that ignores the ballot reported in rejections. */
   public Optional<Diagnosis> unheededRefusals() {
     BallotAttempt lost = rounds.get(rounds.size() - 2);
     BallotAttempt latest = rounds.get(rounds.size() - 1);
@@ -192,7 +196,7 @@ public final class FailedRounds {
         .map(why -> lost.diagnosis(Cause.REFUSAL_UNHEEDED, why, latest.first()));
   }
 
-  /** Its own acceptor refuses what it was never seen to have a reason to refuse. */
+  /** Detects a peer that rejects its own requests although it has promised no higher ballot. */
   public Optional<Diagnosis> refusalsOfItsOwn() {
     BallotAttempt lost = rounds.get(rounds.size() - 2);
     String text =
@@ -217,8 +221,8 @@ public final class FailedRounds {
   }
 
   /**
-   * The refusal of this kind in the last round but one, if each round but the last has one. The
-   * last is still under way. A refusal by another peer tells more than one by the proposer itself.
+   * If every finished round has a matching rejection, returns that of the last finished round.
+   * Prefers a rejection by another peer, which is more informative than the proposer's own.
    */
   private Optional<Asked> inEachRound(BiPredicate<BallotAttempt, Asked> kind) {
     Optional<Asked> found = Optional.empty();
@@ -234,7 +238,7 @@ public final class FailedRounds {
     return found;
   }
 
-  /** The highest ballot to which an acceptor was seen to say yes before it refused, or -1. */
+  /** The highest ballot that an acceptor promised or accepted before this rejection, or -1. */
   private int promisedBefore(Asked refusal) {
     return log.yesBefore(refusal).mapToInt(Asked::ballot).max().orElse(-1);
   }

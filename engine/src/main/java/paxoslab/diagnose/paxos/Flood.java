@@ -17,18 +17,18 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * The peer that floods a run with requests, and the kind of request that it sends most; or the
- * proposers that send them, if the peer runs several for one instance.
+ * Finds the peer that floods a run with requests, and its most frequent request type. If that peer
+ * runs several proposers for one instance, reports those instead.
  */
 public final class Flood {
   private Flood() {}
 
   /**
-   * Names the sender of the most requests of one kind.
+   * Diagnoses the sender of the most requests of one type.
    *
-   * @param since where to begin to count, an index into the events
-   * @param counts the requests to look at
-   * @param names of the nodes
+   * @param since the index of the first event to count
+   * @param counts selects the requests to count
+   * @param names maps a node's index to its name
    */
   public static Optional<Diagnosis> in(
       List<TraceEvent> events, int since, Predicate<Send> counts, IntFunction<String> names) {

@@ -25,16 +25,17 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * The peers' attempts to have one instance decided and known, as far as a trace shows them.
+ * Collects from a trace the peers' attempts to decide one instance and spread the decision.
  *
- * <p>Why nothing came of it often shows in requests that nobody answered, or that were sent again
- * and again. The checks' {@link paxoslab.check.ballots.BallotBook} would grow too large with those.
+ * <p>The reason for a lack of progress often shows in unanswered or repeated requests. The
+ * invariant checks' {@link paxoslab.check.ballots.BallotBook} would grow too large if it kept
+ * those.
  */
 public final class InstanceLog {
   final int seq;
   final int peers;
 
-  /** By peer: the first start of this instance. */
+  /** Each peer's first start call for this instance. */
   final Map<Integer, TraceEvent.Call> starts = new TreeMap<>();
 
   /** In the order of their first requests. */
@@ -42,29 +43,29 @@ public final class InstanceLog {
 
   final List<Send> tellings = new ArrayList<>();
 
-  /** By peer: its first CHOSEN. */
+  /** Each peer's first CHOSEN status. */
   final Map<Integer, TraceEvent.Result> chosen = new LinkedHashMap<>();
 
   final RunIndex run;
   final Reachability network;
   private final Set<Integer> settled = new HashSet<>();
 
-  /** The peers that the lesson plays: they owe no decision. */
+  /** The peers that the test scripts, which aren't expected to decide. */
   private final Set<Integer> played = new HashSet<>();
 
   private final Map<List<Integer>, BallotAttempt> byBallot = new HashMap<>();
 
-  /** By peer: the event at which it came back and knew of no start any more. */
+  /** The event at which each peer last restarted, forgetting its start calls. */
   private final Map<Integer, Integer> restarts = new HashMap<>();
 
   private final long now;
   private final IntFunction<String> names;
 
   /**
-   * The peers' attempts for an instance.
+   * Collects the attempts for one instance.
    *
    * @param now virtual time, in microseconds; the last event may be long ago
-   * @param names of the peers
+   * @param names maps a peer's index to its name
    */
   public InstanceLog(
       List<TraceEvent> events, int seq, int peers, long now, IntFunction<String> names) {
@@ -102,7 +103,10 @@ public final class InstanceLog {
     }
   }
 
-  /** The application starts the instance again, and the peer may have to learn the decision. */
+  /**
+   * Resets a restarted peer: the application calls start again, and the peer may have to relearn
+   * the decision.
+   */
   private void crashed(int peer, int back) {
     restarts.put(peer, back);
     byBallot.keySet().removeIf(key -> key.get(0) == peer);
@@ -136,7 +140,7 @@ public final class InstanceLog {
     return phase.yes().size() >= majority();
   }
 
-  /** A proposer's attempts since it last came back from a crash, which ended those before. */
+  /** A proposer's attempts since its last restart; the crash ended the earlier ones. */
   List<BallotAttempt> attemptsOf(int proposer) {
     int back = restarts.getOrDefault(proposer, TraceEvent.NONE);
     return attempts.stream()
@@ -144,7 +148,7 @@ public final class InstanceLog {
         .toList();
   }
 
-  /** Words that limit a statement to the rounds of {@link #attemptsOf}; "" if those are all. */
+  /** Returns a phrase that limits a statement to {@link #attemptsOf}, or "" without a restart. */
   String sinceRestart(int peer) {
     return restarts.containsKey(peer) ? " since it restarted" : "";
   }
@@ -157,18 +161,18 @@ public final class InstanceLog {
         .toList();
   }
 
-  /** True if a peer of the student's lives and may reach a majority. */
+  /** True if the peer runs the student's code, is alive, and can reach a majority. */
   boolean isAble(int peer) {
     return !network.isDead(peer) && !played.contains(peer) && network.reached(peer) >= majority();
   }
 
-  /** The promises and acceptances that an acceptor gave before it refused. */
+  /** The promises and acceptances that an acceptor gave before this rejection. */
   Stream<Asked> yesBefore(Asked refusal) {
     return attempts.stream()
         .flatMap(attempt -> Stream.of(attempt.prepare, attempt.accept))
         .flatMap(phase -> phase.asked.stream())
         .filter(one -> one.send().to() == refusal.send().to())
-        // A duplicate may get another reply than the one that its sender heard.
+        // A duplicate may get a different reply from the one that its sender received.
         .flatMap(
             one ->
                 run.about(one.send(), TraceEvent.Reply.class)
@@ -181,7 +185,7 @@ public final class InstanceLog {
     return names.apply(peer);
   }
 
-  /** Such as {@code p0, p1 and p4}. */
+  /** Returns a list such as {@code p0, p1 and p4}. */
   String names(Collection<Integer> some) {
     return Names.listed(some.stream().map(this::name).toList());
   }

@@ -18,7 +18,9 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 
-/** Why a decision that some peers know has not reached another: who told whom. */
+/**
+ * Explains why a decision that some peers know hasn't reached another, from the choose messages.
+ */
 public final class MissingChoose {
   private static final int MOST_TELLERS = 3;
 
@@ -29,7 +31,7 @@ public final class MissingChoose {
   }
 
   public Optional<Diagnosis> cause() {
-    // A peer that nobody told at all shows most.
+    // Prefer a peer that was never sent a choose, as the clearest case.
     return log.behind().stream()
         .filter(peer -> tellers(peer).findAny().isPresent())
         .min(Comparator.comparing(peer -> !toldTo(peer).isEmpty()))
@@ -38,7 +40,7 @@ public final class MissingChoose {
                 blocked(peer).orElseGet(() -> toldTo(peer).isEmpty() ? untold(peer) : lost(peer)));
   }
 
-  /** By when peers knew the decision that a partition doesn't keep from telling this one. */
+  /** The first CHOSEN status of each peer that no partition separates from this one. */
   private Stream<Result> tellers(int peer) {
     return log.chosen.values().stream().filter(known -> log.network.join(known.peer(), peer));
   }
@@ -47,7 +49,7 @@ public final class MissingChoose {
     return log.tellings.stream().filter(send -> send.to() == peer).toList();
   }
 
-  /** A peer that tells one after another waits for a silent one, and the others hear nothing. */
+  /** Detects a peer that sends choose in sequence and is stuck retrying an unresponsive peer. */
   private Optional<Diagnosis> blocked(int peer) {
     for (Result known : tellers(peer).toList()) {
       int teller = known.peer();
@@ -128,7 +130,7 @@ public final class MissingChoose {
     return Diagnosis.of(Cause.CHOOSE_UNSENT, text, last.from(), last.at(), Stream.of(first, last));
   }
 
-  /** The line at which a peer last asked for votes: what follows there should tell the others. */
+  /** The line of a peer's last accept request. The code after it should announce the decision. */
   private @Nullable String accepts(int peer) {
     return log.attempts.stream()
         .filter(attempt -> attempt.proposer == peer && !attempt.accept.asked.isEmpty())

@@ -10,14 +10,15 @@ import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** The rounds of the proposer that heard the latest refusal in an instance. */
+/** Summarizes the rejected rounds of the proposer that received an instance's latest rejection. */
 public final class RefusedRounds {
   private RefusedRounds() {}
 
   /**
-   * Such as {@code p0 had heard p1 and p2 reject 100 of its ballots, most recently ballot 98}.
+   * Returns a clause such as {@code p0 had heard p1 and p2 reject 100 of its ballots, most recently
+   * ballot 98}.
    *
-   * @param names of the peers
+   * @param names maps a peer's index to its name
    */
   public static Optional<String> in(List<TraceEvent> events, int seq, IntFunction<String> names) {
     RunIndex run = new RunIndex(events);

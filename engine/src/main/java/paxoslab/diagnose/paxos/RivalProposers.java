@@ -22,14 +22,15 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * Several proposers of one peer for one instance: each start begins another, and they outbid each
- * other. A request belongs to the start from which its causes descend.
+ * Detects a peer that runs several proposers for one instance: each start call launches another,
+ * and they preempt each other. A request belongs to the start call that its causal chain leads to.
  *
- * <p>A trace shows causes, not tasks: one proposer that each start wakes can leave the same chains.
- * So the sentence gives the observation, and several proposers only as its likely reading.
+ * <p>A trace shows causes, not tasks, and a single proposer that each start wakes can leave the
+ * same chains. So the diagnosis states the observation, and offers several proposers only as the
+ * likely explanation.
  */
 final class RivalProposers {
-  /** The requests for the votes of other peers that descend from one start. */
+  /** The prepare and accept requests to other peers that descend from one start call. */
   private record Proposer(Call start, List<Send> requests) {
     Send first() {
       return requests.get(0);
@@ -43,7 +44,7 @@ final class RivalProposers {
   private final int peer;
   private final RunIndex run;
 
-  /** By event and instance: the start that was called while the peer handled that event. */
+  /** Maps an event and an instance to the start call made while the peer handled that event. */
   private final Map<List<Integer>, Call> starts = new HashMap<>();
 
   /** By instance, then by the id of the start. */
@@ -54,7 +55,7 @@ final class RivalProposers {
     this.peer = peer;
   }
 
-  /** The most proposers that a peer runs at once for one instance, if there are two. */
+  /** Diagnoses the largest set of concurrent proposers for one instance, if it has at least two. */
   static Optional<Diagnosis> in(List<TraceEvent> events, int peer, IntFunction<String> names) {
     RivalProposers rivals = new RivalProposers(events, peer);
     events.forEach(rivals::see);
@@ -89,7 +90,9 @@ final class RivalProposers {
     }
   }
 
-  /** The start from which a request descends, or null; notes it for the requests that follow. */
+  /**
+   * Returns the start call from which a request descends, or null. Caches it for later requests.
+   */
   private @Nullable Call startOf(Send send, int seq) {
     for (int turn = send.cause(); turn != TraceEvent.NONE; turn = before(turn)) {
       Call start = starts.get(List.of(turn, seq));
@@ -101,7 +104,7 @@ final class RivalProposers {
     return null;
   }
 
-  /** The event that a peer handled when it began to wait for this one, or NONE. */
+  /** The event that the peer was handling when it began to wait for this one, or NONE. */
   private int before(int turn) {
     return run.event(turn)
         .flatMap(
@@ -113,7 +116,7 @@ final class RivalProposers {
         .orElse(TraceEvent.NONE);
   }
 
-  /** The most of these proposers that work at the same time. */
+  /** The largest subset of these proposers that are active at the same time. */
   private static List<Proposer> atOnce(Map<Integer, Proposer> all) {
     return all.values().stream()
         .map(one -> all.values().stream().filter(o -> o.isAtWork(one.first())).toList())

@@ -9,13 +9,13 @@ import paxoslab.diagnose.paxos.BallotAttempt.Asked;
 import paxoslab.rules.Cause;
 
 /**
- * Rounds that are lost because another proposer uses the same ballots. An acceptor promises a
- * ballot once, so it refuses whoever comes second.
+ * Detects rounds that are lost because another proposer uses the same ballots. An acceptor promises
+ * a ballot once, so it rejects the second proposer.
  */
 record SharedBallot(InstanceLog log) {
   /**
-   * The diagnosis, if each of these rounds but the last would have had its majority of promises
-   * with a ballot of its own. The last is still under way.
+   * Returns a diagnosis if each round would have had a majority of promises with a unique ballot.
+   * Ignores the last round, which is still in progress.
    */
   Optional<Diagnosis> in(List<BallotAttempt> rounds) {
     List<BallotAttempt> over = rounds.subList(0, rounds.size() - 1);
@@ -48,10 +48,10 @@ record SharedBallot(InstanceLog log) {
     return !had && promised.size() >= log.majority();
   }
 
-  /** The vote of the refused ballot for another proposer, if the acceptor had given one. */
+  /** Finds the acceptor's earlier vote for the same ballot from another proposer. */
   private Optional<Asked> taken(Asked refusal) {
     int ballot = refusal.ballot();
-    // Only what it had promised before binds it, and a higher promise would be a reason, too.
+    // Only earlier promises bind the acceptor, and a higher one would also justify the rejection.
     return log.yesBefore(refusal).anyMatch(one -> one.ballot() > ballot)
         ? Optional.empty()
         : log.yesBefore(refusal)

@@ -14,12 +14,12 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 
 /**
- * Why nobody knows an instance to be decided: what the peer that worked on it last did, and what it
- * got. It tells only what the trace shows; a proposer may have had its own acceptor's vote without
- * a message.
+ * Explains an undecided instance by the last action of the last peer that worked on it, and the
+ * replies to that action. It reports only what the trace shows; a proposer may have its own
+ * acceptor's vote without a message.
  */
 public record UndecidedCause(InstanceLog log) {
-  /** The last deed of the peer that worked on it last, while nobody knows a decision. */
+  /** Describes the last action of the last active peer; empty if any peer knows a decision. */
   public Optional<Diagnosis> ofLast() {
     if (!log.chosen.isEmpty()) {
       return Optional.empty();
@@ -46,8 +46,8 @@ public record UndecidedCause(InstanceLog log) {
   }
 
   /**
-   * The last deed of a peer that started the instance and doesn't know the decision, though others
-   * do: it would learn by its own rounds, even if nobody told it.
+   * Describes the last action of a peer that started the instance but lacks a decision that others
+   * know. Its own rounds should teach it the decision, even without a choose message.
    */
   public Optional<Diagnosis> ofBehind() {
     return log.chosen.isEmpty()
@@ -67,7 +67,7 @@ public record UndecidedCause(InstanceLog log) {
     return latest(own).filter(one -> log.isOld(one.last())).map(this::silent);
   }
 
-  /** The attempt with the latest request: rounds may overlap. */
+  /** Returns the attempt with the latest request, because rounds may overlap. */
   private static Optional<BallotAttempt> latest(List<BallotAttempt> attempts) {
     return attempts.stream().max(Comparator.comparingInt(one -> one.last().id()));
   }
@@ -98,7 +98,7 @@ public record UndecidedCause(InstanceLog log) {
         : last.diagnosis(Cause.GAVE_UP, text, last.last());
   }
 
-  /** The last attempt is under way: those before it have failed. */
+  /** Diagnoses a proposer whose current attempt is in progress and whose earlier ones failed. */
   private Diagnosis retrying(BallotAttempt current) {
     List<BallotAttempt> all = log.attemptsOf(current.proposer);
     String who = log.name(current.proposer);
@@ -141,7 +141,7 @@ public record UndecidedCause(InstanceLog log) {
     return lost.diagnosis(Cause.ROUNDS_ALIKE, text, lost.latest().last());
   }
 
-  /** Such as {@code prepare 3 at 40 ms (a majority: p0 and p1 promised)}. */
+  /** Returns text such as {@code prepare 3 at 40 ms (a majority: p0 and p1 promised)}. */
   private String text(BallotAttempt attempt) {
     Phase phase = attempt.latest();
     String majority = log.isMajority(phase) ? "a majority: " : "";

@@ -18,12 +18,12 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** The requests that a client has made for an operation that doesn't complete. */
+/** Looks for a client bug in the requests that it sent for a stalled operation. */
 final class ClientRequests {
   private final StalledOperation operation;
   private final String who;
 
-  /** The latest first. */
+  /** The client's requests, latest first. */
   private final List<Send> asked;
 
   ClientRequests(StalledOperation operation) {
@@ -46,7 +46,7 @@ final class ClientRequests {
           .filter(operation::isOld)
           .map(call -> Diagnosis.of(Cause.CLIENT_IDLE, text, call.peer(), null, Stream.of(call)));
     }
-    // A lab's server that still replies may need no majority for that.
+    // A lab's server that still replies may not need a majority to do so.
     return repeatedAfterOk()
         .or(this::idle)
         .or(this::unheard)
@@ -60,8 +60,8 @@ final class ClientRequests {
   }
 
   /**
-   * The client still sends a request that was acknowledged. One without an opId may be a query that
-   * it has to repeat.
+   * Detects a client that keeps sending an acknowledged request. Ignores requests without an opId,
+   * which may be queries that the client has to repeat.
    */
   private Optional<Diagnosis> repeatedAfterOk() {
     Send last =
@@ -122,7 +122,7 @@ final class ClientRequests {
                     Stream.concat(Stream.of(operation.call, last), end)));
   }
 
-  /** A client that keeps to a server which was killed, or cut off from it, for most of the time. */
+  /** Detects a client that spends most of the wait retrying a dead or unreachable server. */
   private Optional<Diagnosis> unheard() {
     int server = asked.get(0).to();
     TraceEvent parted = operation.network.parted(operation.client, server);
@@ -156,17 +156,17 @@ final class ClientRequests {
         .filter(any -> operation.isOld(first));
   }
 
-  /** True in the second half of a wait: any client may ask one server a few times in a row. */
+  /** True in the second half of a wait. A correct client may retry one server a few times. */
   private boolean isRecent(Send request, long began) {
     return request.t() - began > operation.now() - request.t();
   }
 
-  /** The requests since the client last asked another server, the latest first. */
+  /** The requests since the client last switched servers, latest first. */
   private List<Send> toLastServer() {
     return asked.stream().takeWhile(send -> send.to() == asked.get(0).to()).toList();
   }
 
-  /** A server without a majority can do nothing for a client that asks no other one. */
+  /** Detects a client that only asks a server that is cut off from a majority. */
   private Optional<Diagnosis> cutOff() {
     Send last = asked.get(0);
     List<Send> latest = toLastServer();

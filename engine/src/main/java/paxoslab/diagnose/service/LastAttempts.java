@@ -29,9 +29,9 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** What became of the last requests that a client sent for an operation that doesn't complete. */
+/** Summarizes the outcomes of the last requests that a client sent for a stalled operation. */
 public final class LastAttempts {
-  /** Enough to show a pattern; the first attempts may have met another network. */
+  /** Enough requests to show a pattern. Earlier ones may have met different network faults. */
   private static final int MOST = 50;
 
   private enum Outcome {
@@ -54,31 +54,29 @@ public final class LastAttempts {
 
   private final Map<Integer, Send> requests = new HashMap<>();
 
-  /** By call; of a request and its duplicates, the first outcome in the enum counts. */
+  /** The outcome of each RPC. Among a request and its duplicates, the first in enum order wins. */
   private final Map<Integer, Outcome> outcomes = new LinkedHashMap<>();
 
   /** The replies to the client, by their ids. */
   private final Map<Integer, Reply> replies = new HashMap<>();
 
-  /** The calls that have ended, in order: one still in flight has no outcome yet. */
+  /** The finished RPCs, in order. One still in flight has no outcome yet. */
   private final List<Integer> ended = new ArrayList<>();
 
   private LastAttempts() {}
 
   /**
-   * A sentence such as {@code Of c0's last 50 finished RPCs, all to s0, 30 GetArgs requests were
-   * rejected and 20 GetArgs requests were not delivered.} Empty unless at least two calls have
-   * ended.
+   * Returns a sentence such as {@code Of c0's last 50 finished RPCs, all to s0, 30 GetArgs requests
+   * were rejected and 20 GetArgs requests were not delivered.} Empty unless at least two RPCs have
+   * finished.
    *
-   * @param client its index among the nodes
+   * @param client the client's node index
    */
   public static Optional<String> of(List<TraceEvent> events, int client, Header header) {
     return since(events, client).sentence(client, node -> header.nodes().get(node).name());
   }
 
-  /**
-   * True if the client keeps asking although many calls in a row were answered and not rejected.
-   */
+  /** True if the client's last {@link #MOST} RPCs were all answered in time and not rejected. */
   public static boolean allAnswered(List<TraceEvent> events, int client) {
     LastAttempts attempts = since(events, client);
     return attempts.ended.size() >= MOST
@@ -127,7 +125,7 @@ public final class LastAttempts {
     return StoreText.isRefusal(reply.msg()) || Messages.result(reply.msg()) == KvResult.RETRY;
   }
 
-  /** False also for a lab's reply without a field {@code ok}. */
+  /** True for a successful reply. False for a lab's reply without a field {@code ok}. */
   static boolean isOk(Reply reply) {
     return reply.msg() instanceof LabReply lab
         ? lab.body().fields().contains(new Value.Field("ok", new Value.Scalar(true)))
@@ -149,7 +147,9 @@ public final class LastAttempts {
     outcomes.computeIfPresent(rpc, (any, old) -> outcome.compareTo(old) < 0 ? outcome : old);
   }
 
-  /** By type of request, because a client may also ask where to send its operation. */
+  /**
+   * Groups the outcomes by request type, because a client may also ask where to send its operation.
+   */
   private Optional<String> sentence(int client, IntFunction<String> name) {
     List<Integer> last = last();
     Map<String, Map<Outcome, Long>> counts =

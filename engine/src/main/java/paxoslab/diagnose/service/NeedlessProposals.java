@@ -17,9 +17,9 @@ import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 
 /**
- * Instances that a store's servers begin though nobody needs them: for no client, or for an
- * operation that waits for another instance already. Their peers must agree on each, so they make
- * many calls without any fault of their own.
+ * Detects store servers that start unnecessary instances: while no client waits, or for an
+ * operation that is already pending in another instance. The Paxos peers must agree on each, so
+ * they send many requests through no bug of their own.
  */
 public final class NeedlessProposals {
   private final int servers;
@@ -30,7 +30,7 @@ public final class NeedlessProposals {
   private final Set<Integer> begun = new HashSet<>();
   private final Set<Integer> decided = new HashSet<>();
 
-  /** By server and value: the last instance in which it was proposed. */
+  /** Maps a server and a value to the last instance in which that server proposed it. */
   private final Map<List<Object>, Integer> proposed = new HashMap<>();
 
   private final List<Call> idle = new ArrayList<>();
@@ -43,9 +43,9 @@ public final class NeedlessProposals {
   }
 
   /**
-   * Names the server and the line that began one of them last, if there are several, and at least
-   * half of the servers' proposals are such. A store's mistake is looked for in the store first,
-   * because its peers have passed part A.
+   * Blames the server and line of the last unnecessary proposal, if several were made while no
+   * client waited, or if several duplicates make up at least half of all proposals. The store is
+   * suspected before its Paxos peers, because those have passed part A.
    */
   public static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {
     if (!StoreChecks.isFor(header) || !header.lab().isEmpty()) {
@@ -73,7 +73,7 @@ public final class NeedlessProposals {
     if (event instanceof Call call && call.isStores()) {
       busy.add(call.peer());
       wasCalled = true;
-      idle.clear(); // What came before may have been for clients that then waited.
+      idle.clear(); // Earlier proposals may have served clients that were waiting then.
     } else if (event instanceof Result result && result.isStores()) {
       busy.remove(result.peer());
     } else if (event instanceof Result result && result.isChosen()) {

@@ -16,16 +16,16 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * A server's requests of one type that get only rejections. Those may be right, so this blames
- * neither side.
+ * A server's requests of one type that get only rejections. The rejections may be correct, so this
+ * blames neither side.
  *
- * @param replies all replies since the last one that was no rejection
+ * @param replies all replies since the last one that was not a rejection
  */
 record RejectedRequests(String type, List<Reply> replies) {
   /** A few rejections are part of any election. */
   private static final int FEWEST = 10;
 
-  /** The type with the most such rejections, of those whose last one is recent. */
+  /** Finds the request type with the most consecutive rejections, of those rejected recently. */
   static Optional<RejectedRequests> of(
       List<TraceEvent> events, int server, Predicate<TraceEvent> recent) {
     Map<Integer, String> types = new HashMap<>();

@@ -21,16 +21,18 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * A client's operation that the servers propose in ever more instances. Each of them costs their
- * peers a round of messages, so a run fills with requests although every peer does as it should.
+ * Detects a client operation that servers propose in more and more instances. Each instance costs a
+ * round of messages, so the run fills with requests although the Paxos peers are correct.
  */
 public final class RepeatedProposals {
-  /** So many instances for one operation are no accident: a lost race takes one more each time. */
+  /** Instances for one operation that count as a bug. Each lost race legitimately adds one. */
   private static final int MANY = 21;
 
   private RepeatedProposals() {}
 
-  /** A clause that counts the instances with this operation; empty if it has no request. */
+  /**
+   * Returns a clause that counts the operation's instances; empty if its client sent no request.
+   */
   static Optional<String> count(StalledOperation operation) {
     return operation
         .sinceTheCall(Send.class)
@@ -64,7 +66,7 @@ public final class RepeatedProposals {
             chosen == 0 ? "none" : chosen);
   }
 
-  /** Names the operation that was proposed in most instances. */
+  /** Diagnoses the operation that was proposed in the most instances. */
   public static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {
     int servers = header.peers();
     return RunIndex.all(events, Call.class)

@@ -26,9 +26,9 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 
-/** The servers that keep rejecting a client's requests, or that leave them unanswered. */
+/** Looks for servers that keep rejecting a stalled operation's requests, or that don't reply. */
 final class ServerReplies {
-  /** A server may still be working on so many requests when the run ends. */
+  /** The number of requests that a correct server may still be handling when the run ends. */
   private static final int MOST_PENDING = 2;
 
   private final StalledOperation operation;
@@ -36,16 +36,16 @@ final class ServerReplies {
   private final Map<Integer, Send> requests = new HashMap<>();
   private final Set<Integer> asked = new HashSet<>();
 
-  /** By server, its latest refusal. */
+  /** Each server's latest rejection. */
   private final Map<Integer, Reply> refusals = new TreeMap<>();
 
-  /** By server, the calls that it has received since it last replied or crashed, by rpc. */
+  /** The requests that each server has received since it last replied or crashed, by RPC id. */
   private final Map<Integer, Map<Integer, Deliver>> pending = new TreeMap<>();
 
-  /** By id, the replies to the client that are no refusals, such as whom it should ask. */
+  /** The replies to the client that are not rejections, such as redirections, by event id. */
   private final TreeMap<Integer, Reply> otherAnswers = new TreeMap<>();
 
-  /** By server, the number of its refusals. */
+  /** The number of rejections from each server. */
   private final Map<Integer, Integer> counts = new HashMap<>();
 
   private @Nullable Reply first;
@@ -56,15 +56,17 @@ final class ServerReplies {
     operation.sinceTheCall(TraceEvent.class).forEach(this::see);
   }
 
-  /** While one server keeps the client waiting, the others may be right to reject it. */
+  /**
+   * A silent server takes precedence, because the others may then be right to reject the client.
+   */
   Optional<Diagnosis> diagnosis() {
     boolean ignored = pending.values().stream().anyMatch(calls -> calls.size() > MOST_PENDING);
     return isStillRefused() && !ignored ? rejected() : unanswered();
   }
 
   /**
-   * The server that has left the most requests unanswered, and still gets them. One that is cut off
-   * from a majority is right to wait.
+   * Diagnoses the server with the most unanswered requests that still receives them. A server that
+   * is cut off from a majority is right to wait.
    */
   private Optional<Diagnosis> unanswered() {
     return pending.values().stream()

@@ -14,7 +14,7 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.VirtualTime;
 
 /**
- * Explains a client's operation that doesn't complete, in any service. It reports what became of
+ * Explains a client operation that doesn't complete, in any service. It reports what happened to
  * the client's requests, and doesn't guess what a server was doing meanwhile.
  */
 public final class StalledOperation {
@@ -35,16 +35,17 @@ public final class StalledOperation {
   }
 
   /**
-   * The node at which a client's open operation is stuck; empty if the messages don't show one.
+   * Finds the node at which a client's open operation is stuck; empty if the messages don't show
+   * one.
    *
-   * @param client its index among the nodes
+   * @param client the client's node index
    */
   public static Optional<Diagnosis> in(List<TraceEvent> events, int client, Header header) {
     return callOf(events, client)
         .flatMap(call -> new StalledOperation(events, call, header).diagnosis());
   }
 
-  /** The client comes first, because servers may be right to reject a client that is wrong. */
+  /** Checks the client first, because servers may be right to reject a buggy client. */
   private Optional<Diagnosis> diagnosis() {
     return new ClientRequests(this)
         .diagnosis()
@@ -55,7 +56,7 @@ public final class StalledOperation {
     return isOfPartB() ? RepeatedProposals.count(this).map(why::and).orElse(why) : why;
   }
 
-  /** The call of the operation that a client is at. */
+  /** Returns the call of the client's open operation, if it has one. */
   static Optional<Call> callOf(List<TraceEvent> events, int client) {
     return events.stream()
         .filter(e -> e.peer() == client && (e instanceof Call || e instanceof Result))
