@@ -62,9 +62,9 @@ public final class FailedRounds {
     BallotAttempt last = rounds.get(rounds.size() - 1);
     Set<Integer> asked = new TreeSet<>();
     rounds.forEach(round -> round.prepare.asked.forEach(one -> asked.add(one.send().to())));
-    asked.remove(
-        last.proposer); // The proposer may ask itself without a message. One that asks peers in
-    // sequence may stop at the first rejection.
+    // The proposer may ask itself without a message.
+    asked.remove(last.proposer);
+    // A proposer that asks peers in sequence may stop at the first rejection.
     if (asked.size() + 1 >= log.majority() || inEachRound((round, refusal) -> true).isPresent()) {
       return Optional.empty();
     }
