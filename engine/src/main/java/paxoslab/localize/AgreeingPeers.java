@@ -26,12 +26,12 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * The world of a server that is played alone: first as it was in the run, and then one in which a
- * client asks it for a key, and all other peers agree at once. So the server tells what its own
- * store holds at any moment of a run.
+ * Simulates the environment of a store's server that is replayed alone. After the recorded turns, a
+ * client asks the server for a key, and all other peers agree immediately. The reply reveals the
+ * server's store at any point of a run.
  */
 final class AgreeingPeers implements Iterator<Turn> {
-  /** A client that the run doesn't have, with a number above those that clients use. */
+  /** A client that the run doesn't have, with an opId above those that real clients use. */
   private static final String CLIENT = "c999";
 
   private static final long NUMBER = 1_000_000;
@@ -51,7 +51,7 @@ final class AgreeingPeers implements Iterator<Turn> {
   private final PriorityQueue<Turn> agenda =
       new PriorityQueue<>(Comparator.comparingLong(Turn::nowMicros));
 
-  /** By delivery: the server's calls to itself. */
+  /** Maps the delivery id of each of the server's calls to itself to its call id. */
   private final Map<Integer, Integer> own = new HashMap<>();
 
   private int read;
@@ -62,13 +62,13 @@ final class AgreeingPeers implements Iterator<Turn> {
   private @Nullable String answer;
 
   /**
-   * A world for one question.
+   * Creates the environment for one get.
    *
-   * @param server its index among the nodes
-   * @param effects gets what the server does in each turn
-   * @param recorded the turns of the run before the question
-   * @param key whose value a client asks for then
-   * @param decisions what the others have chosen by then, by instance
+   * @param server the server's node index
+   * @param effects receives the server's effects in each turn
+   * @param recorded the run's turns before the get
+   * @param key the key to get
+   * @param decisions the values that the other peers have chosen by then, by instance
    */
   AgreeingPeers(
       int server,
@@ -83,7 +83,7 @@ final class AgreeingPeers implements Iterator<Turn> {
     this.decisions = decisions;
   }
 
-  /** The answer of the server; null if there is none. */
+  /** The value that the server returned, or null. */
   @Nullable String answer() {
     return answer;
   }

@@ -8,9 +8,9 @@ import paxoslab.host.Effect;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** Finds the line from which a request has its ballot. */
+/** Finds the line that computed a request's ballot. */
 record BallotOrigin(FailedRun run) {
-  /** The line that computed the ballot of a request last before it was sent. */
+  /** The last line that computed the request's ballot before it was sent. */
   Optional<String> line() {
     return run.shows instanceof Send send && send.msg() instanceof PrepareArgs
         ? computing(send).stream().findFirst()
@@ -18,8 +18,8 @@ record BallotOrigin(FailedRun run) {
   }
 
   /**
-   * Of an accept without a prepare, the call that computed its ballot. The code that computes
-   * ballots is right if it made the one that was prepared as well: then its caller is to blame.
+   * For an accept without a prepare, finds the call that computed its ballot. Code that also
+   * computed the prepared ballot is correct, so its caller is blamed.
    */
   private Optional<String> ofUnprepared() {
     if (!(run.shows instanceof Send accept && accept.msg() instanceof AcceptArgs wrong)) {
@@ -39,7 +39,7 @@ record BallotOrigin(FailedRun run) {
     return computing(accept).stream().filter(line -> !prepared.contains(line)).findFirst();
   }
 
-  /** The student's frames where the ballot of a request was computed, in the turn that sent it. */
+  /** The student's stack frames where a request's ballot was computed, in the turn that sent it. */
   private List<String> computing(Send send) {
     int turn = run.peer().turn(send.cause());
     List<String> stack = List.of();

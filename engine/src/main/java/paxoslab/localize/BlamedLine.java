@@ -15,18 +15,18 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Finds the line of the step that a law blames. A run only knows the line that sent a message or
- * returned an answer, and that is mostly innocent. So the step's node is played again, alone, and
- * the law's clue chooses among the lines that it runs in that step.
+ * Finds the line of the step that a {@code Law} blames. A run records only the line that sent a
+ * message or returned a result, which is usually correct. So the step's node is replayed alone, and
+ * the {@code Law}'s clue selects among the lines that run in that step.
  */
 final class BlamedLine {
-  /** Each line that is tried plays all earlier turns again, so a later step isn't searched. */
+  /** The last turn that is searched, because trying a line replays all earlier turns. */
   static final int LATEST_TURN = 2_000;
 
-  /** A task may go from one sync to the next for a whole run. */
+  /** Limits the causal chain, because a task may go from sync to sync for a whole run. */
   private static final int MOST_CAUSES = 6;
 
-  /** A changed condition may make a peer sync without end. */
+  /** An inverted condition may make a peer sync forever. */
   private static final int MOST_SYNCS = 4;
 
   private final PeerReplay node;
@@ -47,7 +47,7 @@ final class BlamedLine {
     this.turns = all.filter(turn -> turn >= 0 && turn <= LATEST_TURN).distinct().sorted().toList();
   }
 
-  /** The run's finding, whose blamed step has its line if one fits the clue. */
+  /** Returns the run's violation, adding a line to its blamed step if one matches the clue. */
   static Finding in(FailedRun run, Solution solution) {
     Finding finding = DecisiveReply.in(run);
     return finding
@@ -74,11 +74,11 @@ final class BlamedLine {
     if (turns.isEmpty()) {
       return Optional.empty();
     }
-    // What a task did before it waited is farther from what it does now.
+    // Search the latest turn first, because code that ran before a wait is less relevant.
     Stream<Integer> backwards = turns.stream().sorted(Comparator.reverseOrder());
     Optional<String> condition = clue.decides() ? condition() : Optional.empty();
     if (clue.decides() && event instanceof TraceEvent.Reply && turns.size() == 1) {
-      return condition; // All conditions were tried, and the others don't change this reply.
+      return condition; // All conditions were tried, and no other one changes this reply.
     }
     return condition.or(() -> named(backwards.flatMap(node::eachLine)));
   }
@@ -91,8 +91,8 @@ final class BlamedLine {
   }
 
   /**
-   * Of the conditions on which the step's outcome depends, the first that fits the clue. If none
-   * does, a comparison is missing, and belongs beside the last one.
+   * Of the conditions that affect the step's outcome, returns the first that matches the clue. If
+   * none does, a comparison is missing and belongs beside the last one.
    */
   private Optional<String> condition() {
     int first = turns.get(0);
@@ -107,7 +107,7 @@ final class BlamedLine {
         .or(() -> last.map(Effect.Located::at).map(PeerReplay::placeOf));
   }
 
-  /** The effects of the last of some turns, and of those in which the disk then ends its syncs. */
+  /** The effects of the last turn, and of the turns that complete its disk syncs. */
   private List<Effect> untilSynced(List<LonePeer.Turn> before) {
     List<LonePeer.Turn> turns = new ArrayList<>(before);
     long now = turns.get(turns.size() - 1).nowMicros();
@@ -128,7 +128,7 @@ final class BlamedLine {
         && !other.equals(wrong);
   }
 
-  /** For an answer, whether it is a refusal; for any other step, the values that it writes. */
+  /** For a reply, whether it is a rejection; for any other step, the values that it writes. */
   private List<?> outcome(List<Effect> effects) {
     if (event instanceof TraceEvent.Reply
         && node.heard(turns.get(0)).stimulus() instanceof Stimulus.Deliver asked) {

@@ -9,9 +9,9 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
-/** Tells which findings come from the same bug. */
+/** Computes a key that groups violations caused by the same bug. */
 public final class BugKey {
-  /** Why a store's server doesn't complete an operation. */
+  /** The causes of a store's server not completing an operation. */
   private static final Set<String> OF_SERVERS =
       Stream.of(
               Cause.SERVER_DONE_EARLY,
@@ -24,10 +24,12 @@ public final class BugKey {
   private BugKey() {}
 
   /**
-   * The mistake behind a finding: two findings are one mistake if they break the same rule at the
-   * same line or, where no line is known, for the same cause. What comes too late has one cause or
-   * another, at whichever line. A lesson's own expectation is told by its words alone, memory runs
-   * out at any line, and any request may be the one that repeats an opId.
+   * Returns equal keys for violations of the same rule at the same line or, if no line is known,
+   * with the same cause.
+   *
+   * <p>The line is ignored where it varies: a missed deadline is grouped by its cause, and a test's
+   * own expectation by its text. Memory can run out at any line, and any request can be the one
+   * that reuses an opId.
    */
   public static List<String> of(Finding finding) {
     if (Cause.MEMORY_FILLED.id().equals(finding.cause())
@@ -36,13 +38,14 @@ public final class BugKey {
       return List.of(finding.rule(), finding.cause());
     }
     if (OF_SERVERS.contains(String.valueOf(finding.cause()))) {
-      return List.of(finding.cause()); // It is late in one lesson, and leaves tasks in another.
+      // The same bug misses a deadline in one test, and leaks tasks in another.
+      return List.of(finding.cause());
     }
     if (finding.where() != null
         && (Cause.STATE_LOST.id().equals(finding.cause())
             || Cause.VOTE_SWAYED.id().equals(finding.cause())
             || Cause.STATE_UNSTORED.id().equals(finding.cause()))) {
-      // One method that clears a peer's state breaks several rules, by several of its lines.
+      // One method that clears a peer's state violates several rules, at several of its lines.
       return List.of(finding.cause(), PeerReplay.methodOf(finding.where()));
     }
     if (finding.severity() == Severity.BOUND && finding.cause() != null) {
@@ -51,7 +54,7 @@ public final class BugKey {
     if (finding.law() != null
         && finding.kind() != Finding.Kind.EXPECTATION
         && !finding.facts().key().equals(finding.rule())) {
-      // The law has named the bug, and a shorter run must still show that one.
+      // The Law has named the bug, and a shrunk run must still show the same one.
       return List.of(finding.rule(), finding.facts().key());
     }
     if (finding.kind() == Finding.Kind.EXPECTATION) {

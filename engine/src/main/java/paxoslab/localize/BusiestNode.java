@@ -12,7 +12,7 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.trace.VirtualTime;
 
-/** The action that the busiest node of a run repeats: sending, or just waking up. */
+/** Counts the action that a run's busiest node repeats: sending requests, or waking from timers. */
 final class BusiestNode {
   final int node;
   private int sent;
@@ -26,7 +26,7 @@ final class BusiestNode {
     this.node = node;
   }
 
-  /** The node of these events that did most; node 0 if none did anything. */
+  /** The node with the most actions in these events; node 0 if there are none. */
   static BusiestNode in(List<TraceEvent> events) {
     Map<Integer, BusiestNode> nodes = new TreeMap<>();
     for (TraceEvent event : events) {
@@ -46,7 +46,7 @@ final class BusiestNode {
         .orElseGet(() -> new BusiestNode(0));
   }
 
-  /** The same node with its actions in these events. */
+  /** Counts the same node's actions in other events. */
   BusiestNode over(List<TraceEvent> events) {
     return in(events.stream().filter(event -> event.peer() == node).toList());
   }
@@ -55,12 +55,12 @@ final class BusiestNode {
     return sent + woken;
   }
 
-  /** True if messages fill the run: a node that sleeps between them wakes as often. */
+  /** True if sends dominate, allowing for a node that also sleeps between them. */
   boolean sends() {
     return 4 * sent >= woken;
   }
 
-  /** The event of the latest such action; the given one if the node did neither. */
+  /** The event of the latest such action, or the given event if the node did neither. */
   int latestOr(int event) {
     return deeds() == 0 ? event : sends() ? lastSend : lastTimer;
   }
@@ -68,7 +68,7 @@ final class BusiestNode {
   /**
    * The line of the latest such action; null if it isn't known.
    *
-   * @param waiting the node's tasks that wait: waking up has no line, but going to sleep has
+   * @param waiting the node's waiting tasks; a timer has no line, but the sleep that set it does
    */
   @Nullable String at(List<WaitingTask> waiting) {
     return sends()
@@ -87,7 +87,7 @@ final class BusiestNode {
         : String.format(Locale.ROOT, "%s's timers fired %,d times", name, woken);
   }
 
-  /** The fault, in one sentence. */
+  /** The violation's sentence. */
   String text(String name, int events, long micros) {
     String limit = "%s, and the simulator ended the run at its limit, after %,d events in %s";
     return String.format(Locale.ROOT, limit, action(name), events, VirtualTime.of(micros));

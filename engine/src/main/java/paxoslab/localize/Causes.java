@@ -27,77 +27,78 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * All causes that the lab can prove, by rank. Several may fit a failed run: the report tells the
- * first that the run proves. An entry says which findings it may explain, then how that is proved.
+ * Ranks the causes that can be proved for a violation. Several may fit a failed run, and the report
+ * gives the first that the run proves. Each entry has a filter for the violations that it may
+ * explain, followed by its proof.
  *
- * <p>There are two lists, because a run is explained twice: when it stops, and when it is over.
+ * <p>There are two lists, because a run is examined twice: while it is stopped, and after it ends.
  */
 final class Causes {
-  /** When a run stops, because something is late or was too much, its tasks are still there. */
+  /** Causes checked when a run stops at a deadline or a limit, while its tasks still exist. */
   private static final List<Known<StoppedRun>> OF_STOPPED_RUN =
       List.of(
-          // A task waits for what its own peer never completes: no message could help it.
+          // A task waits for something that its own peer never completes; no message can help.
           known(late(), run -> run.state.stuck()),
 
-          // ---- Nothing is decided, though peers try.
+          // ---- Peers try, but nothing is decided.
 
           // A peer has forgotten the instance, and others need it.
           known(undecided(), StoppedRun::forgotten),
-          // An acceptor refuses without a reason: no proposer can help that.
+          // An acceptor rejects without a reason, which no proposer can overcome.
           known(undecided(), run -> run.advised(Rules.REFUSES_FRESH_BALLOT)),
-          // A proposer makes the same mistake in each round: to others, that looks like a duel.
+          // Every round of a proposer has the same bug. Check this first: it can resemble a duel.
           cause(undecided(), run -> run.eachRound(FailedRounds::tooFewAsked)),
           cause(undecided(), run -> run.eachRound(FailedRounds::majorityUnused)),
           cause(undecided(), run -> run.eachRound(FailedRounds::sharedBallot)),
           cause(undecided(), run -> run.eachRound(FailedRounds::unclearRefusals)),
           cause(undecided(), run -> run.eachRound(FailedRounds::unheededRefusals)),
-          // Proposers keep overtaking each other.
+          // Proposers keep preempting each other.
           cause(
               undecided(),
               run -> Duel.in(run.events, run.instance, run.state.world().now(), run::name)),
-          // An acceptor refuses the proposer of its own peer each time.
+          // An acceptor always rejects its own peer's proposer.
           cause(undecided(), run -> run.eachRound(FailedRounds::refusalsOfItsOwn)),
 
-          // ---- The run is full of events.
+          // ---- The run has too many events.
 
-          // The servers' own code keeps it busy, and not their peers.
+          // The servers' own code causes the load, not their Paxos peers.
           flooded(
               cause(
                   breaks(StoreRules.KV_PROGRESS),
                   run -> RepeatedProposals.in(run.events, run.header()))),
-          // A node wakes up without end.
+          // A node's timers fire endlessly.
           flooded(known(late(), run -> run.idleCrowd().map(node -> tooLong(run.state, node)))),
-          // Servers propose what nobody needs.
+          // Servers make unnecessary proposals.
           cause(breaks(Rules.RPC_BUDGET), run -> NeedlessProposals.in(run.events, run.header())),
-          // A node sends the same again and again.
+          // A node keeps sending the same request.
           cause(breaks(Rules.RPC_BUDGET), StoppedRun::flood),
           flooded(cause(late(), StoppedRun::flood)),
 
-          // ---- Somebody stopped too early.
+          // ---- A node stopped too early.
 
-          // The proposer that tried last gave up, or still waits.
+          // The last active proposer gave up, or still waits.
           cause(undecided(), run -> new UndecidedCause(run.log()).ofLast()),
-          // A peer that began the instance gave up, and doesn't hear of the decision.
+          // A peer that started the instance gave up, and never learns the decision.
           cause(undecided(), run -> new UndecidedCause(run.log()).ofBehind()),
-          // Nobody has told a peer the decision.
+          // No choose message has reached a peer.
           cause(undecided(), run -> new MissingChoose(run.log()).cause()),
-          // News of done is missing, or isn't used.
+          // A done number is missing or ignored.
           cause(breaks(Rules.MIN_PROGRESS), StoppedRun::doneNews),
-          // A client stopped or asks in vain, or servers reject or ignore its requests.
+          // A client stopped or retries uselessly, or servers reject or ignore its requests.
           cause(breaks(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::stalled),
-          // ---- Nothing is proved: this is the best that is left.
+          // ---- Nothing is proved, so fall back on the best available clue.
 
-          // Most tasks wait at a line.
+          // The line at which most tasks wait.
           known(breaks(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::waiting),
           known(breaks(HostRules.TASK_LEAK), StoppedRun::mostWait),
-          // A ballot was used before.
+          // A ballot was reused.
           known(undecided(), run -> run.advised(Rules.BALLOT_FRESH)),
-          // A task has waited for long.
+          // A task has waited for a long time.
           known(late(), run -> Optional.of(run.suspected())));
 
   /**
-   * When a run is over, a peer, a server or a client can be played again, alone, until it goes
-   * right. A mistake often shows at innocent code: the line that had to change is the one to name.
+   * Causes checked after a run, by replaying one node with changes until it behaves correctly. A
+   * bug often surfaces in correct code, so the report names the line that had to change.
    */
   private static final List<Known<FailedRun>> OF_PLAYED_RUN =
       List.of(
@@ -105,47 +106,47 @@ final class Causes {
           known(
               vote().or(breaks(Rules.MIN_PROGRESS)).and(by(Cause.WRITTEN_WRONG)),
               run -> new RecordReader(run).explain()),
-          // A crash undid what a peer had said; the checks have told that already.
+          // A crash undid a peer's earlier reply. The invariant checks have already explained that.
           known(CrashExplainer::explain, run -> Optional.of(run.finding)),
 
-          // ---- A store's answer is wrong.
+          // ---- A store's result is wrong.
 
-          // A client returned without an answer.
+          // A client returned without a reply.
           known(breaks(StoreRules.KV_ANSWERED), run -> new StoreMistake(run).byClient()),
-          // A server said DONE too early, or to the wrong client.
+          // A server replied DONE too early, or to the wrong client.
           known(
               by(Cause.ANSWERED_EARLY, Cause.ANSWERS_ANOTHER),
               run -> new StoreMistake(run).unearned()),
-          // It said DONE to an operation that no instance has chosen.
+          // A server replied DONE to an operation that no instance has chosen.
           known(wrongGet(), run -> new StoreMistake(run).unchosen()),
-          // It left out a chosen operation, or applied one twice.
+          // A server skipped a chosen operation, or applied one twice.
           known(wrongGet(), MisappliedOperation::locate),
-          // Only a replay tells such a write from one that was applied after the read.
+          // Only a replay distinguishes a skipped write from one applied after the read.
           known(by(Cause.READ_TOO_SOON), MisappliedOperation::locate),
-          // It learns decisions at a line, but is never done with them.
+          // A server never calls done, so point to the line at which it learns decisions.
           line(
               by(Cause.DONE_UNCALLED).and(finding -> finding.where() == null),
               run -> run.peer().lineOfDecision()),
-          // ---- A lab's answer is wrong.
+          // ---- A result in another lab is wrong.
 
-          // A server took an operation for another one.
+          // A server mistook an operation for another one.
           known(
               breaks(LabRules.LINEARIZABLE).and(finding -> finding.cause() == null),
               MistakenOperation::explain),
 
-          // ---- A peer's answer is wrong.
+          // ---- A peer's reply or result is wrong.
 
-          // An acceptor votes otherwise once it knows the decision.
+          // An acceptor votes differently once it knows the decision.
           known(vote(), run -> new VoteOnceDecided(run).explain()),
-          // It has lost, or never stored, what binds it.
+          // An acceptor lost, or never stored, its promise or accepted proposal.
           known(vote(), run -> new LostState(run).ofVote()),
-          // A condition lets it say yes, or lets a learner ignore a choose.
+          // A condition lets an acceptor reply ok, or lets a learner ignore a choose.
           proved(
               breaks(Rules.PROMISE_KEPT, Rules.PROMISE_RISES, Rules.CHOOSE_BELIEVED),
               run -> new WrongCondition(run).answer()),
-          // A start, or a request, was let in though its instance is forgotten.
+          // A peer handled a start or a request for a forgotten instance.
           line(breaks(Rules.FORGOTTEN_STAYS), FailedRun::entry),
-          // A peer has lost what it reported before, perhaps because of a mistake elsewhere.
+          // A peer lost state that it reported before, perhaps because of a bug elsewhere.
           known(
               breaks(Rules.STABLE),
               run -> new LostState(run).ofAnswer().map(lost -> run.repaired(lost).orElse(lost))),
@@ -153,17 +154,17 @@ final class Causes {
 
           // ---- A request or a decision is wrong.
 
-          // A late vote was taken for one of the present round.
+          // A late vote was counted for the current round.
           line(by(Cause.MISCOUNTED, Cause.LEFT_OVER), run -> new WrongTurn(run).lineOfVote()),
-          // Old news of done was taken for the latest.
+          // An older done number was treated as the latest.
           known(by(Cause.DONE_OVERWRITTEN), run -> new WrongTurn(run).overwritten()),
           known(by(Cause.DONE_UNUSED), run -> new WrongTurn(run).unused()),
-          // A ballot that the peer may not use, or that nobody promised.
+          // The peer may not use the ballot, or no acceptor promised it.
           line(
               breaks(Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
                   .or(by(Cause.SHARED_BALLOT, Cause.SAME_BALLOT, Cause.REFUSAL_UNHEEDED)),
               run -> new BallotOrigin(run).line()),
-          // The peer stopped, though it still owed such a request.
+          // The peer stopped although it still had to send this type of request.
           line(
               by(Cause.NO_PREPARE, Cause.GAVE_UP),
               run -> new MissingRequest(run, PrepareArgs.class, AcceptArgs.class).line()),
@@ -171,43 +172,43 @@ final class Causes {
           line(
               by(Cause.DONE_LOST, Cause.DONE_TOLD_ONCE),
               run -> new MissingRequest(run, SeqArgs.class).line()),
-          // A second proposer beside the first.
+          // A second proposer runs beside the first.
           line(by(Cause.RIVAL_PROPOSERS), run -> new WrongCondition(run).rivals()),
           line(
               breaks(Rules.ONE_VALUE_PER_BALLOT).or(by(Cause.SHARED_PROPOSAL)),
               run -> new WrongCondition(run).secondStart()),
-          // A promise that was read wrongly. Any filter on the promises would change the value.
+          // A promise was misread. Any filter on the promises would change the value.
           line(breaks(Rules.VALUE_ADOPTED), run -> new WrongCondition(run).adoption()),
-          // A refusal, or silence, that was counted as a yes.
+          // A rejection or a timeout was counted as a vote.
           known(
               breaks(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.ONE_VALUE_PER_BALLOT),
               run -> new WrongCondition(run).count()),
-          // Something that is wrong in every turn, such as a majority.
+          // A computation is wrong in every turn, such as the size of a majority.
           known(
               breaks(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.STABLE),
               run -> run.repaired(run.finding)));
 
   /**
-   * A cause that the lab knows.
+   * An entry in a ranked list of causes.
    *
-   * @param mayExplain the findings that it may explain
-   * @param proof the finding with the cause, or with its line; empty if the run proves neither
+   * @param mayExplain selects the violations that it may explain
+   * @param proof returns the violation with its cause or line; empty if the run proves neither
    */
   private record Known<R>(Predicate<Finding> mayExplain, Function<R, Optional<Finding>> proof) {}
 
   private Causes() {}
 
-  /** The finding of a run that has just stopped, with its cause if the run proves one. */
+  /** Returns a stopped run's violation, with its cause if the run proves one. */
   static Finding explain(StoppedRun run) {
     return first(OF_STOPPED_RUN, run.finding, run);
   }
 
-  /** The finding of a run that is over, with its cause or line if the run proves one. */
+  /** Returns a finished run's violation, with its cause or line if a replay proves one. */
   static Finding explain(FailedRun run) {
     return first(OF_PLAYED_RUN, run.finding, run);
   }
 
-  /** The finding of a run with too many events, most of which are this node's. */
+  /** Returns the violation for a run with too many events, most of them from this node. */
   static Finding tooLong(RunState run, BusiestNode busiest) {
     BusiestNode whole = busiest.over(run.events());
     String text = whole.text(run.name(busiest.node), run.world().length(), run.world().now());
@@ -230,7 +231,7 @@ final class Causes {
         .orElse(finding);
   }
 
-  // ---- the words of the lists
+  // ---- factories and filters for the lists
 
   private static <R> Known<R> known(
       Predicate<Finding> mayExplain, Function<R, Optional<Finding>> proof) {
@@ -243,13 +244,13 @@ final class Causes {
     return new Known<>(mayExplain, run -> proof.apply(run).map(run::told));
   }
 
-  /** A cause that only explains a run with too many events to wait longer. */
+  /** Restricts a cause to runs whose wait was cut short by too many events. */
   private static Known<StoppedRun> flooded(Known<StoppedRun> one) {
     return new Known<>(
         one.mayExplain(), run -> run.isFlooded() ? one.proof().apply(run) : Optional.empty());
   }
 
-  /** A condition with which, decided the other way, the peer did the right thing in a replay. */
+  /** A proved line: in a replay with its condition inverted, the peer behaved correctly. */
   private static Known<FailedRun> proved(
       Predicate<Finding> mayExplain, Function<FailedRun, Optional<String>> proof) {
     return new Known<>(mayExplain, run -> proof.apply(run).map(run::provedAt));
@@ -257,7 +258,7 @@ final class Causes {
 
   /**
    * A line that took part in the violation, but may be correct. That includes a condition that only
-   * starts or stops a request, since any guard on the way would do so.
+   * enables or prevents a request, because any guard on that path would do the same.
    */
   private static Known<FailedRun> line(
       Predicate<Finding> mayExplain, Function<FailedRun, Optional<String>> proof) {
@@ -265,8 +266,8 @@ final class Causes {
   }
 
   /**
-   * Findings that such a rule was broken, now or as the reason why something came too late. A lab's
-   * own law may have the same id.
+   * Selects violations of these rules, including missed deadlines that one of them caused. Excludes
+   * a lab's {@code Law}, which may have the same id.
    */
   private static Predicate<Finding> breaks(RuleEntry... rules) {
     return finding ->
@@ -276,7 +277,7 @@ final class Causes {
                 .anyMatch(rule -> rule.equals(finding.rule()) || rule.equals(finding.cause()));
   }
 
-  /** Findings for which the checks, or the first list, have told such a cause. */
+  /** Selects violations to which the checks, or the first list, gave one of these causes. */
   private static Predicate<Finding> by(Cause... causes) {
     return finding -> Stream.of(causes).anyMatch(cause -> cause.id().equals(finding.cause()));
   }
@@ -290,13 +291,13 @@ final class Causes {
     return breaks(Rules.DECIDES_AFTER_HEAL);
   }
 
-  /** An acceptor's answer. */
+  /** Selects violations in an acceptor's reply. */
   private static Predicate<Finding> vote() {
     return breaks(
         Rules.PROMISE_KEPT, Rules.PROMISE_RISES, Rules.PROMISE_HONEST, Rules.REFUSES_FRESH_BALLOT);
   }
 
-  /** A get for which a server may have applied an operation wrongly. */
+  /** Selects wrong gets that a misapplied operation could explain. */
   private static Predicate<Finding> wrongGet() {
     return breaks(StoreRules.KV_ONCE, StoreRules.KV_LINEARIZABLE)
         .and(

@@ -24,22 +24,22 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Value;
 
 /**
- * The clients' operations that a store's servers have chosen, in the order of the instances: a
- * correct server that applies them has the same value of a key as this class.
+ * Models a store's log: the client operations that the servers have chosen, in instance order. It
+ * computes the value that a correct server would have for a key.
  */
 final class ChosenOperations {
   /**
    * A write that an instance has chosen.
    *
    * @param decision the event that first reports it
-   * @param isRepeated true if an earlier instance had chosen it as well, so that it has no effect
+   * @param isRepeated true if an earlier instance also chose it, so that it has no effect
    */
   record Write(Result decision, ClientOperation operation, boolean isRepeated) {
     int seq() {
       return decision.seq();
     }
 
-    /** True if the servers agreed to put a text where a client had asked to append one. */
+    /** True if the servers agreed on a put although the client requested an append. */
     boolean isPutInstead() {
       return isAppend() && OperationMatcher.isPut(Objects.requireNonNull(decision.value()));
     }
@@ -51,21 +51,21 @@ final class ChosenOperations {
 
   private final NavigableMap<Integer, Value> decisions = new TreeMap<>();
 
-  /** By operation: the first instance that has chosen it. */
+  /** The first instance that chose each operation. */
   private final Map<ClientOperation, Integer> first = new HashMap<>();
 
-  /** The writes that a get should show. */
+  /** The writes that the get should reflect. */
   private final List<Write> writes = new ArrayList<>();
 
-  /** The operations that fit some decision. */
+  /** The operations that match some decision. */
   private final Set<ClientOperation> mentioned = new HashSet<>();
 
   private final boolean knowsValue;
 
   /**
-   * Reads a run.
+   * Builds the log from a run.
    *
-   * @param get the one that the writes are for
+   * @param get the get whose preceding writes are collected
    * @param all the clients' operations
    */
   ChosenOperations(ClientOperation get, List<ClientOperation> all, List<TraceEvent> events) {
@@ -95,8 +95,8 @@ final class ChosenOperations {
   }
 
   /**
-   * For each entry of a decision, in order, the operations that fit it. A server may propose a
-   * batch, and clients may give several operations the same ids.
+   * Returns the operations that match each entry of a decision, in order. A server may propose a
+   * batch, and a buggy client may give several operations the same ids.
    */
   private static Collection<List<ClientOperation>> operations(
       Value chosen, List<ClientOperation> all) {
@@ -113,27 +113,27 @@ final class ChosenOperations {
     return byPlace.tailMap(0).values();
   }
 
-  /** True if a decision fits it, and no earlier operation. */
+  /** True if the operation is the earliest match of some decision. */
   boolean contains(ClientOperation one) {
     return first.containsKey(one);
   }
 
-  /** True if no decision fits it, not even one that fits an earlier operation as well. */
+  /** True if no decision matches the operation, even ambiguously. */
   boolean lacks(ClientOperation one) {
     return !mentioned.contains(one);
   }
 
-  /** True if the get was chosen, and each decision on its key before that fits one operation. */
+  /** True if the get was chosen, and each earlier decision on its key matches one operation. */
   boolean knowsValue() {
     return knowsValue;
   }
 
-  /** True if the values that servers agree on show the operations of this client. */
+  /** True if any operation of this client can be recognized in the chosen values. */
   boolean shows(int client) {
     return first.keySet().stream().anyMatch(one -> one.call().peer() == client);
   }
 
-  /** The instance that has chosen an operation. */
+  /** The first instance that chose an operation. */
   int seq(ClientOperation one) {
     return Objects.requireNonNull(first.get(one));
   }
@@ -153,7 +153,7 @@ final class ChosenOperations {
     return value(place -> !writes.get(place).isRepeated());
   }
 
-  /** The value that the key should have once an instance, and all before it, have taken effect. */
+  /** The key's correct value after applying all instances up to this one. */
   String valueAfter(int seq) {
     return value(place -> writes.get(place).seq() <= seq && !writes.get(place).isRepeated());
   }
@@ -173,14 +173,14 @@ final class ChosenOperations {
   }
 
   /**
-   * The writes that a server may have left out, or let take effect again, the likeliest first: each
-   * that alone explains the value that it returned, and the first whose text the value doesn't show
-   * as often as it should.
+   * Returns the writes that a server may have skipped or applied again, likeliest first: each write
+   * that alone explains the returned value, then the first whose text occurs the wrong number of
+   * times in it.
    *
-   * @param named events of which a report tells: their writes come first
+   * @param named events that the report cites; their writes come first
    */
   List<Write> misapplied(String returned, List<Integer> named) {
-    // Writes before the last put have no effect any more.
+    // Writes before the last put no longer have an effect.
     int reset =
         IntStream.range(0, writes.size())
             .filter(place -> !writes.get(place).isAppend() && !writes.get(place).isRepeated())
@@ -205,7 +205,7 @@ final class ChosenOperations {
         .toList();
   }
 
-  /** The writes that one instance alone has chosen, and that a value shows more than once. */
+  /** The writes that were chosen only once, but occur too often in a value. */
   List<Write> shownTooOften(String value) {
     return writes.stream()
         .filter(
@@ -221,7 +221,7 @@ final class ChosenOperations {
     return write.isRepeated() ? more > 0 : more < 0;
   }
 
-  /** How far an answer is from showing a write as often as it should. */
+  /** The difference between a write's actual and correct number of occurrences in a value. */
   int error(Write write, String answer) {
     return Math.abs(tooMany(write, answer));
   }

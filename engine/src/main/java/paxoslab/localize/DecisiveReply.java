@@ -14,13 +14,14 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
- * Chooses among several replies that a law blames for a wrong request. Messages don't show which of
- * them the node acted on, so it is replayed without the replies after each.
+ * Picks one of several replies that a {@code Law} blames for a wrong request. The messages don't
+ * show which one the node acted on, so for each candidate the node is replayed without later
+ * replies.
  */
 final class DecisiveReply {
   private DecisiveReply() {}
 
-  /** The run's finding with one of these replies blamed: the earliest, unless a replay differs. */
+  /** Returns the violation with one reply blamed: the earliest that suffices, or else the first. */
   static Finding in(FailedRun run) {
     Finding finding = run.finding;
     if (!(run.index.event(finding.at()).orElse(null) instanceof TraceEvent.Send wrong)) {

@@ -13,17 +13,17 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** A run that is over, and what it broke. Each of its nodes can be played again, alone. */
+/** A finished run and its violation, with a cached replay of each node. */
 final class FailedRun {
   private final ReplayableTest test;
   final Trace trace;
   final TraceIndex index;
   final Finding finding;
 
-  /** The rule that an answer or a request broke: perhaps the cause of what came too late. */
+  /** The violated rule, or for a missed deadline the rule whose violation caused it. */
   final String rule;
 
-  /** The event at which the mistake shows. */
+  /** The event at which the violation appears. */
   final TraceEvent shows;
 
   private final RepairSearch repairs;
@@ -31,9 +31,9 @@ final class FailedRun {
   private @Nullable Optional<WrongGet> get;
 
   /**
-   * A run to be explained.
+   * Wraps a run for analysis.
    *
-   * @param finding with an event and a node at which it shows
+   * @param finding the violation, which must have an event and a node
    */
   FailedRun(ReplayableTest test, Trace trace, Finding finding, RepairSearch repairs) {
     this.test = test;
@@ -49,12 +49,12 @@ final class FailedRun {
     this.repairs = repairs;
   }
 
-  /** A finding of this run, with a change that would make the test pass. */
+  /** Adds to a violation the line at which a mutation makes the test pass, if there is one. */
   Optional<Finding> repaired(Finding found) {
     return repairs.explain(test, trace, found);
   }
 
-  /** The node that the finding accuses. */
+  /** The replay of the node that the violation blames. */
   PeerReplay peer() {
     return play(finding.peer());
   }
@@ -63,7 +63,7 @@ final class FailedRun {
     return played.computeIfAbsent(node, one -> new PeerReplay(test.recorded(trace), one));
   }
 
-  /** The get that returned what it should not; empty if the finding is about something else. */
+  /** The get with the wrong result; empty if the violation is about something else. */
   Optional<WrongGet> get() {
     if (get == null) {
       get = WrongGet.of(finding, trace);
@@ -71,23 +71,23 @@ final class FailedRun {
     return get;
   }
 
-  /** The line at which the peer began to handle what it then sent; empty for an answer. */
+  /** The first line of the turn that sent the violating message; empty for a call's result. */
   Optional<String> entry() {
     int turn = shows instanceof TraceEvent.Result ? -1 : peer().turn(shows.cause());
     return turn < 0 ? Optional.empty() : Optional.ofNullable(peer().firstLine(turn));
   }
 
-  /** Some of the run's events with one more, in their order. */
+  /** Returns the event ids with one added, in order. */
   static List<Integer> with(List<Integer> events, int event) {
     return Stream.concat(events.stream(), Stream.of(event)).sorted().distinct().toList();
   }
 
-  /** The finding with the line that led to it. */
+  /** Returns the violation with the line that led to it. */
   Finding at(String line) {
     return finding.shownBy(finding.evidence(), PeerReplay.placeOf(line));
   }
 
-  /** The same for a line that a replay has changed, with the right result. */
+  /** Like {@link #at}, for a line whose change gave the correct result in a replay. */
   Finding provedAt(String line) {
     return at(line).proved();
   }

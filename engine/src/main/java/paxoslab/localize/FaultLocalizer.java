@@ -9,21 +9,20 @@ public final class FaultLocalizer {
   private final Solution solution;
   private final RepairSearch repairs = new RepairSearch();
 
-  /** A localizer for the failures of this solution. */
   public FaultLocalizer(Solution solution) {
     this.solution = solution;
   }
 
   /**
-   * The finding with its cause or line, if replay proves one.
+   * Returns the violation with its cause or line, if a replay proves one.
    *
-   * @param finding with a node, and an event of the trace
+   * @param finding a violation with a node and an event of the trace
    */
   public Finding explain(ReplayableTest test, Trace trace, Finding finding) {
     return Causes.explain(new FailedRun(test, trace, finding, repairs));
   }
 
-  /** The finding with the line of the step that a lab's invariant blames, if one fits its clue. */
+  /** Adds the line of the step that a lab's invariant blames, if a line matches the step's clue. */
   public Finding blame(ReplayableTest test, Trace trace, Finding finding) {
     return BlamedLine.in(new FailedRun(test, trace, finding, repairs), solution);
   }

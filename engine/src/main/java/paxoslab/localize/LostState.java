@@ -27,12 +27,12 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * Finds where a peer lost the state that its wrong answer lacks. The answer itself may be given by
- * innocent code, long after the loss.
+ * Finds where a peer lost the state that its wrong reply lacks. The reply itself may come from
+ * correct code, long after the loss.
  *
- * <p>The peer is played alone up to an earlier moment, and asked there what it answered wrongly in
- * the run: first after each turn, then, within the turn that made its answer wrong, before each
- * line. Both searches halve what is left.
+ * <p>The peer is replayed alone up to an earlier point, and gets the same request there. One binary
+ * search finds the turn after which its reply is wrong, and another finds the line within that
+ * turn.
  */
 final class LostState {
   private final FailedRun run;
@@ -41,16 +41,16 @@ final class LostState {
   private final PeerReplay peer;
 
   /**
-   * Where a peer's answer became wrong.
+   * The point at which a peer's reply became wrong.
    *
-   * @param turn the place of the turn among those that it heard
+   * @param turn the index among the peer's turns
    * @param line the line that made it wrong, or null
-   * @param proved true if the answer was right in a replay that changed just that line
-   * @param cause how it lost what it lacks
-   * @param kept how long it had known that, in microseconds, if only the time made it wrong; else 0
+   * @param proved true if the reply was correct in a replay that changed only that line
+   * @param cause how the peer lost the state
+   * @param kept how long it kept the state, in microseconds, if only time made it wrong; else 0
    */
   private record Loss(int turn, @Nullable String line, boolean proved, Cause cause, long kept) {
-    /** The answer is right before this line, and wrong after it; its input may be to blame. */
+    /** The reply is correct before this line and wrong after it, but its input may be the cause. */
     static Loss by(int turn, @Nullable String line) {
       return new Loss(turn, line, false, Cause.STATE_LOST, 0);
     }
@@ -63,9 +63,11 @@ final class LostState {
     this.peer = run.peer();
   }
 
-  // ---- an answer to a request ----
+  // ---- a reply to a request ----
 
-  /** The finding with the place of the loss, if an acceptor has lost what binds it. */
+  /**
+   * Returns the violation with the point of loss, if an acceptor lost a promise or an acceptance.
+   */
   Optional<Finding> ofVote() {
     return run.shows instanceof Reply reply ? ofReply(reply).map(this::told) : Optional.empty();
   }
@@ -84,7 +86,7 @@ final class LostState {
           ? Optional.empty()
           : Optional.of(new Loss(first, bound.at(), false, Cause.STATE_UNSTORED, 0));
     }
-    // Right after all earlier turns: then it loses that while it answers, or by the time alone.
+    // If it is correct after all earlier turns, the loss is in the replying turn, or due to time.
     int turn = wrongAfter.test(last) ? PeerReplay.firstWrong(first, last, wrongAfter) : last + 1;
     if (peer.answersSo(question, peer.upTo(turn - 1), peer.heard(turn).nowMicros())) {
       return Optional.of(expired(question, first, turn));
@@ -92,20 +94,20 @@ final class LostState {
       return Optional.empty();
     }
     if (isRefusal() && isBallotOfItsOwn(turn, reply)) {
-      return Optional.empty(); // The finding says already what it had promised.
+      return Optional.empty(); // The violation already says what it had promised.
     }
     String line = peer.lineThatChanges(turn, most -> peer.answersSo(question, turn, most));
     return Optional.of(Loss.by(turn, line));
   }
 
-  /** The peer heard nothing before this turn that explains its answer: only time has passed. */
+  /** Locates a loss that no earlier stimulus explains, and that only the passage of time caused. */
   private Loss expired(Question question, int first, int turn) {
     List<LonePeer.Turn> before = peer.upTo(turn - 1);
     long from = peer.heard(turn - 1).nowMicros();
     int pause = (int) Math.min(PeerReplay.ALL, peer.heard(turn).nowMicros() - from);
     int passed =
         PeerReplay.firstWrong(0, pause, after -> peer.answersSo(question, before, from + after));
-    // The condition that looks at the time lets the acceptor answer, instead of refuse.
+    // The condition that checks the time lets the acceptor vote instead of reject.
     boolean answers = !run.rule.equals(Rules.PROMISE_HONEST.id()) && !isRefusal();
     String line =
         (answers ? new WrongCondition(run).answer() : Optional.<String>empty())
@@ -120,8 +122,8 @@ final class LostState {
   }
 
   /**
-   * True if a new peer gives the right answer after the same yes: then this yes is to blame, and
-   * not the code that answers.
+   * True if a fresh peer replies correctly after giving the same vote. Then the bug is in the
+   * handling of that vote, not in the code that gives the wrong reply.
    */
   private boolean isRightElsewhere(Reply bound, Question question) {
     Request<?> said = index.request(bound).orElseThrow().msg();
@@ -132,7 +134,7 @@ final class LostState {
     return !peer.answersSo(question, turns, 0);
   }
 
-  /** True if the peer reports what it accepted in this turn to whoever prepares a ballot next. */
+  /** True if the peer reports the proposal that it accepted in this turn to the next prepare. */
   private boolean storedAcceptance(Loss loss) {
     if (!(peer.heard(loss.turn()).stimulus() instanceof Stimulus.Deliver said)
         || !(said.request() instanceof AcceptArgs accept)) {
@@ -145,7 +147,7 @@ final class LostState {
         PeerReplay.ALL);
   }
 
-  /** The answer that binds the acceptor: the one that the finding's own contradicts. */
+  /** The acceptor's earlier reply that the violating one contradicts. */
   private Optional<Reply> binding(Reply shows) {
     return finding.marks().stream()
         .flatMap(id -> index.event(id).stream())
@@ -185,7 +187,10 @@ final class LostState {
     return Optional.empty();
   }
 
-  /** True for a promise that reports less than this accept, or its ballot with another value. */
+  /**
+   * True for a promise that reports a ballot below this accept's, or that ballot with another
+   * value.
+   */
   private static boolean hides(Record reply, Request<?> accepted) {
     int owed = Messages.ballot(accepted);
     return reply instanceof PrepareReply p
@@ -194,16 +199,16 @@ final class LostState {
             || (p.na() == owed && accepted instanceof AcceptArgs a && !a.v().equals(p.va())));
   }
 
-  // ---- an answer to status, max or min ----
+  // ---- a result of status, max or min ----
 
-  /** The finding with the place of the loss, if the peer contradicts an earlier answer. */
+  /** Returns the violation with the point of loss, if the peer contradicts an earlier result. */
   Optional<Finding> ofAnswer() {
     return run.shows instanceof Result result && binds(result)
         ? ofResult(result).map(this::told)
         : Optional.empty();
   }
 
-  /** The turn is known: its answer was right before. */
+  /** Searches only for the line. The turn is known, because the result was correct before it. */
   private Optional<Loss> ofResult(Result result) {
     int turn = peer.turn(result.cause());
     if (turn < 0 || result.isStores() || isForgotten(result)) {
@@ -226,7 +231,7 @@ final class LostState {
     if (wrong.test(0) || !wrong.test(PeerReplay.ALL)) {
       return Optional.empty();
     }
-    // To forget is right: what max() answers may not depend on it.
+    // Forgetting is correct, so blame no line in it: max() must not depend on it.
     boolean forgets =
         run.rule.equals(Rules.MAX_LAW.id())
             && peer.last(peer.upTo(turn)).stream()
@@ -235,8 +240,8 @@ final class LostState {
   }
 
   /**
-   * The turn of an earlier done that covers the instance, if the answer followed a done that
-   * doesn't: the earlier one removed it, and FORGOTTEN hid that meanwhile. Else -1.
+   * If the result followed a done that doesn't cover the instance, returns the turn of an earlier
+   * done that does; else -1. That earlier done removed the instance, and FORGOTTEN hid the loss.
    */
   private int higherDone(int turn, Result status) {
     Integer now = done(turn);
@@ -252,7 +257,7 @@ final class LostState {
             .orElse(-1);
   }
 
-  /** The instance up to which somebody is done, if a turn is about that; else null. */
+  /** The done number that a turn delivers, from the application or from a peer; else null. */
   private @Nullable Integer done(int turn) {
     Stimulus heard = peer.heard(turn).stimulus();
     return heard instanceof Stimulus.Done called
@@ -274,7 +279,7 @@ final class LostState {
                         && min.number() > result.seq());
   }
 
-  /** True if it contradicts an earlier answer to the same question. */
+  /** True if the result contradicts an earlier result of the same method. */
   private boolean binds(Result result) {
     return finding.marks().stream()
         .flatMap(id -> index.event(id).stream())
@@ -289,7 +294,7 @@ final class LostState {
             && n.number() == result.number();
   }
 
-  // ---- the words ----
+  // ---- the report's text ----
 
   private Finding told(Loss loss) {
     int began = peer.heard(loss.turn()).event();
@@ -320,7 +325,7 @@ final class LostState {
               .formatted(name, event, when);
       step = "In a replay, %s begins to reject that request at this step, %s".formatted(name, when);
     }
-    // The promise that binds the peer, its loss, and the wrong answer: nothing in between matters.
+    // Mark only the promise, its loss and the wrong reply. Nothing between them matters.
     List<Integer> marks =
         finding.marks().stream().filter(id -> id < event || id == finding.at()).toList();
     Finding told =
@@ -335,13 +340,13 @@ final class LostState {
             .because(isRefusal() ? finding.cause() : cause.id());
     told = told.blamed().isPresent() ? told.blaming(told.where()) : told;
     if (cause != Cause.STATE_EXPIRED) {
-      // Without a line of the loss, the finding keeps that of the wrong answer.
+      // If the loss has no line, the violation keeps that of the wrong reply.
       told = (loss.line() == null ? told : told.lineRanAt(event)).withAside(aside);
     }
     return loss.proved() ? told.proved() : told;
   }
 
-  /** The reply of a handler that didn't wait: in a story, a request and its reply are one step. */
+  /** The reply of a handler that didn't wait. A report shows it in one row with its request. */
   private Optional<Integer> answerTo(int delivery) {
     return index
         .answer(delivery)

@@ -23,28 +23,28 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /**
- * Finds the line at which a store's server left out an operation that had been chosen, or let one
- * take effect again. A get shows that only later, and the code that answers it is innocent.
+ * Finds the line at which a store's server skipped a chosen operation, or applied one again. A get
+ * exposes that only later, in correct code.
  *
- * <p>The server is played alone. In the turn in which it reads the decision, one of its own
- * decisions after another comes out the other way, until the get returns what it should.
+ * <p>The server is replayed alone. In the turn in which it reads the decision, its conditions are
+ * inverted one at a time, until the get returns the correct value.
  *
- * @param reads the server's questions to its peer in each turn before it answers the get.
+ * @param reads the server's status calls to its peer, in each turn before it replies to the get
  */
 record MisappliedOperation(
     TraceIndex index, WrongGet get, Write wrong, PeerReplay server, List<List<PeerCalled>> reads) {
-  /** More conditions than a turn decides. */
+  /** An upper bound on the conditions evaluated in one turn. */
   private static final int MOST_DECIDED = 1 << 16;
 
-  /** The writes that are looked at one by one for a wrong effect. */
+  /** The most writes that are checked individually for a wrong effect. */
   private static final int MOST_WRITES = 20;
 
-  /** Each line of a turn costs as much as all turns before it: of late ones none is looked at. */
+  /** The last turn whose lines are examined. Each line costs a replay of all earlier turns. */
   private static final int LATEST_TURN = 500;
 
   private static final int UNKNOWN = Integer.MAX_VALUE;
 
-  /** The finding about a get with that line, if there is one; else empty. */
+  /** Returns a wrong get's violation with that line; empty if none is found. */
   static Optional<Finding> locate(FailedRun run) {
     return run.get().flatMap(get -> locate(run, get));
   }
@@ -86,17 +86,17 @@ record MisappliedOperation(
       if (here.stream().anyMatch(this::isDecision)) {
         return misread(finding, turn);
       } else if (here.stream().anyMatch(read -> isIts(read, Fate.FORGOTTEN))) {
-        return Optional.empty(); // It was done with the instance too early.
+        return Optional.empty(); // It called done on the instance too early.
       }
       open = here.stream().anyMatch(read -> read.seq() == wrong.seq()) ? turn : open;
     }
     return open < 0 ? Optional.empty() : skipped(finding, open, reads.get(open));
   }
 
-  /** The server knew the decision, and let it have the wrong effect in a turn. */
+  /** Handles a server that read the decision in this turn, but applied it wrongly. */
   private Optional<Finding> misread(Finding finding, int turn) {
     if (get.chosen().valueAfter(wrong.seq()).equals(valueAfter(turn))) {
-      return Optional.empty(); // Its store was right then, and went wrong later.
+      return Optional.empty(); // Its store was correct then, and went wrong later.
     }
     int error = error(server.upTo(turn));
     List<Effect> before = server.last(server.upTo(turn));
@@ -107,7 +107,7 @@ record MisappliedOperation(
                 turn,
                 decidedBefore(turn),
                 turns -> error(turns) < error && PeerReplay.goesOn(server.last(turns), before));
-    // A server that never compares has no such condition.
+    // A server that never checks for duplicates has no such condition.
     boolean repeats = wrong.isRepeated() && error > 0 && error != UNKNOWN;
     return line.map(at -> misread(finding, turn, PeerReplay.placeOf(at)))
         .or(
@@ -130,7 +130,7 @@ record MisappliedOperation(
         wrong.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT);
   }
 
-  /** True if the finding's cause is about this write already: it rests on the write's decision. */
+  /** True if the violation already has a cause whose evidence includes this write's decision. */
   private boolean isTold(Finding finding) {
     return finding.cause() != null
         && finding.evidence().stream()
@@ -143,7 +143,7 @@ record MisappliedOperation(
     return StoreText.request(wrong.operation().sends().get(0).msg());
   }
 
-  /** Only one instance had chosen the write, but the server came to that decision again. */
+  /** Detects a write that was chosen once, but whose decision the server read and applied again. */
   private Optional<Finding> appliedTwice(Finding finding) {
     return IntStream.range(0, reads.size())
         .filter(turn -> reads.get(turn).stream().anyMatch(this::isDecision))
@@ -166,11 +166,11 @@ record MisappliedOperation(
     return isIts(read, Fate.CHOSEN);
   }
 
-  /** True if the server's value is wrong once it has learnt that the write was chosen. */
+  /** True if the server's value is wrong once it has learned that the write was chosen. */
   private boolean isWrongSince() {
     int turn = firstRead(wrong.seq());
     String value = turn < 0 || decisions(turn).size() > 1 ? null : valueAfter(turn);
-    // It may hold what it has proposed itself by then.
+    // The value may already include later writes that the server proposed itself.
     String right = get.chosen().valueAfter(wrong.seq());
     return value != null
         && !value.startsWith(right)
@@ -180,9 +180,7 @@ record MisappliedOperation(
             .noneMatch(text -> !text.isEmpty() && value.startsWith(text));
   }
 
-  /**
-   * The server applied the write in a turn, but with the wrong effect: no condition is to blame.
-   */
+  /** Handles a write that was applied with the wrong effect, so that no condition is to blame. */
   private Optional<Finding> miswritten(Finding finding) {
     if (wrong.isPutInstead()) {
       return putInstead(finding);
@@ -205,7 +203,7 @@ record MisappliedOperation(
                     Cause.WRITE_MISAPPLIED));
   }
 
-  /** The servers agreed on another write: the line at which one handles the request is to blame. */
+  /** Blames the request's handler, because the servers agreed on a put instead of an append. */
   private Optional<Finding> putInstead(Finding finding) {
     String text = "To execute %s, the servers agreed on a put. Then %s";
     return Optional.ofNullable(StoreChecks.answer(wrong.operation()))
@@ -221,7 +219,7 @@ record MisappliedOperation(
                     Cause.APPEND_AS_PUT));
   }
 
-  /** The line by which a turn applies a write: one that doesn't run for the get. */
+  /** The line that applies a write: the first after the read that doesn't also run for the get. */
   private Optional<String> lineOfWrite(int turn) {
     int other = firstRead(get.chosen().seq(get.get()));
     if (other <= turn || other > LATEST_TURN) {
@@ -240,7 +238,7 @@ record MisappliedOperation(
     return reads.get(turn).stream().filter(MisappliedOperation::isChosen).toList();
   }
 
-  /** The first turn in which the server learnt the decision of an instance, or -1. */
+  /** The first turn in which the server learned the decision of an instance, or -1. */
   private int firstRead(int seq) {
     return IntStream.range(0, reads.size())
         .filter(
@@ -249,7 +247,7 @@ record MisappliedOperation(
         .orElse(-1);
   }
 
-  /** The server never knew the decision, and applied a later one in a turn. */
+  /** Handles a server that never learned the decision, and applied a later one in this turn. */
   private Optional<Finding> skipped(Finding finding, int turn, List<PeerCalled> reads) {
     int error = error(server.upTo(turn));
     return error == 0 || error == UNKNOWN
@@ -274,7 +272,7 @@ record MisappliedOperation(
     return new Finding.Step(server.heard(turn).event(), text);
   }
 
-  /** The finding with a line, and the step in which that ran. */
+  /** Returns the violation with a line, and the step in which that line ran. */
   private Finding told(
       Finding finding, Finding.Step step, @Nullable String line, String text, Cause cause) {
     Finding told =
@@ -291,7 +289,7 @@ record MisappliedOperation(
     return "s" + get.answer().from();
   }
 
-  /** How far the server's store is from showing the write as often as it should. */
+  /** The number of missing or extra occurrences of the write in the server's value, or UNKNOWN. */
   private int error(List<LonePeer.Turn> turns) {
     String value = valueAfter(turns);
     return value == null ? UNKNOWN : get.chosen().error(wrong, value);
@@ -313,7 +311,7 @@ record MisappliedOperation(
     return PeerReplay.isAnswer(read, Fate.CHOSEN);
   }
 
-  /** The number of conditions that a turn decides before the server reads the instance. */
+  /** The number of conditions that a turn evaluates before the server reads the instance. */
   private int decidedBefore(int turn) {
     return PeerReplay.firstWrong(0, MOST_DECIDED, condition -> isAfterRead(condition, turn)) - 1;
   }

@@ -10,7 +10,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 
-/** Finds the condition at which a peer stopped, though it still owed others a request. */
+/** Finds the condition at which a peer stopped although it still had to send a request. */
 final class MissingRequest {
   private final Finding finding;
   private final TraceIndex index;
@@ -18,9 +18,9 @@ final class MissingRequest {
   private final List<Class<?>> owed;
 
   /**
-   * A peer that stopped too early.
+   * Prepares a search for a peer that stopped too early.
    *
-   * @param owed the kinds of request that it still owes
+   * @param owed the request types that it still has to send
    */
   MissingRequest(FailedRun run, Class<?>... owed) {
     this.finding = run.finding;
@@ -29,7 +29,7 @@ final class MissingRequest {
     this.owed = List.of(owed);
   }
 
-  /** Looks at the latest turns first: in one of them the peer could have gone on. */
+  /** Searches for the turn in which the peer could have continued, latest first. */
   Optional<String> line() {
     int latest = latest();
     int started = peer.turn(finding.at());
@@ -48,8 +48,8 @@ final class MissingRequest {
   }
 
   /**
-   * The line at which a task went on after it had waited because its request was lost, only to end
-   * there: no condition stopped it.
+   * The line at which a task resumed after pausing for a lost request, and then ended without any
+   * condition stopping it.
    */
   private Optional<String> lineAfterPause() {
     return IntStream.range(0, peer.turns())
@@ -76,7 +76,7 @@ final class MissingRequest {
         .noneMatch(e -> e instanceof Effect.SetTimer || e instanceof Effect.SendRequest);
   }
 
-  /** The turn in which the peer made such a request last. */
+  /** The last turn in which the peer sent a request of these types. */
   private int latest() {
     return index
         .before(finding.at() + 1, Send.class)
@@ -86,7 +86,7 @@ final class MissingRequest {
         .orElse(peer.turns());
   }
 
-  /** True if a task of the peer may continue in this turn: an answer came, or time has passed. */
+  /** True if a task of the peer may resume in this turn, after a reply, a timeout or a timer. */
   private boolean goesOn(int turn) {
     return index
         .event(peer.heard(turn).event())

@@ -18,11 +18,11 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Tells that a lab's server took an operation for another one, which it had answered before. Proved
- * by the server alone: it answers otherwise if the operation has a new number.
+ * Detects a lab's server that mistook an operation for one that it had already answered. The proof
+ * is a replay of the server, which replies differently if the operation has a new opId.
  */
 final class MistakenOperation {
-  /** The part of a request that numbers its client's operation. */
+  /** The request field that numbers a client's operations. */
   private static final String NUMBER = "opId";
 
   /** No operation of a run has this number. */
@@ -38,7 +38,7 @@ final class MistakenOperation {
     this.request = request;
   }
 
-  /** The finding about a wrong answer, with the operation that it was meant for. */
+  /** Returns a wrong result's violation, with the operation that the reply belonged to. */
   static Optional<Finding> explain(FailedRun run) {
     List<ClientOperation> all = ClientLog.of(run.trace.events());
     return all.stream()

@@ -22,24 +22,26 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /**
- * Plays one peer of a run alone, up to any turn or line, and asks it there. It is a pure function
- * of what it hears, so it answers as it would have answered in the run.
+ * Replays one peer of a run in isolation, up to any turn or line, and queries it there. A peer is a
+ * pure function of its stimuli, so it replies as it would have in the run.
  */
 final class PeerReplay {
-  /** Names no request of the run, and is more lines than a turn has. */
+  /** A delivery id that no run uses, and a line limit that no turn reaches. */
   static final int ALL = Integer.MAX_VALUE;
 
-  /** The conditions of a turn that are tried. */
+  /** The most conditions that are tried in one turn. */
   static final int MOST_CONDITIONS = 40;
 
-  /** The lines of a turn that are looked at one by one. */
+  /** The most lines that are examined individually in one turn. */
   private static final int MOST_LINES = 200;
 
   private final ReplayableRun run;
   private final int peer;
   private final List<RecordedStimulus> heard;
 
-  /** A request, and the answer to look for: mostly the wrong one that the peer gave in the run. */
+  /**
+   * A probe request and the reply to look for, usually the wrong one that the peer gave in the run.
+   */
   record Question(Request<?> request, Predicate<Record> answer) {}
 
   PeerReplay(ReplayableRun run, int peer) {
@@ -56,7 +58,7 @@ final class PeerReplay {
     return heard.get(turn);
   }
 
-  /** The place of an event among the turns, or -1. */
+  /** The index of the turn that an event began, or -1. */
   int turn(int event) {
     return IntStream.range(0, heard.size())
         .filter(i -> event != TraceEvent.NONE && heard.get(i).event() == event)
@@ -64,7 +66,9 @@ final class PeerReplay {
         .orElse(-1);
   }
 
-  /** True if the peer answers so after a turn, or after so many lines of it. */
+  /**
+   * True if the peer gives the expected reply after running at most {@code mostLines} of a turn.
+   */
   boolean answersSo(Question question, int turn, int mostLines) {
     return answersSo(question, upTo(turn, mostLines), heard.get(turn).nowMicros());
   }
@@ -80,9 +84,7 @@ final class PeerReplay {
                     && question.answer().test(reply.reply()));
   }
 
-  /**
-   * The first step after which the answer is wrong, between one that is right and one that is not.
-   */
+  /** Finds by binary search the first wrong step between a correct step and a wrong one. */
   static int firstWrong(int right, int wrong, IntPredicate isWrong) {
     int low = right;
     int high = wrong;
@@ -95,7 +97,7 @@ final class PeerReplay {
     return high;
   }
 
-  /** The line of a turn after which the answer is wrong; null if none is known. */
+  /** The line of a turn after which the reply is wrong; null if none is known. */
   @Nullable String lineThatChanges(int turn, IntPredicate isWrongAfter) {
     int lines = 1;
     while (lines < ALL / 2 && lineAfter(turn, lines) != null) {
@@ -109,26 +111,26 @@ final class PeerReplay {
     return lineAfter(turn, 0);
   }
 
-  /** The line at which a task goes on that had waited, perhaps in a method that only waits. */
+  /** The line at which a task resumes after waiting, skipping a helper method that only waits. */
   @Nullable String lineAfterWait(int turn) {
     String first = lineAfter(turn, 0);
     String next = lineAfter(turn, 1);
     return next == null || methodOf(first).equals(methodOf(next)) ? first : next;
   }
 
-  /** The lines of a turn in their order, as far as they are worth a look. */
+  /** The lines of a turn in execution order, up to {@link #MOST_LINES}. */
   List<String> lines(int turn) {
     return eachLine(turn).toList();
   }
 
-  /** The same for a reader that may stop early: each line costs a rehearsal. */
+  /** Like {@link #lines}, but lazy, because each line costs a replay. */
   Stream<String> eachLine(int turn) {
     return IntStream.range(0, MOST_LINES)
         .mapToObj(lines -> lineAfter(turn, lines))
         .takeWhile(Objects::nonNull);
   }
 
-  /** The line that comes after so many others in a turn; null if the turn has no more. */
+  /** The line that runs after {@code lines} others in a turn; null if the turn has no more. */
   private @Nullable String lineAfter(int turn, int lines) {
     return last(upTo(turn, lines)).stream()
         .filter(Effect.Stopped.class::isInstance)
@@ -137,7 +139,7 @@ final class PeerReplay {
         .orElse(null);
   }
 
-  /** All turns up to this one; the caller's own to change. */
+  /** Returns a new, mutable list of all turns up to this one. */
   List<LonePeer.Turn> upTo(int turn) {
     List<LonePeer.Turn> turns = new ArrayList<>();
     for (RecordedStimulus told : heard.subList(0, turn + 1)) {
@@ -146,17 +148,17 @@ final class PeerReplay {
     return turns;
   }
 
-  /** All turns up to this one, of which only so many lines run. */
+  /** All turns up to this one, which stops after {@code mostLines} lines. */
   List<LonePeer.Turn> upTo(int turn, int mostLines) {
     return upTo(turn, turn, mostLines);
   }
 
-  /** All turns up to the last, with only so many lines of one of them. */
+  /** All turns up to {@code last}, with {@code turn} stopped after {@code mostLines} lines. */
   List<LonePeer.Turn> upTo(int last, int turn, int mostLines) {
     return mostLines == ALL ? upTo(last) : changed(new Stimulus.StopAfter(mostLines), turn, last);
   }
 
-  /** All turns up to the last, with a stimulus that changes how one of them goes. */
+  /** All turns up to {@code last}, with a stimulus inserted that changes how {@code turn} runs. */
   List<LonePeer.Turn> changed(Stimulus change, int turn, int last) {
     List<LonePeer.Turn> turns = upTo(last);
     turns.add(turn, new LonePeer.Turn(heard.get(turn).nowMicros(), change));
@@ -164,18 +166,15 @@ final class PeerReplay {
   }
 
   /**
-   * A turn that has gone otherwise at one place of the student's code.
+   * A replay with one change to the student's code in one turn.
    *
-   * @param turns all that was played
-   * @param effects those of this turn and of all later ones
-   * @param here the place
+   * @param turns all replayed turns
+   * @param effects the effects of the changed turn and all later ones
+   * @param here the location of the change
    */
   record Trial(List<LonePeer.Turn> turns, List<Effect> effects, Effect.Located here) {}
 
-  /**
-   * Lets one condition of a turn after another come out the other way, and plays on to the last
-   * turn each time.
-   */
+  /** Inverts each condition of a turn, one at a time, and replays to the last turn each time. */
   Stream<Trial> conditions(int turn, int last) {
     return trials(Stimulus.Invert::new, 0, turn, last);
   }
@@ -187,7 +186,7 @@ final class PeerReplay {
         .flatMap(Optional::stream);
   }
 
-  /** Empty if the turn has no such place. */
+  /** Returns empty if the turn has no such place to change. */
   private Optional<Trial> trial(List<LonePeer.Turn> turns, int turn) {
     List<Effect> effects = effectsFrom(turn, turns);
     return effects.stream()
@@ -197,10 +196,9 @@ final class PeerReplay {
   }
 
   /**
-   * The value that a store's server has for a key after some turns, as it tells a client; null if
-   * it tells none.
+   * The value that a store's server returns for a key after these turns; null if it returns none.
    *
-   * @param decisions what the others have chosen by then, by instance
+   * @param decisions the values that the other peers have chosen by then, by instance
    */
   @Nullable String valueOf(String key, List<LonePeer.Turn> turns, Map<Integer, Value> decisions) {
     List<AgreeingPeers> world = new ArrayList<>();
@@ -222,10 +220,10 @@ final class PeerReplay {
   }
 
   /**
-   * The line of the first decision of a turn after which the peer goes right, if it comes out the
-   * other way. A method's answer is tried before the conditions that use it.
+   * The line of a turn's first boolean result or condition whose inversion makes the peer correct.
+   * Method results are tried before the conditions that use them.
    *
-   * @param right whether the peer is right after these turns, the last of which has gone otherwise
+   * @param right tests whether the peer is correct after these turns, the last of which is changed
    */
   Optional<String> firstDecision(int turn, Predicate<List<LonePeer.Turn>> right) {
     return helping(Stimulus.Deny::new, turn, 0, right)
@@ -234,15 +232,16 @@ final class PeerReplay {
         .or(() -> firstCondition(turn, right));
   }
 
-  /** As {@link #firstDecision}, of the conditions alone. */
+  /** Like {@link #firstDecision}, but tries only conditions. */
   private Optional<String> firstCondition(int turn, Predicate<List<LonePeer.Turn>> right) {
     return helping(Stimulus.Invert::new, turn, 0, right).findFirst().map(Effect.Located::at);
   }
 
   /**
-   * As {@link #firstDecision}, but of the innermost method: one that calls it decides about more.
+   * Like {@link #firstDecision}, but prefers the innermost method, whose conditions are the most
+   * specific.
    *
-   * @param skipped the conditions of the turn that come too early to matter
+   * @param skipped the number of the turn's conditions that come too early to matter
    */
   Optional<String> innermostDecision(int turn, int skipped, Predicate<List<LonePeer.Turn>> right) {
     return helping(Stimulus.Deny::new, turn, 0, right)
@@ -263,21 +262,19 @@ final class PeerReplay {
         .map(Trial::here);
   }
 
-  /** True if a server still calls its peer as it did before: whatever else is wrong, that isn't. */
+  /** True if a server still makes all the calls to its peer that it made before the change. */
   static boolean goesOn(List<Effect> effects, List<Effect> before) {
     return before.stream().filter(Effect.PeerCalled.class::isInstance).allMatch(effects::contains);
   }
 
-  /**
-   * The effects of all turns from one to another, if the peer hears something else in the first.
-   */
+  /** The effects of a range of turns, with the first turn's stimulus replaced. */
   List<Effect> hearing(Stimulus other, int from, int to) {
     List<LonePeer.Turn> turns = upTo(to);
     turns.set(from, new LonePeer.Turn(heard.get(from).nowMicros(), other));
     return effectsFrom(from, turns);
   }
 
-  /** The effects of each of some turns, up to the first in which the peer's code fails. */
+  /** The effects of each turn, up to the first in which the peer's code fails. */
   List<List<Effect>> untilFault(List<LonePeer.Turn> turns) {
     return run.playAlone(peer, past -> turns.stream().takeWhile(any -> !failed(past)).iterator());
   }
@@ -294,7 +291,7 @@ final class PeerReplay {
         .toList();
   }
 
-  /** The effects at the end of the pauses that a peer makes in a turn that has gone otherwise. */
+  /** Fires the timers that the peer set in a trial, and returns the effects of the last. */
   List<Effect> afterPauses(Trial trial) {
     List<LonePeer.Turn> turns = new ArrayList<>(trial.turns());
     long now = turns.get(turns.size() - 1).nowMicros();
@@ -306,7 +303,7 @@ final class PeerReplay {
     return last(turns);
   }
 
-  /** The effects of a turn, with each line that computes a number. */
+  /** The effects of a turn, including the location of each line that computes this number. */
   List<Effect> seeking(int number, int turn) {
     return last(changed(new Stimulus.Seek(number), turn, turn));
   }
@@ -316,18 +313,15 @@ final class PeerReplay {
     return run.playAlone(peer, turns);
   }
 
-  /**
-   * The questions that a store's server asked its peer about the status of instances, in each turn
-   * up to this one.
-   */
+  /** The status calls that a store's server made to its peer, in each turn up to this one. */
   List<List<Effect.PeerCalled>> reads(int last) {
     List<LonePeer.Turn> turns = upTo(last);
     turns.add(1, new LonePeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
-    // Each turn has moved by the one that was added.
+    // The inserted turn shifts all others by one.
     return effects(turns).stream().skip(1).map(PeerReplay::readsIn).toList();
   }
 
-  /** The line at which a store's server learnt its last decision. */
+  /** The line at which a store's server learned its last decision. */
   Optional<String> lineOfDecision() {
     return reads(turns() - 1).stream()
         .flatMap(List::stream)
@@ -343,7 +337,7 @@ final class PeerReplay {
         .toList();
   }
 
-  /** True if the peer answered so. */
+  /** True if the status call returned this fate. */
   static boolean isAnswer(Effect.PeerCalled read, Fate fate) {
     return new Value.Text(fate.name()).equals(read.value());
   }
@@ -355,11 +349,11 @@ final class PeerReplay {
   }
 
   /**
-   * Lets one condition of a turn after another come out the other way. Returns the last with which
-   * the peer goes right.
+   * Inverts each condition of a turn, one at a time, and returns the line of the last one that
+   * makes the peer correct.
    *
-   * @param place what a condition must have in common with the turn's first: its method, or that by
-   *     which the lab entered the student's code
+   * @param place the frame whose method a condition must share with the turn's first condition: the
+   *     innermost, or the one through which the simulator entered the student's code
    */
   Optional<String> search(
       int turn,
@@ -378,7 +372,7 @@ final class PeerReplay {
     return methodOf(place.apply(trial.here()));
   }
 
-  /** Such as {@code PaxosPeer.java:41}, without the method. */
+  /** Strips the method from a location, leaving for example {@code PaxosPeer.java:41}. */
   static String placeOf(String line) {
     return line.replaceFirst(".*, ", "");
   }
@@ -387,7 +381,7 @@ final class PeerReplay {
     return String.valueOf(line).replaceFirst(", .*", "");
   }
 
-  /** True if the peer sends a request of such a kind. */
+  /** True if the peer sends a request of one of these types. */
   static boolean sends(List<Class<?>> owed, List<Effect> effects) {
     return effects.stream()
         .anyMatch(

@@ -22,16 +22,16 @@ import paxoslab.wire.Value;
 
 /**
  * Finds the line at which a restarted peer reads the record of a vote or done number that it has
- * lost. If the record holds what was lost, that line is likelier to be wrong than the write.
+ * lost. If the record holds the lost data, the read is more likely to be wrong than the write.
  *
- * <p>A trace has no reads. So the replay gives the record another type, and the line that reads it
- * fails.
+ * <p>A trace doesn't record reads, so the replay changes the record's type to make the reading line
+ * fail.
  */
 record RecordReader(FailedRun run) {
-  /** The finding with that line; empty if the record lacks what was lost, or isn't read. */
+  /** Returns the violation with that line; empty if the record lacks the data, or isn't read. */
   Optional<Finding> explain() {
     PeerReplay peer = run.peer();
-    // A missed deadline may show before the restart.
+    // A missed deadline's event may precede the restart.
     int end = run.finding.evidence().stream().reduce(run.finding.at(), Math::max);
     int last = peer.turnBefore(end + 1);
     int restart =
@@ -51,7 +51,7 @@ record RecordReader(FailedRun run) {
         .flatMap(name -> read(name, back, restart, last));
   }
 
-  /** The accused peer's events of the proof that came before a turn. */
+  /** The blamed peer's evidence events before a turn. */
   private <T extends TraceEvent> Stream<T> evidence(Class<T> type, int turn) {
     return run.index
         .before(run.peer().heard(turn).event(), type)

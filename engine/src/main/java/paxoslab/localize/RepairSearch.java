@@ -14,34 +14,34 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
 /**
- * Finds the line at which one change makes a failed lesson pass, such as the one that computes a
+ * Finds a line at which one mutation makes a failed test pass, such as the line that computes a
  * majority.
  *
- * <p>The lesson is played again and again. Each time its peers take another step of their code
- * otherwise: a condition comes out the other way, a number is one more or one less, or a call is
- * left out. Several steps may help, such as one that makes peers ask for too many votes; so the
- * other lessons of the topic must pass as well.
+ * <p>The test is rerun many times, each with a different step of the peers' code mutated: a
+ * condition is inverted, a number is changed by one, or a call is skipped. Several mutations may
+ * help, such as one that makes peers demand too many votes, so the topic's other tests must pass as
+ * well.
  */
 final class RepairSearch {
-  /** A longer run is not played so often. */
+  /** The most events in a run that is searched. Longer runs cost too much to repeat. */
   private static final int LONGEST = 1_500;
 
-  /** A lesson that passes may go on for longer than one that fails. */
+  /** Extra events allowed, because a passing run may be longer than a failing one. */
   private static final int MORE_EVENTS = 1_000;
 
-  /** No step has this number. */
+  /** A step number that mutates nothing. */
   private static final int UNCHANGED = -1;
 
-  /** If more lines help, nothing tells which of them is wrong. */
+  /** If more lines than this help, the search can't say which is wrong. */
   private static final int MOST_LINES = 2;
 
-  /** By bug: the steps at which a change helps, with their lines. */
+  /** For each bug, the steps whose mutation helps, with their lines. */
   private final Map<List<String>, Map<Integer, String>> known = new HashMap<>();
 
-  /** The events that all trials for a solution may still have: they take a second or two. */
+  /** The remaining event budget for all trials of a solution, worth a second or two in total. */
   private long left = 100_000;
 
-  /** The finding with that line, if there is one. */
+  /** Returns the violation with that line, if there is one. */
   Optional<Finding> explain(ReplayableTest test, Trace trace, Finding finding) {
     List<String> mistake = BugKey.of(finding);
     int events = trace.length();
@@ -54,7 +54,7 @@ final class RepairSearch {
     if (lines.isEmpty()) {
       return Optional.empty();
     }
-    // Of two, the one that the peers come to later is nearer to what goes wrong.
+    // Of two lines, the one that runs later is closer to the failure.
     String line = lines.get(lines.size() - 1);
     if (!searches && !passes(test, steps, line)) {
       // The line was found in another test. It still groups this failure with that one.
@@ -89,13 +89,13 @@ final class RepairSearch {
     return left <= 0 || lines > MOST_LINES ? Map.of() : helping;
   }
 
-  /** True for a lesson that passes without the change, or that fails by the same mistake. */
+  /** True for a test that passes without a mutation, or that violates the same rule. */
   private boolean concerns(ReplayableTest test, String rule) {
     Outcome run = play(test, 3 * MORE_EVENTS, UNCHANGED);
     return run.violated() == null ? run.events() < 3 * MORE_EVENTS : run.violated().equals(rule);
   }
 
-  /** The steps that the peers take in the lesson, with their lines. */
+  /** The mutable steps that the peers execute in the test, with their lines. */
   private Map<Integer, String> steps(ReplayableTest test) {
     Map<Integer, String> steps = new LinkedHashMap<>();
     for (int peer = 0; peer < test.peers(); peer++) {
@@ -113,7 +113,7 @@ final class RepairSearch {
     return steps;
   }
 
-  /** Those of some steps of which each, taken otherwise, makes a lesson pass. */
+  /** Selects the steps whose mutation alone makes a test pass. */
   private Map<Integer, String> helping(
       ReplayableTest test, int mostEvents, Map<Integer, String> steps) {
     Map<Integer, String> helping = new LinkedHashMap<>();

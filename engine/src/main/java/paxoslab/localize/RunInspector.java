@@ -11,13 +11,13 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Finds the cause of a liveness failure while the run's nodes still exist, so their tasks show
+ * Finds the cause of a liveness failure while the run's nodes still exist, so that their tasks show
  * where they wait.
  */
 public final class RunInspector {
   private final RunState state;
 
-  /** Inspects a run that is paused, with the events and findings that it has so far. */
+  /** Inspects a paused run, with its events and violations so far. */
   public RunInspector(
       Header header,
       List<TraceEvent> events,
@@ -27,13 +27,13 @@ public final class RunInspector {
     this.state = new RunState(header, events, findings, hosts, world);
   }
 
-  /** A failed expectation, with its cause if the run shows one. */
+  /** Returns a failed expectation, with its cause if the run shows one. */
   public Finding explain(Finding failed) {
     return explain(failed, TraceEvent.NONE, TraceEvent.NONE, TraceEvent.NONE);
   }
 
   /**
-   * A missed deadline, with its cause if the run shows one.
+   * Returns a missed deadline, with its cause if the run shows one.
    *
    * @param instance the instance that the test waited for, or NONE
    * @param node the node that it waited for, or NONE
@@ -44,7 +44,7 @@ public final class RunInspector {
     if (!found.rule().equals(LabRules.PROGRESS.id()) || !found.evidence().isEmpty()) {
       return found;
     }
-    // Other clients may wait too, so the proof needs the call that is meant.
+    // Other clients may wait too, so the evidence must identify this client's call.
     return state.events().stream()
         .filter(event -> event instanceof TraceEvent.Call && event.peer() == node)
         .reduce((earlier, later) -> later)
@@ -57,12 +57,12 @@ public final class RunInspector {
     return Causes.tooLong(state, BusiestNode.in(state.events()));
   }
 
-  /** The violation of a run in which too many tasks wait, with the node that caused them. */
+  /** The violation of a run in which too many tasks wait, blaming the node that caused them. */
   public Finding tooManyTasks(Finding full) {
     return TaskLimit.explain(full, state);
   }
 
-  /** A handler that waits for a future that nobody will complete. */
+  /** Detects a handler that waits for a future that nothing will complete. */
   public Optional<Finding> deadlock() {
     return state.stuck().filter(stuck -> stuck.rule().equals(HostRules.HANDLER_DEADLOCK.id()));
   }

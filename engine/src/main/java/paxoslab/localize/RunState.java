@@ -15,14 +15,14 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
-/** A paused run: its events and findings so far, and its nodes. */
+/** A paused run: its events and violations so far, and its nodes. */
 record RunState(
     Header header, List<TraceEvent> events, List<Finding> findings, List<Host> hosts, World world) {
   String name(int node) {
     return header.nodes().get(node).name();
   }
 
-  /** A finding about a node, at the latest event. */
+  /** Creates a violation for a node, at the latest event. */
   Finding finding(RuleEntry rule, String text, int node, @Nullable String line) {
     return Finding.of(rule, text).at(world.latestEvent(), node).shownBy(List.of(), line);
   }
@@ -35,7 +35,7 @@ record RunState(
         world.now());
   }
 
-  /** A task that waits for what its own peer will never complete. */
+  /** Detects a task that waits for something that its own peer will never complete. */
   Optional<Finding> stuck() {
     return tasks()
         .certain()
@@ -57,7 +57,7 @@ record RunState(
         .orElse(null);
   }
 
-  /** A finding about a busy node, at the request that it repeats without a pause, if any. */
+  /** Points a busy node's violation to the request that it repeats without a pause, if any. */
   Finding withLoop(Finding finding, BusiestNode crowd) {
     return world
         .loops

@@ -33,14 +33,14 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
- * A run that has just stopped, because something came too late or was too much. Its nodes are still
- * there, and their tasks show at which lines they wait.
+ * Examines a run that has just stopped at a deadline or a limit. Its nodes still exist, so their
+ * tasks show at which lines they wait.
  */
 final class StoppedRun {
-  /** The number of lines to name where tasks wait. */
+  /** The most lines with waiting tasks that a report names. */
   private static final int MOST_LINES = 2;
 
-  /** The rules that are broken where requests pile up at a server. */
+  /** The rules that are violated when requests pile up at a server. */
   private static final Set<String> PILING_UP =
       Set.of(
           StoreRules.KV_PROGRESS.id(),
@@ -53,17 +53,17 @@ final class StoppedRun {
   final Finding finding;
   final List<TraceEvent> events;
 
-  /** The instance that is waited for, or NONE. */
+  /** The instance that the test waited for, or NONE. */
   final int instance;
 
-  /** The node that is waited for, or NONE. */
+  /** The node that the test waited for, or NONE. */
   final int node;
 
   final RunState state;
 
   private final StuckTasks tasks;
 
-  /** The event at which the waiting began, if the run had too many since to wait longer. */
+  /** The event at which the wait began, if too many events cut it short; else NONE. */
   private final int floodedSince;
 
   private @Nullable InstanceLog log;
@@ -105,30 +105,36 @@ final class StoppedRun {
 
   // ---- causes that need the nodes
 
-  /** The node that fills the run with events that are no messages. */
+  /** The node that floods the run with timer events instead of messages. */
   Optional<BusiestNode> idleCrowd() {
     return Optional.of(BusiestNode.in(events.subList(floodedSince, events.size())))
         .filter(crowd -> !crowd.sends());
   }
 
-  /** The node that holds up the client. A scripted server is silent, but has no waiting handler. */
+  /**
+   * Finds the node that stalls the client. A scripted server is silent, but has no waiting handler.
+   */
   Optional<Diagnosis> stalled() {
     return StalledOperation.in(events, node, header())
         .filter(why -> !SILENT.contains(why.cause()) || !waiting(why).isEmpty())
         .map(why -> retriesAfterAWait(why) ? why.withoutLine() : why);
   }
 
-  /** In part B, RETRY only says that a wait had no result, so the line of that wait says more. */
+  /**
+   * In part B, RETRY only means that a wait had no result, so the line of that wait is more useful.
+   */
   private boolean retriesAfterAWait(Diagnosis why) {
     return finding.rule().equals(StoreRules.KV_PROGRESS.id())
         && why.cause() == Cause.SERVER_REFUSES
         && !waiting(why).isEmpty();
   }
 
-  /** The lines at which most tasks wait, or the client that nobody keeps waiting. */
+  /**
+   * Points to the line at which most tasks wait, or to the client if no server keeps it waiting.
+   */
   Optional<Finding> waiting() {
     List<WaitingTask> handlers = waiting(WaitingTask::handler);
-    // If the client gets all its answers, the handlers that wait just now are ordinary work.
+    // If the client gets all its replies, the handlers that are waiting now are doing normal work.
     boolean served =
         node != TraceEvent.NONE && (handlers.isEmpty() || LastAttempts.allAnswered(events, node));
     String line = served ? state.waitsAt(node) : null;
@@ -141,7 +147,7 @@ final class StoppedRun {
                 .shownBy(lastTry(events, node), line));
   }
 
-  /** The line at which most tasks wait. */
+  /** Points to the line at which most tasks wait. */
   Optional<Finding> mostWait() {
     return mostWait(waiting(task -> true));
   }
@@ -165,7 +171,7 @@ final class StoppedRun {
     return state.hosts().stream().flatMap(host -> host.waiting().stream()).filter(which).toList();
   }
 
-  /** The lines at which tasks wait, each with their number, the most first. */
+  /** The lines at which tasks wait, with their task counts, highest first. */
   private static Stream<Map.Entry<String, Integer>> lines(Stream<WaitingTask> tasks) {
     Map<String, Integer> lines = new LinkedHashMap<>();
     tasks
@@ -179,9 +185,7 @@ final class StoppedRun {
     return lines.entrySet().stream().sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()));
   }
 
-  /**
-   * A client's operation, the last reply that it got, its last request, and what became of that.
-   */
+  /** The ids of a client's last call, last reply, last request, and that request's fate. */
   static List<Integer> lastTry(List<TraceEvent> events, int client) {
     Optional<TraceEvent> call =
         last(events, e -> e instanceof TraceEvent.Call && e.peer() == client);
@@ -205,11 +209,11 @@ final class StoppedRun {
     return events.stream().filter(which).reduce((earlier, later) -> later);
   }
 
-  // ---- causes that were noticed before
+  // ---- causes that the checks reported earlier
 
   /**
-   * A wrong answer of min, if a peer has forgotten what others need. Only the first wrong answer is
-   * reported, and it may be about earlier instances.
+   * Finds an earlier wrong min(), if a peer has forgotten an instance that others need. Only the
+   * first wrong result is recorded, and it may concern earlier instances.
    */
   Optional<Finding> forgotten() {
     boolean isForgotten =
@@ -219,7 +223,7 @@ final class StoppedRun {
     return noticed(Rules.MIN_BOUND, any -> isForgotten);
   }
 
-  /** Advice about a request for the same instance. */
+  /** Finds an earlier warning about a request for the same instance. */
   Optional<Finding> advised(RuleEntry rule) {
     RunIndex index = new RunIndex(events);
     return noticed(
@@ -232,7 +236,10 @@ final class StoppedRun {
                 .isPresent());
   }
 
-  /** The cause comes first: it is what to fix. */
+  /**
+   * Combines an earlier finding with this one. The earlier one is the bug to fix, so it comes
+   * first.
+   */
   private Optional<Finding> noticed(RuleEntry rule, Predicate<Finding> concerns) {
     return state.findings().stream()
         .filter(noticed -> noticed.rule().equals(rule.id()))
@@ -253,13 +260,13 @@ final class StoppedRun {
 
   // ---- causes that the events prove
 
-  /** A mistake that a proposer makes in each of its rounds. */
+  /** Applies a detector for a bug that affects each round of a proposer. */
   Optional<Diagnosis> eachRound(Function<FailedRounds, Optional<Diagnosis>> mistake) {
     return FailedRounds.in(log(), mistake);
   }
 
   /**
-   * Messages without end, since the waiting began, unless they serve a client that keeps asking.
+   * Detects a flood of messages since the wait began, unless they serve a client that keeps asking.
    */
   Optional<Diagnosis> flood() {
     if (node >= peers() && LastAttempts.allAnswered(events, node)) {
@@ -274,7 +281,7 @@ final class StoppedRun {
         this::name);
   }
 
-  /** The news of done that a peer still needs. */
+  /** Explains which done number a peer still needs. */
   Optional<Diagnosis> doneNews() {
     List<String> names = Stream.iterate(0, i -> i + 1).limit(peers()).map(this::name).toList();
     return node == TraceEvent.NONE
@@ -283,18 +290,18 @@ final class StoppedRun {
             new DonePropagation(events, names, state.world().now()).missingAt(node, instance));
   }
 
-  /** The finding with this cause. */
+  /** Returns the violation with this diagnosis. */
   Finding told(Diagnosis why) {
-    // Where no line is to blame, those at which they wait show best why a server is slow.
+    // If no line is to blame, the lines at which its handlers wait best show why a server is slow.
     List<Map.Entry<String, Integer>> lines =
         PILING_UP.contains(finding.rule()) && why.where() == null ? waiting(why) : List.of();
     List<Integer> proof = why.evidence();
-    // A client waits where it has chosen whom to ask; the request may have been made elsewhere.
+    // A client waits where it chose the server; the request may have been built elsewhere.
     boolean byClient = why.cause() == Cause.REQUESTS_LOST || why.cause() == Cause.CLIENT_IDLE;
     String client = byClient ? state.waitsAt(why.peer()) : null;
     String pause = why.cause() == Cause.DUEL ? pause() : null;
     String line = client != null ? client : pause != null ? pause : why.where();
-    // Of a flood, the lesson has counted the messages itself.
+    // For a flood, the test's own text already counts the messages.
     boolean counted = why.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
     Finding told =
         (counted
@@ -313,7 +320,7 @@ final class StoppedRun {
     return why.headline().isEmpty() ? told : told.headed(why.headline());
   }
 
-  /** The finding with a task that has waited for long, if there is one. */
+  /** Returns the violation, mentioning a task that has waited for a long time, if there is one. */
   Finding suspected() {
     return finding.saying(finding.text() + tasks.suspect(peer -> true));
   }
@@ -326,7 +333,7 @@ final class StoppedRun {
         .orElse(null);
   }
 
-  /** The lines at which a node's handlers wait. Its other tasks may wait as they should. */
+  /** The lines at which a node's handlers wait. Its other tasks may be waiting legitimately. */
   private List<Map.Entry<String, Integer>> waiting(Diagnosis why) {
     List<WaitingTask> all = state.hosts().get(why.peer()).waiting();
     return lines(all.stream().filter(WaitingTask::handler)).limit(MOST_LINES).toList();

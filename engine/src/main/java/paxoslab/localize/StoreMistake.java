@@ -23,8 +23,8 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * Finds the line that led to a wrong answer of a store. The one that gave the answer may be
- * innocent: the client, or the server, is played alone until it goes right.
+ * Finds the line that led to a store's wrong result. The line that returned the result may be
+ * correct, so the client or the server is replayed alone with changes until it behaves correctly.
  */
 final class StoreMistake {
   private final FailedRun run;
@@ -37,11 +37,11 @@ final class StoreMistake {
     this.index = run.index;
   }
 
-  // ---- an answer that no server gave ----
+  // ---- a result that no server gave ----
 
   /**
-   * The last condition that could have kept a client asking; else the last line before its method
-   * returned.
+   * Blames the last condition that could have kept a client retrying, or else the last line before
+   * its method returned.
    */
   Optional<Finding> byClient() {
     PeerReplay client = run.peer();
@@ -65,7 +65,7 @@ final class StoreMistake {
     return effect instanceof Effect.Completed || effect instanceof Effect.Fault;
   }
 
-  // ---- a server's DONE without reason ----
+  // ---- a server's unjustified DONE ----
 
   Optional<Finding> unearned() {
     return finding.marks().stream()
@@ -77,8 +77,8 @@ final class StoreMistake {
   }
 
   /**
-   * The first decision without which a server would not have said DONE. That proves no cause: a
-   * correct check for duplicates decides wrongly if its table is wrong.
+   * The first condition whose inversion keeps a server from replying DONE. That proves no cause,
+   * because a correct duplicate check also decides wrongly if its table is wrong.
    */
   private Optional<String> lineOf(Reply reply) {
     PeerReplay server = run.play(reply.from());
@@ -104,8 +104,8 @@ final class StoreMistake {
   }
 
   /**
-   * The finding with an operation that a server acknowledged though no instance has chosen it: the
-   * get itself, or the last write that it doesn't show.
+   * Detects an operation that a server acknowledged although no instance chose it: the get itself,
+   * or the last write that the get doesn't reflect.
    */
   Optional<Finding> unchosen() {
     return run.get().flatMap(this::unchosen);

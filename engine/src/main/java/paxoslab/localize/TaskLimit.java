@@ -27,14 +27,14 @@ import paxoslab.wire.Messages;
 
 /**
  * Explains a run in which too many tasks wait. All nodes share that limit, so the node that reaches
- * it need not be the one that filled it.
+ * it need not be the one that used it up.
  */
 final class TaskLimit {
   private static final String FULL = "too many tasks wait at the same time for the simulator; ";
 
   private TaskLimit() {}
 
-  /** The finding about the node that floods others with requests, or else has the most tasks. */
+  /** Blames the node that floods others with requests, or else the one with the most tasks. */
   static Finding explain(Finding full, RunState run) {
     List<List<WaitingTask>> tasks = run.hosts().stream().map(Host::waiting).toList();
     int all = tasks.stream().mapToInt(List::size).sum();
@@ -47,8 +47,8 @@ final class TaskLimit {
   }
 
   /**
-   * The most requests of one sender and type whose handlers haven't returned. Old ones don't count:
-   * they pile up because of their handlers, however slowly they are sent.
+   * The largest group of requests of one sender and type whose handlers haven't returned. Old
+   * requests don't count: their handlers make them pile up, however slowly they are sent.
    */
   private static Optional<List<Send>> flood(List<TraceEvent> events, long now) {
     Map<Integer, Deliver> open = new TreeMap<>();
@@ -83,7 +83,7 @@ final class TaskLimit {
             .filter(send -> line == null || line.equals(send.at()))
             .max(Comparator.comparingInt(Send::id))
             .orElseThrow();
-    // With its arrival, a diagram draws this request among the thousands.
+    // Including its arrival makes a diagram draw this request among thousands.
     List<Integer> proof =
         Stream.concat(
                 Stream.of(last), new RunIndex(run.events()).about(last, Deliver.class).limit(1))

@@ -26,17 +26,17 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
 
 /**
- * Finds an acceptor that answers otherwise once its peer knows the decision. Such a peer has lost
- * nothing: a new one makes the same mistake as soon as it is told a decision, and not before.
+ * Detects an acceptor that replies differently once its peer knows the decision. Such a peer has
+ * lost no state: a fresh peer shows the same bug as soon as it gets a choose, and not before.
  */
 final class VoteOnceDecided {
-  /** The news that a peer has learned, and the event that shows it. */
+  /** A value that a peer learned was chosen, and the event that shows it. */
   private record Decision(int at, Object value) {}
 
   /**
-   * Requests to a new peer, of which the last is the question.
+   * Requests to send to a fresh peer, followed by a probe.
    *
-   * @param says what the experiment shows, as a predicate of the peer
+   * @param says the behaviour that the experiment shows, as a verb phrase for the report
    */
   private record Experiment(List<Request<?>> before, Question question, String says) {}
 
@@ -54,7 +54,7 @@ final class VoteOnceDecided {
     this.peer = run.peer();
   }
 
-  /** The finding with this cause, if it is the cause. */
+  /** Returns the violation with this cause, if a replay confirms it. */
   Optional<Finding> explain() {
     Request<?> asked = index.request(shows).map(TraceEvent.Send::msg).orElse(null);
     if (!(shows instanceof Reply) || asked == null || Messages.ballot(asked) < 0) {
@@ -73,7 +73,7 @@ final class VoteOnceDecided {
         || !peer.answersSo(experiment.question(), turns(told), 0)) {
       return Optional.empty();
     }
-    // A promise may leave out an acceptance because that was never stored: then its line counts.
+    // A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
     String voted = lineOfLast(told);
     boolean unstored =
         rule.equals(Rules.PROMISE_HONEST.id())
@@ -137,7 +137,7 @@ final class VoteOnceDecided {
     return Optional.empty();
   }
 
-  /** The turns of a new peer that gets these requests. */
+  /** The turns of a fresh peer that gets these requests. */
   private List<LonePeer.Turn> turns(List<Request<?>> requests) {
     List<LonePeer.Turn> turns = peer.upTo(0);
     int delivery = PeerReplay.ALL - requests.size();
@@ -147,7 +147,7 @@ final class VoteOnceDecided {
     return turns;
   }
 
-  /** The line at which a new peer answers the last of these requests, or null. */
+  /** The line at which a fresh peer replies to the last of these requests, or null. */
   private @Nullable String lineOfLast(List<Request<?>> requests) {
     return peer.last(turns(requests)).stream()
         .filter(Effect.SendReply.class::isInstance)

@@ -24,14 +24,14 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * Finds the condition that led a proposer astray. Its wrong request is sent by innocent code, after
- * a reply was read or counted wrongly; and a request that is missing has no line at all.
+ * Finds the condition that misled a proposer. Correct code sends the wrong request after a reply
+ * was misread or miscounted, and a missing request has no line at all.
  *
- * <p>The peer is played alone, again and again. Each time another condition comes out the other
- * way, until the peer does what is right: that condition is the line to look at.
+ * <p>The peer is replayed alone, each time with a different condition inverted, until it behaves
+ * correctly. That condition is the line to report.
  */
 final class WrongCondition {
-  /** The turns that are tried. */
+  /** The most turns that are tried. */
   static final int MOST_TURNS = 8;
 
   static final List<Class<?>> PROPOSES = List.of(PrepareArgs.class, AcceptArgs.class);
@@ -42,7 +42,7 @@ final class WrongCondition {
   private final PeerReplay peer;
   private final TraceEvent shows;
 
-  /** The turn in which the mistake shows, or -1. */
+  /** The turn in which the violation appears, or -1. */
   private final int last;
 
   WrongCondition(FailedRun run) {
@@ -54,16 +54,16 @@ final class WrongCondition {
     this.last = peer.turn(shows.cause());
   }
 
-  // ---- a wrong answer ----
+  // ---- a wrong reply ----
 
-  /** The last condition that would have let the handler answer, or act, as it should. */
+  /** The last condition whose inversion makes the handler reply, or act, correctly. */
   Optional<String> answer() {
     boolean isChoose = finding.rule().equals(Rules.CHOOSE_BELIEVED.id());
     Predicate<List<Effect>> right = isChoose ? this::knowsTheDecision : this::refuses;
     return last < 0 ? Optional.empty() : peer.search(last, last, here -> "", right);
   }
 
-  /** True for a refusal that gives the promise as its reason; others are about something else. */
+  /** True for a rejection that gives the promise as its reason; others have unrelated causes. */
   private boolean refuses(List<Effect> effects) {
     int asked = index.request(shows).map(send -> Messages.ballot(send.msg())).orElse(0);
     List<Record> replies =
@@ -89,9 +89,9 @@ final class WrongCondition {
                     && status.value() != null);
   }
 
-  // ---- a request that the peer had no right to ----
+  // ---- an unjustified request ----
 
-  /** The condition at which the proposer read the promise wrongly that demands another value. */
+  /** The condition at which the proposer misread the promise whose value it had to adopt. */
   Optional<String> adoption() {
     return replies(Comparator.comparing(turn -> -accepted(turn)))
         .limit(MOST_TURNS)
@@ -99,11 +99,11 @@ final class WrongCondition {
         .findFirst();
   }
 
-  /** The condition that let the proposer count what was no yes. */
+  /** Blames the condition that let the proposer count a rejection or a timeout as a vote. */
   Optional<Finding> count() {
-    // A reply that is missing can't be read, whichever way a condition comes out.
+    // An inverted condition may try to read a missing reply, so ignore exceptions.
     Predicate<List<Effect>> right = effects -> isSilent(withoutException(effects));
-    // To leave out a yes would only make the count smaller, not right.
+    // Omitting a real vote would only make the count smaller, not correct.
     return replies(Comparator.comparing(this::isYes))
         .filter(this::isCounted)
         .limit(MOST_TURNS)
@@ -111,12 +111,12 @@ final class WrongCondition {
         .findFirst();
   }
 
-  /** The method that reads a reply comes first in its turn. */
+  /** Searches the first method of a turn, which is the one that reads the reply. */
   private Optional<String> lineOf(int turn, Predicate<List<Effect>> right) {
     return peer.search(turn, last, Effect.Located::at, right);
   }
 
-  /** Several proposers work on one instance: the latest start needn't have begun another. */
+  /** The condition that let the latest start launch another proposer for the same instance. */
   Optional<String> rivals() {
     List<Integer> starts = starts(peer.turns() - 1);
     int latest = starts.isEmpty() ? 0 : starts.get(starts.size() - 1);
@@ -125,8 +125,8 @@ final class WrongCondition {
   }
 
   /**
-   * The condition that let the application's second start of an instance begin a proposer beside
-   * the first; empty if the wrong request comes without it.
+   * The condition that let a second start of an instance launch a second proposer; empty if the
+   * wrong request is also sent without it.
    */
   Optional<String> secondStart() {
     List<Integer> starts = starts(last);
@@ -135,7 +135,7 @@ final class WrongCondition {
         : peer.search(starts.get(starts.size() - 1), last, Effect.Located::entry, this::agrees);
   }
 
-  /** True if the wrong request isn't sent, or no other value at its ballot. */
+  /** True if the wrong request isn't sent, or no other value is sent with its ballot. */
   private boolean agrees(List<Effect> effects) {
     return isSilent(effects)
         || (shows instanceof Send send
@@ -161,7 +161,7 @@ final class WrongCondition {
         .toList();
   }
 
-  /** Half a majority can't consist of answers that were no yes: the count itself may be right. */
+  /** Reports a rejection or a timeout that was counted as a vote. The threshold may be correct. */
   private Finding counted(int turn, String line) {
     TraceEvent heard = event(turn).orElseThrow();
     String acceptor = index.name(index.request(heard).orElseThrow().to());
@@ -171,7 +171,7 @@ final class WrongCondition {
                 + " doesn't take this step."
             : "%s It had received a rejection from %s (event %d); in a replay without that reply,"
                 + " it doesn't take this step.";
-    // The replay refutes the suspicion that a yes to another request was counted.
+    // The replay disproves the earlier guess that a vote for another request was counted.
     String wrong =
         Cause.MISCOUNTED.id().equals(finding.cause()) ? finding.symptom() : finding.text();
     return run.provedAt(line)
@@ -184,7 +184,7 @@ final class WrongCondition {
   /**
    * The turns in which the proposer got replies.
    *
-   * @param order puts those first that are likelier to be to blame
+   * @param order puts the likeliest causes first
    */
   private Stream<Integer> replies(Comparator<Integer> order) {
     return IntStream.rangeClosed(0, last)
@@ -198,7 +198,7 @@ final class WrongCondition {
     return index.event(peer.heard(turn).event());
   }
 
-  /** The request whose answer, or silence, a turn is about. */
+  /** The request whose reply or timeout began a turn. */
   private Optional<Request<?>> asked(int turn) {
     return event(turn)
         .filter(e -> e instanceof TraceEvent.DeliverReply || e instanceof TraceEvent.Timeout)
@@ -236,8 +236,8 @@ final class WrongCondition {
   }
 
   /**
-   * True if the peer took a refusal, or silence, for a yes: with the other of the two it would have
-   * been right.
+   * True if the peer counted a rejection or a timeout as a vote: swapping one for the other makes
+   * it behave correctly.
    */
   private boolean isCounted(int turn) {
     if (isYes(turn)) {

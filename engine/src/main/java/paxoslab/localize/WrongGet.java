@@ -11,14 +11,14 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent.Reply;
 
 /**
- * A get that returned what it should not, with the operations that tell why.
+ * A get with a wrong result, and the operations that explain it.
  *
  * @param all the clients' operations
- * @param answer the reply by which a server gave the value
+ * @param answer the server's reply that carried the value
  */
 record WrongGet(
     ClientOperation get, List<ClientOperation> all, ChosenOperations chosen, Reply answer) {
-  /** The get that a finding is about; empty if it is about none. */
+  /** The get that a violation is about, if any. */
   static Optional<WrongGet> of(Finding finding, Trace trace) {
     List<ClientOperation> all = ClientLog.of(trace.events());
     return all.stream()

@@ -17,10 +17,11 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * Finds the turn in which a peer took a message for more than it says: a late vote for one of the
- * present round, or old news for the latest. What follows from that shows much later.
+ * Finds the turn in which a peer misused a stale message: a late vote counted for the current
+ * round, or an old done number treated as the latest. The consequence appears much later.
  *
- * <p>The peer is played alone without the message. If it does right then, the message was to blame.
+ * <p>The peer is replayed alone without the message. If it then behaves correctly, that turn is the
+ * cause.
  */
 final class WrongTurn {
   private final FailedRun run;
@@ -39,7 +40,7 @@ final class WrongTurn {
 
   // ---- votes ----
 
-  /** The line by which a vote of another round, or phase, came into the present one. */
+  /** The line at which a vote from another round or phase entered the current one. */
   Optional<String> lineOfVote() {
     int last = peer.turn(shows.cause());
     for (int turn : last < 0 ? List.<Integer>of() : strayVotes()) {
@@ -54,7 +55,7 @@ final class WrongTurn {
     return Optional.empty();
   }
 
-  /** The turns of the votes that the finding names, but for those of the latest request. */
+  /** The turns of the votes in the evidence, except those for the latest request. */
   private List<Integer> strayVotes() {
     List<DeliverReply> votes =
         finding.evidence().stream()
@@ -94,9 +95,9 @@ final class WrongTurn {
                 && choose.seq() == Messages.seq(wrong.msg())));
   }
 
-  // ---- news of done ----
+  // ---- done numbers ----
 
-  /** The line at which older news took the place of the latest. */
+  /** Blames the line at which an older done number replaced the latest. */
   Optional<Finding> overwritten() {
     int last = peer.turns() - 1;
     int min = latest(mins(peer.effects(peer.upTo(last))));
@@ -108,7 +109,7 @@ final class WrongTurn {
             .map(line -> run.at(line).lineRanAt(finding.at()));
   }
 
-  /** The line that set min last; if it never rose, that at which the last done number came in. */
+  /** Blames the line that last raised min, or else the one that received the last done number. */
   Optional<Finding> unused() {
     int last = peer.turns() - 1;
     List<Integer> mins = mins(peer.effects(peer.upTo(last)));
@@ -129,7 +130,7 @@ final class WrongTurn {
     return mins.get(mins.size() - 1);
   }
 
-  /** The answers of min() after each turn. */
+  /** The result of min() after each turn. */
   private static List<Integer> mins(List<List<Effect>> turns) {
     List<Integer> mins = new ArrayList<>();
     int min = 0;
