@@ -19,12 +19,14 @@ public record Change(
     @Nullable Place caller,
     boolean restart) {
 
-  /** Such as {@code log[2].term 1 → 3, .command "a" → "b"}, or {@code log[2] removed}. */
+  /**
+   * Returns text such as {@code log[2].term 1 → 3, .command "a" → "b"}, or {@code log[2] removed}.
+   */
   public String text() {
     return path + Difference.text(differences);
   }
 
-  /** This change with only its first difference, for a narrow place. */
+  /** This change with only its first difference, for narrow displays. */
   public Change firstDifference() {
     return new Change(event, path, differences.subList(0, 1), place, caller, restart);
   }

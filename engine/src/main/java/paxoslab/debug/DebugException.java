@@ -1,6 +1,6 @@
 package paxoslab.debug;
 
-/** The debugger can show nothing of a run or a node. */
+/** Thrown when the debugger can show nothing of a run or a node. */
 public final class DebugException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -14,7 +14,7 @@ import paxoslab.trace.Trace;
 /**
  * A recorded run, and the code to replay it with.
  *
- * @param sources the code whose lines and variables may be shown; all other classes stay closed
+ * @param sources the code whose lines and variables may be shown; all other classes stay hidden
  * @param changed true if the run was made with other sources
  * @param sandboxed true if the code is untrusted, so that it compiles and runs only in a child JVM
  * @param hints how much the course lets reports say about a failure
@@ -27,10 +27,10 @@ public record Debuggee(
     Hints hints,
     Builder builder,
     Scenario scenario) {
-  /** Makes the solution, including any closed code below it. */
+  /** Builds the solution, including any hidden code that it depends on. */
   public interface Builder {
     /**
-     * Builds it.
+     * Compiles the solution.
      *
      * @param compiler compiles untrusted sources in the sandbox; null if there is none
      * @throws paxoslab.solution.SolutionException if it doesn't compile
@@ -38,10 +38,10 @@ public record Debuggee(
     Solution build(@Nullable Function<Sources, Solution> compiler);
   }
 
-  /** The test, search or run by hand that made the trace. */
+  /** The test, search or manual run that produced the trace. */
   public interface Scenario {
     /**
-     * Replays it; the listener gets each stimulus, with the id of the next event at that moment.
+     * Replays the run. The listener gets each stimulus, with the id of the next event at that time.
      */
     Trace replay(
         Solution solution,

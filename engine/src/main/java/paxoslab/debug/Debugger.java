@@ -42,7 +42,7 @@ import paxoslab.trace.TruncatedTrace;
 
 /**
  * Shows the lines and variables of a recorded run. It compiles, replays and records only on demand,
- * and is safe for several threads.
+ * and is thread-safe.
  */
 public final class Debugger {
   private static final int RECORDINGS_KEPT = 3;
@@ -75,12 +75,12 @@ public final class Debugger {
     return Collections.unmodifiableMap(sources);
   }
 
-  /** True if some of that code is the reference solution, which only the staff's tree has. */
+  /** True if some of that code is the reference solution, which only the instructors' tree has. */
   public boolean isReference() {
     return openPackages.stream().anyMatch(name -> name.endsWith(".reference"));
   }
 
-  /** What applies to all nodes. */
+  /** The notices that apply to all nodes. */
   public List<Notice> notices() {
     List<Notice> notices = new ArrayList<>();
     if (debuggee.changed()) {
@@ -108,7 +108,7 @@ public final class Debugger {
     }
     RunIndex run = new RunIndex(trace.events());
     int ran = run.eventOfLine(failure);
-    // An earlier result of max() may have been right until the step at which the violation shows.
+    // An earlier result of max() may have been correct until the step of the violation.
     boolean outdated =
         failure.rule().equals(Rules.MAX_LAW.id())
             && !failure.origin().proved()
@@ -120,7 +120,7 @@ public final class Debugger {
 
   /**
    * The step to look at first; empty if there is no {@link #failingEvent}. It records nodes, so it
-   * takes up to seconds.
+   * may take seconds.
    */
   public Optional<FailingStep> failingStep() throws DebugException {
     OptionalInt event = failingEvent();
@@ -138,7 +138,7 @@ public final class Debugger {
         .filter(place -> sources.containsKey(place.file()));
   }
 
-  /** Records a node, given by its index in the header. Takes up to seconds. */
+  /** Records a node, given by its index in the header. May take seconds. */
   public synchronized Recording record(int node) throws DebugException {
     Recording recording = recordings.remove(node);
     if (recording == null) {
@@ -157,8 +157,8 @@ public final class Debugger {
   }
 
   /**
-   * Where a server applied a client's operation; empty if none did. It records servers, so it takes
-   * up to seconds.
+   * Finds where a server applied a client's operation; empty if none did. It records servers, so it
+   * may take seconds.
    *
    * @param event the client's call, its result, or any of its events between them; or a server's
    *     reply to it

@@ -19,10 +19,10 @@ public record Difference(String label, @Nullable String before, @Nullable String
   private static final int MOST_PARTS = 4;
   private static final int DEEPEST = 3;
 
-  /** Two collections with so few letters between them are easier to compare as a whole. */
+  /** Two collections with at most this many characters in total are compared as a whole. */
   private static final int FEW_LETTERS = 48;
 
-  /** The smallest parts in which two values differ, as long as those are few. */
+  /** The smallest parts in which two values differ, or larger ones if those would be too many. */
   static List<Difference> between(@Nullable HeapValue before, @Nullable HeapValue after) {
     for (int depth = DEEPEST; depth > 0; depth--) {
       List<Difference> found = new ArrayList<>();
@@ -47,7 +47,7 @@ public record Difference(String label, @Nullable String before, @Nullable String
     int[] old = before.slots();
     int[] now = after.slots();
     int stride = after.stride();
-    // Without their common ends, an element that moves up in a list is no difference.
+    // Skip the common prefix and suffix, so that an element that shifts in a list is no difference.
     int head = 0;
     int tail = 0;
     int most = Math.min(old.length, now.length);

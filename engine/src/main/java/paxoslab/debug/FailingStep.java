@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a failure shows in the student's code.
+ * The step of the student's code at which a failure appears.
  *
- * @param at its line is the report's if the step ran that; else the one that sent the message or
- *     applied the operation, if any
+ * @param at its line is the report's if the step ran that line; else the one that sent the message
+ *     or applied the operation, if any
  * @param fields the paths of a few fields that this line read, for {@link Recording#history}
  * @param restore the node's last restart or restore since the evidence began, where it may have
  *     lost state; null if there is none

@@ -12,7 +12,9 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** Goes from the event that a report blames to the step in which the student's code failed. */
+/**
+ * Finds the step in which the student's code failed, starting from the event that a report blames.
+ */
 final class FailureSearch {
   private static final int MOST_FIELDS = 4;
   private static final Set<String> LIMITS =
@@ -59,8 +61,8 @@ final class FailureSearch {
   }
 
   /**
-   * The step of the last evidence, at the finding's node if it names one; or else the node's last
-   * step that ran the finding's line.
+   * The step of the last evidence, at the violation's node if it names one; or else the node's last
+   * step that ran the violation's line.
    */
   private Optional<Position> lastEvidence(int node) throws DebugException {
     Optional<Position> last =
@@ -79,9 +81,9 @@ final class FailureSearch {
   }
 
   /**
-   * A client only passes a wrong result on, unless it made it up. So the step is the one in which
-   * the answering server applied the operation. If that server didn't, or has restarted since, it
-   * is the one in which it answered.
+   * Follows a wrong result back to the server, because a client only forwards it unless it invented
+   * it. Returns the step in which the replying server applied the operation, or the step of its
+   * reply if it didn't apply it or has restarted since.
    */
   private Position answered(Position blamed) throws DebugException {
     TraceEvent event = run.event(blamed.event()).orElse(null);
@@ -120,7 +122,8 @@ final class FailureSearch {
   }
 
   /**
-   * A scripted node runs none of the student's code, but the last message that it got came from it.
+   * A scripted node runs none of the student's code, so this moves to the sender of the last
+   * message that it got from that code.
    */
   private Position withCode(Position at) throws DebugException {
     Recording recording = debugger.record(at.node());

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Objects;
 import paxoslab.recorder.Tape.Shape;
 
-/** Every version of every object on a tape. Its time counts the writes of the tape. */
+/** Stores every version of every object on a tape. Time is the number of tape writes so far. */
 final class Heap {
-  /** A version holds only its difference from the one before, but every so many hold all slots. */
+  /**
+   * The interval between full copies. Other versions hold only the difference from the previous.
+   */
   private static final int VERSIONS_A_COPY = 32;
 
   private static final int FEW_SLOTS = 16;
@@ -16,7 +18,7 @@ final class Heap {
 
   record Type(Shape shape, String name, List<String> fields) {}
 
-  /** Keeps {@code head} and {@code tail} slots of the version before. */
+  /** Keeps the first {@code head} and last {@code tail} slots of the previous version. */
   private record Version(int time, int size, int head, int tail, int[] middle) {
     int[] applyTo(int[] old) {
       int[] slots = Arrays.copyOf(old, head + middle.length + tail);
@@ -31,7 +33,7 @@ final class Heap {
     final List<Version> versions = new ArrayList<>(1);
     int[] latest = NO_SLOTS;
 
-    /** The objects that hold it, or once did. */
+    /** The objects that refer to this one, or once did. */
     final List<Integer> holders = new ArrayList<>(0);
 
     Entry(Type type) {
@@ -73,7 +75,7 @@ final class Heap {
     object.latest = slots;
   }
 
-  /** Throws if the tape has no such text or object. */
+  /** Throws if the tape has no such string or object. */
   void check(int value) {
     Objects.checkIndex(value < 0 ? ~value : value, value < 0 ? texts.size() : objects.size());
   }
@@ -107,7 +109,7 @@ final class Heap {
     return objects.get(id).holders;
   }
 
-  /** An object's slots at a time; not to be changed. */
+  /** An object's slots at a given time. The caller must not modify them. */
   int[] slots(int id, int at) {
     Entry object = objects.get(id);
     int index = version(object, at);

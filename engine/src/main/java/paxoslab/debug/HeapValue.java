@@ -11,12 +11,12 @@ import paxoslab.recorder.Tape.Shape;
 import paxoslab.wire.Brief;
 
 /**
- * A value at one time of a heap.
+ * A value in a {@link Heap} at one point in time.
  *
- * <p>A path leads to a part of it by labels, as in Java: {@code .log[2].term}.
+ * <p>A path of labels selects a part of it, as in Java: {@code .log[2].term}.
  */
 record HeapValue(Heap heap, int value, int time) {
-  /** The length of a value's text on one line. */
+  /** The number of characters for a value's one-line text. */
   static final int ROOM = 110;
 
   private static final int ROOM_OF_KEY = 60;
@@ -59,7 +59,7 @@ record HeapValue(Heap heap, int value, int time) {
     return new HeapValue(heap, other, time);
   }
 
-  /** The slots of one part: two in a map. */
+  /** The number of slots per part: two in a map, else one. */
   int stride() {
     return has(Shape.MAP) ? 2 : 1;
   }
@@ -88,7 +88,7 @@ record HeapValue(Heap heap, int value, int time) {
     };
   }
 
-  /** Keys whose text could change or be ambiguous get the number of their object. */
+  /** Formats a key. One whose text could change or be ambiguous is shown by its object number. */
   private String key() {
     if (!isObject()) {
       String text = heap.text(~value);
@@ -170,9 +170,9 @@ record HeapValue(Heap heap, int value, int time) {
   }
 
   /**
-   * About {@code room} characters; {@code named} adds the names of its own fields.
+   * Formats the value in about {@code room} characters; {@code named} adds its own fields' names.
    *
-   * @param open the objects whose text this one is part of
+   * @param open the enclosing objects being formatted, for detecting cycles
    */
   private String text(int room, boolean named, Set<Integer> open) {
     if (!isObject()) {

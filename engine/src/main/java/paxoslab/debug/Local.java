@@ -3,8 +3,8 @@ package paxoslab.debug;
 import java.util.List;
 
 /**
- * The value of a variable or an expression in a line. A line's result and its exception go by
- * Java's keywords.
+ * The value of a variable or an expression in a line. A line's result is named {@code return}, and
+ * its exception {@code throws}.
  *
  * @param differences from the first value that it had in the line; empty if it stayed the same
  */
@@ -22,8 +22,8 @@ public record Local(String name, String text, List<Difference> differences) {
   }
 
   /**
-   * Such as {@code term = 2}, {@code pause 10 → 20}, {@code returns 5} or {@code THROWS
-   * NullPointerException}.
+   * Returns text such as {@code term = 2}, {@code pause 10 → 20}, {@code returns 5} or {@code
+   * THROWS NullPointerException}.
    */
   public String describe() {
     return switch (name) {

@@ -6,7 +6,7 @@ public record Notice(Kind kind, String text) {
   public enum Kind {
     /** The sources are missing, or the test scripts this node. */
     NO_CODE,
-    /** Reference code stays closed. */
+    /** Reference code stays hidden. */
     REFERENCE,
     NOT_COMPILED,
     NOT_REPLAYABLE,

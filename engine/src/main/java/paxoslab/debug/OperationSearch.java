@@ -17,8 +17,8 @@ import paxoslab.wire.Value;
 /**
  * Finds where a server applied a client's operation, by the values of the client's request.
  *
- * <p>That is the first call of {@code StateMachine.apply} with these values. Where servers have no
- * such machine, it is the last method before the reply that got these values and changed a field.
+ * <p>That is the first call of {@code StateMachine.apply} with these values. For servers without a
+ * state machine, it is the last method before the reply that got these values and changed a field.
  */
 final class OperationSearch {
   private final Trace trace;
@@ -63,7 +63,7 @@ final class OperationSearch {
         .map(send -> new OperationSearch(trace, List.of(send)));
   }
 
-  /** Where the server's machine last applied the request between its arrival and the reply. */
+  /** Finds where the state machine last applied the request between its arrival and the reply. */
   Optional<Applied> before(TraceEvent.Reply reply, Recording server) {
     int arrived =
         trace.events().stream()
@@ -102,7 +102,7 @@ final class OperationSearch {
     return value instanceof Value.Sequence ? Stream.of() : Stream.of(value.toString());
   }
 
-  /** The servers to look at: those that the client asked, the latest first, then their replicas. */
+  /** The servers to search: those that the client asked, latest first, then their replicas. */
   List<Integer> servers() {
     List<Integer> asked = new ArrayList<>();
     requests.forEach(send -> asked.add(0, send.to()));
@@ -158,7 +158,9 @@ final class OperationSearch {
     return argument.type().name().equals(type) && argument.leaves().equals(leaves);
   }
 
-  /** A request of the same type is this one only if it is equal; another record may add values. */
+  /**
+   * True if an argument holds the request's values. A record of another type may have extra ones.
+   */
   private boolean hasValues(HeapValue argument) {
     List<String> own = new ArrayList<>(argument.leaves());
     if (argument.type().name().equals(type) && own.size() == leaves.size()) {

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A line of a source file, from 1. */
+/** A line of a source file, numbered from 1. */
 public record Place(String file, int line) {
   private static final Pattern END = Pattern.compile("([^\\s:,]+\\.java):(\\d{1,8})$");
 

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 
-/** Leaves out the simulator's own calls of status, min and max, which follow every turn. */
+/** Filters out the simulator's own calls of status, min and max, which follow every turn. */
 final class Polls {
   private Polls() {}
 

@@ -11,10 +11,10 @@ import paxoslab.recorder.Tape.Shape;
 import paxoslab.solution.bytecode.TracedClasses;
 
 /**
- * One execution of a line, as the tape has it.
+ * One execution of a line, as recorded on the tape.
  *
  * @param entry true if it begins its method
- * @param asked true if it answers the host's question for status, min or max
+ * @param asked true if it ran in the host's own call of status, min or max
  */
 record Ran(
     Turn turn,
@@ -78,7 +78,9 @@ record Ran(
     return !part.equals(whole) && HeapValue.contains(whole, part);
   }
 
-  /** A value that the line reads is left out if a part of it, a result or a change says more. */
+  /**
+   * Hides a value that the line reads if a part of it, a result or a change is more informative.
+   */
   private boolean isShown(Held held, boolean hasPart) {
     // A lambda's arguments include the variables that it captured.
     Role role = held.role == Role.ARGUMENT && method.lambda() ? Role.READ : held.role;

@@ -68,7 +68,7 @@ public final class Recording {
     return node;
   }
 
-  /** What the whole recording lacks, and why. */
+  /** Notices on what the recording lacks, and why. */
   public List<Notice> notices() {
     return notices;
   }
@@ -86,8 +86,8 @@ public final class Recording {
   }
 
   /**
-   * The node's step that contains the event, or else its last one before the event. It has a call
-   * of status, min or max only if that matters to the event or the failure.
+   * The node's step that contains the event, or else its last one before the event. It includes a
+   * call of status, min or max only if that matters to the event or the failure.
    */
   public Optional<Step> step(int event) {
     return turn(event).map(turn -> step(turn, run.event(event).orElse(null)));
@@ -96,7 +96,7 @@ public final class Recording {
   private Step step(Turn turn, @Nullable TraceEvent chosen) {
     Stream<Ran> lines = turn.lines.stream();
     if (failed != null && turn.events.contains(failed.event)) {
-      // That query asks for min and max again.
+      // The failed query calls min and max again.
       lines =
           Stream.concat(
               lines.filter(line -> !line.asked()), failed.lines.stream().filter(Ran::asked));
@@ -145,8 +145,8 @@ public final class Recording {
   }
 
   /**
-   * Each change of a variable or of a part of it, across crashes. Of a constructor it has only the
-   * value that this leaves.
+   * Each change of a variable or of a part of it, across crashes. For a constructor, it has only
+   * the final value.
    */
   public List<Change> history(String path) {
     String own = "." + path;

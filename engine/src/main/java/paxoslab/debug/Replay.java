@@ -13,13 +13,16 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 
-/** What each node received in a replay, in terms of the recorded run's events. */
+/**
+ * Collects the stimuli that each node received in a replay, and maps them to the event ids of the
+ * recorded run.
+ */
 final class Replay {
   /**
    * One stimulus of a node.
    *
-   * @param event the event that it was; if the test itself asked, the first that it caused, or else
-   *     the last one before
+   * @param event the stimulus's event; for a query by the test, the first event that it caused, or
+   *     else the last one before it
    * @param events that event and the node's events that the turn caused
    * @param receivers the nodes to which the turn sent requests
    */
@@ -29,7 +32,7 @@ final class Replay {
           || turn.stimulus() instanceof Stimulus.Restart;
     }
 
-    /** The twin check is no part of the run, so no replay has its stimulus. */
+    /** Creates a stimulus for the twin check, which is not part of the run and so of no replay. */
     Received thenTwinCheck() {
       var check = new NodeInput.Turn(turn.nowMicros(), new Stimulus.CompareTwins(false), false);
       return new Received(check, Step.TWIN_CHECK, List.of(Step.TWIN_CHECK), List.of());
@@ -59,7 +62,7 @@ final class Replay {
   private final List<TraceEvent> events;
   private final Set<Integer> triggers = new HashSet<>();
 
-  /** By a replayed event's id: the recorded id, or NONE. A new log line shifts the ids. */
+  /** Maps a replayed event's id to the recorded id, or NONE. A new log line shifts the ids. */
   private final int[] recordedIds;
 
   /** The id of the first replayed event that the recorded run doesn't have. */
@@ -100,7 +103,7 @@ final class Replay {
     return ids;
   }
 
-  /** The stimuli of one node, as far as the replay is the recorded run. */
+  /** The stimuli of one node, up to the point where the replay diverges from the recorded run. */
   List<Received> of(int node) {
     List<Received> received = new ArrayList<>();
     for (int i = 0; i < stimuli.heard.size(); i++) {
@@ -119,7 +122,7 @@ final class Replay {
   private Received received(RecordedStimulus heard, int first, int until) {
     List<Integer> own = new ArrayList<>();
     List<Integer> receivers = new ArrayList<>();
-    // A run that fails in status, min or max ends without an event for the answer.
+    // A run that fails in status, min or max ends without an event for the result.
     boolean answers = heard.event() == NONE && first == events.size();
     if (heard.event() != NONE) {
       own.add(recordedIds[heard.event()]);

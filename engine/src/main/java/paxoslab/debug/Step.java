@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What a node did after one stimulus, until all its tasks waited.
+ * One node's execution after one stimulus, until all its tasks waited.
  *
  * @param event the event that woke the node; -1 for the start of the run
  * @param events all of the node's events in this step
@@ -22,8 +22,9 @@ public record Step(
     List<Notice> notices) {
 
   /**
-   * Stands for the event of the twin check, which follows the run. Its step begins with the restore
-   * that failed the check, and has the fields of that twin.
+   * The pseudo event id of the twin check, which compares a state machine with a restored copy (its
+   * twin) after the run. Its step begins with the restore that failed, and shows that twin's
+   * fields.
    */
   public static final int TWIN_CHECK = Integer.MAX_VALUE - 1;
 

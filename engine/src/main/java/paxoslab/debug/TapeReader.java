@@ -16,13 +16,14 @@ import paxoslab.recorder.Tape;
 import paxoslab.solution.bytecode.TracedClasses;
 
 /**
- * Turns a tape into turns and a heap. It trusts nothing, because the tape may come from a child.
+ * Parses a tape into turns and a heap. It validates everything, because the tape may come from an
+ * untrusted child JVM.
  */
 final class TapeReader {
   private static final Tape.Op[] OPS = Tape.Op.values();
   private static final Tape.Role[] ROLES = Tape.Role.values();
 
-  /** A step shows the lines before so many waits of its task. */
+  /** The number of a task's past waits whose preceding lines a step still shows. */
   private static final int EARLIER_PIECES = 3;
 
   /** Bounds the memory that the versions of huge collections take. */
@@ -44,7 +45,7 @@ final class TapeReader {
     final int number;
     final @Nullable String request;
 
-    /** The lines between its latest waits; a sleep begins a new piece of work, and clears them. */
+    /** The lines between its latest waits. A sleep begins a new unit of work, so it clears them. */
     final List<List<Ran>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
 
     @Nullable Waiting waiting;
@@ -60,7 +61,7 @@ final class TapeReader {
   final List<Turn> turns = new ArrayList<>();
   final List<Waiting> waits = new ArrayList<>();
 
-  /** True if the node sent other requests alone than in the run. */
+  /** True if the node, replayed alone, sent different requests than in the run. */
   boolean differs;
 
   private final IntBuffer words;
@@ -76,7 +77,7 @@ final class TapeReader {
   private Task task = new Task(Tape.NONE, null);
   private boolean asked;
 
-  /** {@code mainClass} is the simple name of the class whose fields go by their own names. */
+  /** {@code mainClass} is the simple name of the class whose fields are shown without a prefix. */
   TapeReader(Tape tape, TracedClasses code, String mainClass, List<Replay.Received> input) {
     this.words = tape.words().duplicate();
     this.heap = new Heap(tape.texts().stream().map(TapeReader::printable).toList());
@@ -86,7 +87,7 @@ final class TapeReader {
     this.input = input;
   }
 
-  /** A student's strings must not move the cursor of a terminal. */
+  /** Escapes control characters, so that a student's strings can't move a terminal's cursor. */
   static String printable(String text) {
     if (text.chars().noneMatch(Character::isISOControl)) {
       return text;
@@ -167,7 +168,9 @@ final class TapeReader {
     }
   }
 
-  /** The run may lack the last requests of a turn, because a crash or its end came between. */
+  /**
+   * The run may lack the last requests of a turn, because a crash or the run's end cut it short.
+   */
   private void end(int[] receivers) {
     List<Integer> inRun = input.get(turns.size()).receivers();
     differs = inRun.size() > receivers.length;

@@ -3,9 +3,13 @@ package paxoslab.debug;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A step as the tape has it. {@link TapeReader} fills it in, and it never changes afterwards. */
+/**
+ * A step as recorded on the tape. {@link TapeReader} fills it in, and it never changes afterwards.
+ */
 final class Turn {
-  /** An object that the lab holds; its label is "" if its fields go by their own names. */
+  /**
+   * An object that the simulator holds; its label is "" if its fields are shown without a prefix.
+   */
   record Root(String label, int id) {}
 
   final int index;
@@ -17,7 +21,7 @@ final class Turn {
   final List<Write> writes = new ArrayList<>(0);
   List<Root> roots = List.of();
 
-  /** The heap's time at its end. */
+  /** The heap's time at the end of the turn. */
   int time;
 
   boolean cut;

@@ -23,12 +23,12 @@ public final class Variable {
     this.turn = turn;
   }
 
-  /** Such as {@code term} or {@code [2]}. */
+  /** The last label of the path, such as {@code term} or {@code [2]}. */
   public String name() {
     return label.startsWith(".") ? label.substring(1) : label;
   }
 
-  /** Such as {@code log[2].term}; {@link Recording#history} takes it. */
+  /** The full path, such as {@code log[2].term}, as {@link Recording#history} takes it. */
   public String path() {
     return path.substring(1);
   }

@@ -3,14 +3,14 @@ package paxoslab.debug;
 import java.util.List;
 
 /**
- * A task that waits.
+ * A waiting task.
  *
  * @param task such as {@code the handler of WriteArgs}, or the name of the task's method
  * @param since the event of the step in which it began to wait
  * @param stack the task's lines, innermost first
  */
 public record Wait(String task, Kind kind, int since, List<Place> stack) {
-  /** What a task waits for. */
+  /** The kind of thing that a task waits for. */
   public enum Kind {
     REPLY,
     SLEEP,
@@ -18,7 +18,7 @@ public record Wait(String task, Kind kind, int since, List<Place> stack) {
     FUTURE
   }
 
-  /** Such as {@code waits for a reply}. */
+  /** Returns a phrase such as {@code waits for a reply}. */
   public String text() {
     return switch (kind) {
       case REPLY -> "waits for a reply";

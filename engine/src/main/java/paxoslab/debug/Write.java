@@ -4,9 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change as the tape has it; its texts are made when somebody looks.
+ * A change as recorded on the tape. Its text is built on demand.
  *
- * @param paths the ways from the node's roots to the changed variable, the shortest first
+ * @param paths the paths from the node's roots to the changed variable, shortest first
  * @param object the object whose slots changed
  * @param line null if no traced line made it
  */

@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape.Shape;
 
 /**
- * Names what has changed in an object: its paths from the node's roots, and the parts that differ.
+ * Turns a new version of an object into writes: finds the object's paths from the node's roots, and
+ * the parts that differ.
  */
 final class WriteFinder {
-  /** More changes of one collection by one call are shown as one. */
+  /** If one call changes more parts of a collection than this, they are shown as one change. */
   private static final int MOST_PARTS = 4;
 
   private static final int MOST_PATHS = 4;
@@ -76,8 +77,8 @@ final class WriteFinder {
   }
 
   /**
-   * Searches from an object up to the roots. An object that only a task holds goes by its class; a
-   * collection that only a task holds has no path, and shows as a local variable.
+   * Searches from an object up to the roots. An object that only a task holds is named by its
+   * class; a collection that only a task holds has no path, and appears as a local variable.
    */
   static List<String> paths(HeapValue object, List<Turn.Root> roots) {
     Heap heap = object.heap();

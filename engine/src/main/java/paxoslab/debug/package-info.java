@@ -1,5 +1,6 @@
 /**
- * The time-travel debugger: a node's lines and variables at any event of a recorded run.
+ * The time-travel debugger, which shows a node's lines and variables at any event of a recorded
+ * run.
  *
  * <p>{@link paxoslab.debug.Debugger} replays the run once with the usual classes, to learn what
  * each node received. It then has {@code recorder} replay the node in view alone, with traced
