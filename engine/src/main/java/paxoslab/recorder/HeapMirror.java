@@ -19,11 +19,11 @@ import paxoslab.recorder.ObjectReader.Layout;
 import paxoslab.recorder.Tape.Op;
 
 /**
- * Keeps a copy of every object that the tape mentions, and writes the differences when an object
- * changes. The cost of a write is thus that of one object, not that of the node's whole state.
+ * Keeps a copy of every object on the tape, and writes the differences when an object changes. So a
+ * write costs time for one object, not for the node's whole state.
  */
 final class HeapMirror {
-  /** Thrown by the first instruction of a student's method that a read would enter. */
+  /** Thrown on entry to a student's method, if reading an object would call it. */
   static final class StudentMethodReached extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -58,7 +58,7 @@ final class HeapMirror {
   private final ReferenceQueue<Object> dropped = new ReferenceQueue<>();
   private final Map<Layout, Integer> types = new IdentityHashMap<>();
 
-  /** New objects whose content is still to be read; a queue, because chains may be long. */
+  /** New objects whose content is still unread. A queue, because reference chains may be long. */
   private final Queue<Object> unread = new ArrayDeque<>();
 
   private int objects;
@@ -70,7 +70,7 @@ final class HeapMirror {
     this.reader = reader;
   }
 
-  /** True while an object is read: no method of the student's may run then. */
+  /** True while an object is being read, when no student method may run. */
   boolean isReading() {
     return reading;
   }
@@ -101,13 +101,13 @@ final class HeapMirror {
     return find(object) != null || !ObjectReader.isCollection(object);
   }
 
-  /** Rises whenever the object's own slots change. */
+  /** A counter that increases whenever the object's own slots change. */
   int version(@Nullable Object object) {
     Mirror mirror = find(object);
     return mirror == null ? 0 : mirror.version;
   }
 
-  /** Records how a known object has changed, as the work of a line. */
+  /** Records the changes of a known object, and attributes them to a line. */
   void update(Object object, int line) {
     Mirror mirror = find(object);
     if (mirror != null) {
@@ -115,7 +115,7 @@ final class HeapMirror {
     }
   }
 
-  /** Updates everything that the roots lead to; returns the number of slots that it read. */
+  /** Updates every object reachable from the roots; returns the number of slots read. */
   long updateAll(Collection<Object> roots, int line) {
     scans++;
     long work = 0;
@@ -237,7 +237,7 @@ final class HeapMirror {
     return mirror;
   }
 
-  /** A dropped mirror behind another one of the same hash stays, but that is rare. */
+  /** A dropped mirror stays if another with the same hash precedes it, but that is rare. */
   private void forgetDropped() {
     for (Reference<?> gone = dropped.poll(); gone != null; gone = dropped.poll()) {
       Mirror mirror = (Mirror) gone;

@@ -7,7 +7,7 @@ import paxoslab.host.Stimulus;
 /**
  * Everything that one node received in a run. A host is a pure function of it.
  *
- * @param seed that of the node's own random numbers
+ * @param seed the seed of the node's own random numbers
  * @param openPackages the packages whose objects may be shown, such as {@code paxoslab.student}
  */
 public record NodeInput(
@@ -15,7 +15,7 @@ public record NodeInput(
   /**
    * One stimulus.
    *
-   * @param answers true if the run has a new answer to status, min or max in this turn; only then
+   * @param answers true if the run has a new result of status, min or max in this turn; only then
    *     are the lines of these methods recorded
    */
   public record Turn(long nowMicros, Stimulus stimulus, boolean answers) {}

@@ -39,7 +39,7 @@ import paxoslab.recorder.Tape.Shape;
 final class ObjectReader {
   private static final int END_OF_TEXT = 60;
 
-  /** A closed object is named only by such an interface, never by its own class. */
+  /** An object of a hidden class is named by one of these interfaces, never by its own class. */
   private static final List<Class<?>> KNOWN =
       List.of(
           Env.class,
@@ -69,7 +69,7 @@ final class ObjectReader {
   /** How the objects of a class are read; the shape is null if they have no parts to show. */
   record Layout(@Nullable Shape shape, String name, List<Field> fields) {}
 
-  /** An object's slots. A collection may have a size above what is read. */
+  /** An object's slots. A collection's size may exceed the number of items read. */
   record Content(List<@Nullable Object> slots, int size) {}
 
   private final Predicate<String> open;
@@ -206,7 +206,7 @@ final class ObjectReader {
             + text.substring(length - END_OF_TEXT);
   }
 
-  /** A text that is shown without quotes. */
+  /** A string that is shown without quotes. */
   private record Printed(String text) {}
 
   /** Reads an object whose layout has a shape. */

@@ -11,9 +11,9 @@ import paxoslab.host.StuckTaskException;
 import paxoslab.host.local.RestartableHost;
 import paxoslab.solution.Solution;
 
-/** Replays one node alone, and records it. No other node and no check takes part. */
+/** Replays one node alone, and records it on a tape. No other node or invariant check runs. */
 public final class Recorder {
-  /** The last turns of a long run keep their lines, because that is where it fails. */
+  /** The last turns of a long run keep their lines, because that is where the run fails. */
   private static final int LAST_TURNS = 200;
 
   private final NodeInput input;
@@ -51,7 +51,7 @@ public final class Recorder {
     return tape;
   }
 
-  /** The input, read between two turns: so this is also where a turn ends on the tape. */
+  /** Iterates over the input. It is called between turns, so it also ends each turn on the tape. */
   private Iterator<LonePeer.Turn> turns(List<List<Effect>> effects) {
     return new Iterator<>() {
       @Override

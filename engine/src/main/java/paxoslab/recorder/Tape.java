@@ -11,13 +11,13 @@ import java.util.List;
  * from 0, in the order in which the tape introduces them.
  */
 public record Tape(IntBuffer words, List<String> texts) {
-  /** The number of a collection's items that are recorded. */
+  /** The most items of a collection that are recorded. */
   public static final int MOST_ITEMS = 5_000;
 
   /** A longer string is shortened. */
   public static final int LONGEST_TEXT = 200;
 
-  /** No line, no site, no text. */
+  /** Marks an absent line, site or text. */
   public static final int NONE = -1;
 
   /** The kinds of record. */
@@ -28,7 +28,7 @@ public record Tape(IntBuffer words, List<String> texts) {
     END,
     /** The rest of this turn's lines are not recorded. */
     CUT,
-    /** The rest of this turn answers status, min and max. */
+    /** The rest of this turn runs the host's calls of status, min and max. */
     QUESTIONS,
     /** A task begins: the text that names its request, or NONE. */
     TASK,
@@ -52,7 +52,7 @@ public record Tape(IntBuffer words, List<String> texts) {
     /** An object: its type. */
     OBJECT,
     /**
-     * An object's new content: the object, the line, its size, the numbers of slots that stay at
+     * An object's new content: the object, the line, its size, the numbers of unchanged slots at
      * its beginning and at its end, and the list of the values between them.
      */
     SET,
@@ -60,7 +60,7 @@ public record Tape(IntBuffer words, List<String> texts) {
     ROOT
   }
 
-  /** How a line came by a value. */
+  /** The role of a value in a line. */
   public enum Role {
     ARGUMENT,
     /** The line stores it in a local variable, returns it or throws it. */
@@ -74,7 +74,7 @@ public record Tape(IntBuffer words, List<String> texts) {
   public enum Shape {
     /** One slot for each field. */
     OBJECT,
-    /** The same, for a value that equals others with the same fields. */
+    /** Like {@link #OBJECT}, for a value that equals others with the same fields. */
     RECORD,
     LIST,
     SET,

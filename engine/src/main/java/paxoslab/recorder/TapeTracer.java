@@ -13,17 +13,17 @@ import paxoslab.host.local.TaskTracer;
 import paxoslab.recorder.Tape.Op;
 import paxoslab.recorder.Tape.Role;
 
-/** Writes the steps of traced classes to a tape, and keeps each task's stack for that. */
+/** Writes the steps of traced classes to a tape, tracking each task's call stack. */
 final class TapeTracer implements TaskTracer {
-  /** The lines, values and writes of one turn that are recorded; an endless loop has more. */
+  /** The most lines, values and writes recorded per turn, which bounds an endless loop. */
   private static final int MOST_STEPS = 100_000;
 
   private static final int VIEWS_KEPT = 64;
 
-  /** The slots that may be read for each turn, on average, to find writes that no call reported. */
+  /** The average number of slots per turn that may be read to find writes that no call reported. */
   private static final int CHECKS_OF_TURN = 500;
 
-  /** A method that runs. */
+  /** A running method. */
   private static final class Frame {
     int site;
 
@@ -33,7 +33,9 @@ final class TapeTracer implements TaskTracer {
     /** True until its first line begins: locals are arguments until then. */
     boolean entering = true;
 
-    /** The value and version that the tape has for the running line, by the number of a name. */
+    /**
+     * The value and version already on the tape for the running line, by the number of its name.
+     */
     final Map<Integer, Long> shown = new HashMap<>();
 
     Frame(int site) {
@@ -52,7 +54,7 @@ final class TapeTracer implements TaskTracer {
   private List<Frame> stack = new ArrayList<>();
   private int tasks;
 
-  /** The number of the running task; NONE until its first line, as most have none. */
+  /** The number of the running task; NONE until its first line, because most tasks run none. */
   private int task = Tape.NONE;
 
   private @Nullable String request;
@@ -93,7 +95,7 @@ final class TapeTracer implements TaskTracer {
   void endTurn(int[] receivers) {
     inTurn = false;
     checksLeft += CHECKS_OF_TURN;
-    // Finds the changes of a turn that was cut, and rare ones such as those by a stored set::add.
+    // Finds the changes of a truncated turn, and rare untraced ones, as by a stored set::add.
     if (cut || (checksLeft > 0 && lines > firstLineOfTurn)) {
       checksLeft -= heap.updateAll(roots, Tape.NONE);
     }
@@ -198,7 +200,7 @@ final class TapeTracer implements TaskTracer {
     }
   }
 
-  /** The twin check calls many machines. The one that runs stands for the node's whole state. */
+  /** The twin check calls many state machines. The running one becomes the node's only root. */
   private void twinRuns(Object machine) {
     if (stack.isEmpty()) {
       steps = 0;
@@ -315,7 +317,7 @@ final class TapeTracer implements TaskTracer {
     steps += heap.updateAll(roots, line) / 10;
   }
 
-  /** The running line's variables that hold an object get its new content. */
+  /** Records the new content for the running line's variables that hold a changed object. */
   private void showAgain(Object changed) {
     int number = heap.knownNumber(changed);
     if (number != Tape.NONE) {

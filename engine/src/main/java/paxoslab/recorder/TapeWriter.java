@@ -9,10 +9,12 @@ import java.util.Map;
 
 /** Writes a {@link Tape}. */
 final class TapeWriter {
-  /** With its texts, such a tape fits into one frame of a child JVM. */
+  /** The tape's capacity, chosen so that it fits into one frame of a child JVM with its texts. */
   private static final int MOST_WORDS = 8_000_000;
 
-  /** A child's frame counts each text as a part, and has a limit on parts. */
+  /**
+   * The fixed cost of a text, because a child's frame counts each as a part and limits its parts.
+   */
   private static final int WORDS_OF_A_TEXT = 8;
 
   private int[] words = new int[1 << 14];
@@ -45,7 +47,7 @@ final class TapeWriter {
     return list(values, 0, values.length);
   }
 
-  /** The number of a text. */
+  /** Returns the number of a text, adding the text if it is new. */
   int text(String text) {
     Integer known = numbers.putIfAbsent(text, texts.size());
     if (known != null) {
