@@ -22,7 +22,7 @@ enum ArchiveFormat {
     return Stream.of(values()).filter(format -> format.isSuffixOf(lower)).findFirst();
   }
 
-  /** A name that is nothing but a suffix is a hidden file's. */
+  /** A name that consists only of a suffix is a hidden file, not an archive. */
   private boolean isSuffixOf(String name) {
     return suffixes.stream().anyMatch(end -> name.length() > end.length() && name.endsWith(end));
   }

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A Java source that may count.
+ * A Java source that may be part of the solution.
  *
- * @param fileName the name under which a compiler takes it: that of its public type
+ * @param fileName the name under which it is compiled: that of its public type
  * @param library its first import of a package that neither the lab nor the JDK has
- * @param note what was made of it on the way; empty if nothing was
- * @param stranger the reason why it may be no part of the solution; empty if it clearly is one
+ * @param note the adjustments made while reading it; empty if there were none
+ * @param stranger the reason why it may not be part of the solution; empty if it clearly is
  */
 record Candidate(
     String path,
@@ -21,14 +21,14 @@ record Candidate(
     String stranger) {
   private static final String JAVA = ".java";
 
-  /** Windows hides the end of {@code PaxosPeer.java.txt}. */
+  /** Windows hides the last extension of {@code PaxosPeer.java.txt}. */
   private static final Pattern JAVA_END =
       Pattern.compile("\\.java(\\.txt)?\\z", Pattern.CASE_INSENSITIVE);
 
   private static final Pattern JDK =
       Pattern.compile("(java|javax|jdk|sun|com\\.sun|org\\.w3c\\.dom|org\\.xml\\.sax)\\..*");
 
-  /** Libraries that only tests use; the lab's own packages are such ones. */
+  /** Libraries that only tests use, including Paxos Lab's own packages. */
   private static final Pattern FOR_TESTS =
       Pattern.compile("(paxoslab|junit|org\\.(junit|testng|assertj|hamcrest|mockito))\\..*");
 
@@ -48,7 +48,7 @@ record Candidate(
     }
     String text = decoded.text();
     if (outline.packageName.isEmpty()) {
-      // In the same line, so that all others keep their numbers.
+      // Prepend it to the first line, so that line numbers don't change.
       text = "package " + packageName + "; " + text;
       add(note, "has no package line; read as package " + packageName);
     }
@@ -61,7 +61,10 @@ record Candidate(
     note.append(note.isEmpty() ? "" : "; ").append(more);
   }
 
-  /** Undoes {@code PaxosPeer (1).java}, {@code PaxosPeer-2.java} and the like. */
+  /**
+   * Recovers the type's name from {@code PaxosPeer (1).java}, {@code PaxosPeer-2.java} and the
+   * like.
+   */
   private static String typeName(String stem, JavaOutline outline) {
     boolean isName = stem.equals("package-info") || stem.matches("\\p{javaJavaIdentifierPart}+");
     Optional<String> type =

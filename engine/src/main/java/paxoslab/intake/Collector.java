@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Takes the entries of one submission as they are read: the same for directories, zips and tars.
- * Only Java sources and archives are opened; {@link Selection} judges the sources.
+ * Collects the entries of one submission, whether it is a directory, a zip or a tar, and enforces
+ * the {@link Limits}. It opens only Java sources and archives; {@link Selection} chooses among the
+ * sources.
  */
 final class Collector {
   private static final int MOST_NAMED = 3;
@@ -37,7 +38,7 @@ final class Collector {
     DIRECTORY,
     /** A symbolic link, or a hard link in an archive. */
     LINK,
-    /** A pipe, a socket, a device. */
+    /** A pipe, a socket or a device. */
     SPECIAL
   }
 
@@ -54,11 +55,11 @@ final class Collector {
   }
 
   interface Content {
-    /** The first bytes of the content, at most this many. */
+    /** Reads at most this many bytes from the start of the content. */
     byte[] read(int most) throws IOException;
   }
 
-  /** Judges an entry, and reads it if it may count. */
+  /** Checks an entry, and reads it if it may be part of the solution. */
   void offer(String rawPath, EntryType type, Content content) throws IOException {
     if (++entries > Limits.MAX_ENTRIES) {
       throw new RefusedException(
@@ -105,7 +106,7 @@ final class Collector {
     leaveOut(path, NoSource.reason(path));
   }
 
-  /** Sizes are counted while reading: those given in a submission can be wrong. */
+  /** Counts bytes while reading, because the sizes that a submission declares can be wrong. */
   private byte[] read(Content content, int most) throws IOException {
     byte[] bytes = content.read(most + 1);
     read += bytes.length;
@@ -156,9 +157,9 @@ final class Collector {
   }
 
   /**
-   * Opens an archive inside, if the peer can only be there. Archives in that one stay closed.
+   * Opens a nested archive if the main source can only be there. Deeper archives stay closed.
    *
-   * @throws RefusedException if it can't be read, or several hold a peer
+   * @throws RefusedException if it can't be read, or several archives hold the main source
    */
   void openArchive() {
     if (hasPeer() || archives.isEmpty()) {
@@ -187,7 +188,7 @@ final class Collector {
       open(archive, probe);
       return probe.hasPeer();
     } catch (RefusedException e) {
-      // Another archive may hold the peer; if none does, this one is named as not opened.
+      // Another archive may hold the main source. If none does, this one is reported as unopened.
       return false;
     }
   }
@@ -201,9 +202,9 @@ final class Collector {
   }
 
   /**
-   * The accepted part of all entries offered.
+   * Returns the accepted sources, with notes on the other entries.
    *
-   * @throws RefusedException if there is no peer, or it isn't clear which sources count
+   * @throws RefusedException if the main source is missing, or the choice of sources is ambiguous
    */
   Intake.Accepted accepted() {
     Optional<String> renamed = renamed();
@@ -237,8 +238,8 @@ final class Collector {
   }
 
   /**
-   * What is wrong with a file that has the peer's name, but declares another class; empty if the
-   * peer is there.
+   * Returns an error for a file that has the main source's name but declares another class; empty
+   * if the main class exists.
    */
   private Optional<String> renamed() {
     String peer = wanted.main().replace(".java", "");
@@ -256,7 +257,7 @@ final class Collector {
         .formatted(Printable.of(file.path()), Printable.of(type), peer);
   }
 
-  /** A hint at a file that may be meant for the peer; empty if there is none. */
+  /** Returns a hint about a file that may be meant as the main source; empty if there is none. */
   private String near() {
     for (Map.Entry<String, String> java : javaLeftOut.entrySet()) {
       if (java.getKey().toLowerCase(Locale.ROOT).endsWith(wanted.main().toLowerCase(Locale.ROOT))) {
@@ -272,7 +273,7 @@ final class Collector {
     return "";
   }
 
-  /** The files that were found instead of the peer. */
+  /** Lists the files that were found instead of the main source. */
   private String content() {
     List<String> found = new ArrayList<>();
     candidates.forEach(each -> found.add(Printable.of(each.path())));

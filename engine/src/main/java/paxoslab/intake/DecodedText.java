@@ -10,10 +10,10 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text of a file, in whatever encoding an editor saved it.
+ * The text of a file, decoded from whatever encoding an editor saved it in.
  *
  * @param note how it was read, if not as plain UTF-8; else empty
- * @param guessed true if the file doesn't say its encoding, so that letters may be wrong
+ * @param guessed true if the encoding was guessed, so that characters may be wrong
  */
 public record DecodedText(String text, String note, boolean guessed) {
   /** The encoding of old editors on Windows; a superset of Latin-1's printable characters. */
@@ -21,7 +21,7 @@ public record DecodedText(String text, String note, boolean guessed) {
 
   private static final String MARK = "\uFEFF";
 
-  /** Decodes a file; what isn't UTF-8 or UTF-16 is taken as Windows-1252, which never fails. */
+  /** Decodes a file as UTF-8 or UTF-16, or else as Windows-1252, which never fails. */
   public static DecodedText of(byte[] bytes) {
     Charset wide = wide(bytes);
     if (wide != null) {
@@ -40,7 +40,7 @@ public record DecodedText(String text, String note, boolean guessed) {
       String note =
           "not UTF-8 in line %d, so read as Windows-1252; save it as UTF-8"
               .formatted(1 + lines(in));
-      // An editor may have kept the byte-order mark of UTF-8, which reads as these three letters.
+      // An editor may have kept UTF-8's byte-order mark, which decodes as these three characters.
       return new DecodedText(
           new String(bytes, WINDOWS).replaceFirst("^\u00EF\u00BB\u00BF", ""), note, true);
     }
@@ -50,7 +50,7 @@ public record DecodedText(String text, String note, boolean guessed) {
         : new DecodedText(text, "", false);
   }
 
-  /** The note, if letters may be wrong because of how they were read; else empty. */
+  /** The note if the encoding was guessed, so that characters may be wrong; else empty. */
   public String doubt() {
     return guessed ? note : "";
   }
@@ -59,7 +59,9 @@ public record DecodedText(String text, String note, boolean guessed) {
     return text.startsWith(MARK) ? text.substring(1) : text;
   }
 
-  /** UTF-16 by its mark, or by the zeros beside the first two letters; else null. */
+  /**
+   * Detects UTF-16 by its byte-order mark or by zero bytes in the first two characters; else null.
+   */
   private static @Nullable Charset wide(byte[] bytes) {
     if (bytes.length < 4) {
       return null;

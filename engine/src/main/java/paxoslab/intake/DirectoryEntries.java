@@ -25,20 +25,22 @@ final class DirectoryEntries {
   static void read(Path directory, Collector collector) throws IOException {
     List<Found> all = new ArrayList<>();
     list(directory, "", all);
-    // In the order of names: a directory's own order differs between file systems.
+    // Sort by name, because directory order differs between file systems.
     all.sort(Comparator.comparing(Found::path));
     for (Found found : all) {
       offer(found.path, found.file, found.type, collector);
     }
   }
 
-  /** Offers a file or directory; in one, {@code C:x} is a name, and no path from elsewhere. */
+  /** Offers a file or directory. The "./" makes {@code C:x} a plain name, not a drive path. */
   static void offer(String path, Path file, EntryType type, Collector collector)
       throws IOException {
     collector.offer("./" + path, type, most -> content(file, path, most));
   }
 
-  /** Lists a directory without hidden ones below it, and stops after one entry too many. */
+  /**
+   * Lists a directory recursively, without entering hidden ones. Stops once it exceeds the limit.
+   */
   private static void list(Path directory, String path, List<Found> all) {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path file : files) {
@@ -70,12 +72,12 @@ final class DirectoryEntries {
   }
 
   /**
-   * The first bytes of a file.
+   * Reads the first bytes of a file.
    *
-   * @param path its path in the submission, for a message
+   * @param path its path in the submission, for error messages
    */
   private static byte[] content(Path file, String path, int most) {
-    // If a link has taken the file's place meanwhile, opening it fails.
+    // If a link has replaced the file meanwhile, opening it fails.
     try (InputStream in =
         Files.newInputStream(file, StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
       return in.readNBytes(most);

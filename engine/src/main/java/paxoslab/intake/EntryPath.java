@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Paths inside a submission. */
+/** Normalizes and checks the paths inside a submission. */
 final class EntryPath {
   private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
 
@@ -15,10 +15,10 @@ final class EntryPath {
   private EntryPath() {}
 
   /**
-   * The path in its plain form, with slashes and without {@code .} and empty parts. Some programs
-   * on Windows write backslashes into zips.
+   * Normalizes a path: forward slashes, and no {@code .} or empty parts. Some Windows programs
+   * write backslashes into zips.
    *
-   * @throws RefusedException if it could lead out of the submission
+   * @throws RefusedException if the path could lead out of the submission
    */
   static String of(String raw) {
     String slashed = raw.replace('\\', '/');

@@ -6,41 +6,42 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
 
-/** The outcome of reading a submission: it was accepted, or refused as a whole. */
+/** The outcome of reading a submission, which is accepted or rejected as a whole. */
 public sealed interface Intake {
-  /** The most bytes that are ever read of one file. */
+  /** The most bytes that are ever read from one file. */
   int MOST_BYTES = Limits.MAX_READ;
 
   /**
-   * A submission with the file without which there is no solution.
+   * A submission that contains the lab's main source.
    *
-   * @param sources its files of the package, by file name; no two names differ only in case
-   * @param leftOut notes on files: first on sources that count, but not as they are; then on those
-   *     that don't count, Java files first, because their author may miss them
+   * @param sources its files in the solution's package, by file name; no two names differ only in
+   *     case
+   * @param leftOut notes on files: first on sources that were adjusted, then on skipped files, Java
+   *     files first because their author may miss them
    */
   record Accepted(List<SourceFile> sources, List<LeftOut> leftOut) implements Intake {}
 
   /**
-   * A submission that is not processed any further.
+   * A rejected submission.
    *
    * @param reason one sentence, without the submission's name: the file, what is wrong with it, and
    *     the remedy
-   * @param isMissing true if there is no sign of a solution in it, such as a file with a wrong name
+   * @param isMissing true if it has no sign of a solution, not even a file with a wrong name
    */
   record Refused(String reason, boolean isMissing) implements Intake {}
 
   /**
-   * Reads a submission.
+   * Reads a submission for the Paxos lab.
    *
    * @param path a directory, an archive that ends in {@code .zip}, {@code .tar}, {@code .tar.gz} or
    *     {@code .tgz}, or a single source
-   * @param packageName the package whose sources count, in whatever folder
+   * @param packageName the solution's package; its sources may be in any folder
    */
   static Intake of(Path path, String packageName) {
     return of(path, SourceSpec.paxos(packageName));
   }
 
-  /** The same for any lab. */
+  /** Reads a submission for any lab. */
   static Intake of(Path path, SourceSpec wanted) {
     Collector collector = new Collector(wanted);
     try {
@@ -54,27 +55,27 @@ public sealed interface Intake {
     }
   }
 
-  /** True for a file that may count or hold one that does, by its name; others aren't opened. */
+  /** True for the name of a source or a supported archive. Other files are never opened. */
   static boolean opens(String path) {
     return Candidate.isJava(path) || ArchiveFormat.of(EntryPath.fileName(path)).isPresent();
   }
 
-  /** True for the name of a Java source, also if Windows has hidden its end. */
+  /** True for the name of a Java source, even with a {@code .txt} that Windows has hidden. */
   static boolean isSource(String path) {
     return Candidate.isJava(path);
   }
 
-  /** The tokens of a Java source, each between blanks, without comments, literals and imports. */
+  /** The tokens of a Java source, each between spaces, without comments, literals and imports. */
   static String tokens(String source) {
     return JavaOutline.tokens(source);
   }
 
-  /** True for the name of an archive, even of a form that the lab can't open. */
+  /** True for the name of an archive, even in an unsupported format. */
   static boolean isArchive(String path) {
     return NoSource.isArchive(path);
   }
 
-  /** The form in which file systems compare names: two that are equal in it may be one file. */
+  /** Normalizes a name as file systems may. Two names with equal results may be the same file. */
   static String folded(String name) {
     return Normalizer.normalize(name, Normalizer.Form.NFC)
         .toUpperCase(Locale.ROOT)

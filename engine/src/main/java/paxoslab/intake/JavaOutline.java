@@ -12,13 +12,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The types, imports and words of a Java source. It is read without a compiler, in one pass, to
- * decide which sources are compiled; their class files are checked again.
+ * Extracts the types, imports and identifiers of a Java source in one pass, without a compiler. It
+ * only decides which sources are compiled; their class files are checked again.
  */
 final class JavaOutline {
   private static final Set<String> KINDS = Set.of("class", "interface", "enum", "record");
 
-  /** A backslash takes the next character with it, so that two of them begin no escape. */
+  /** A backslash consumes the next character, so that a double backslash begins no escape. */
   private static final Pattern ESCAPE =
       Pattern.compile("\\\\(?:u+([0-9a-fA-F]{4})|.)", Pattern.DOTALL);
 
@@ -43,8 +43,8 @@ final class JavaOutline {
   }
 
   /**
-   * Replaces Unicode escapes, as a compiler does before it looks at anything else (Java Language
-   * Specification, 3.3): they can hide a line end or the word {@code package} from a reader.
+   * Replaces Unicode escapes first, as a compiler does (Java Language Specification, 3.3), because
+   * they can hide a line break or the keyword {@code package}.
    */
   private static String withoutEscapes(String text) {
     if (!text.contains("\\u")) {
@@ -65,7 +65,7 @@ final class JavaOutline {
     return new JavaOutline(text);
   }
 
-  /** The tokens of a source, each between blanks, without comments, literals and imports. */
+  /** The tokens of a source, each between spaces, without comments, literals and imports. */
   static String tokens(String text) {
     JavaOutline source = new JavaOutline(text);
     source.at = 0;
@@ -128,7 +128,7 @@ final class JavaOutline {
     }
   }
 
-  /** A name up to its semicolon; empty if something else stands there. */
+  /** Reads a qualified name up to its semicolon; empty if it is malformed. */
   private String name() {
     StringBuilder name = new StringBuilder();
     boolean dot = true;
@@ -151,7 +151,7 @@ final class JavaOutline {
     return !token.isEmpty() && Character.isJavaIdentifierPart(token.charAt(0));
   }
 
-  /** The next word or character of the code; empty at its end. Comments and texts are skipped. */
+  /** The next word or symbol, skipping comments and quoted literals; empty at the end. */
   private String next() {
     while (at < code.length()) {
       char c = code.charAt(at);
@@ -192,7 +192,7 @@ final class JavaOutline {
       if (escapes && code.charAt(at) == '\\' && at + 1 < code.length()) {
         step();
       } else if (end.length() == 1 && code.charAt(at) == '\n') {
-        // A text that isn't closed ends with its line.
+        // An unterminated literal ends with its line.
         return;
       }
       step();

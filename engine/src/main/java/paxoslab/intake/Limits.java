@@ -1,23 +1,23 @@
 package paxoslab.intake;
 
 /**
- * Limits on a submission. Only the sources that count have a tight one: a report, a whole project
- * or a repository beside them is no fault.
+ * Limits on a submission. Only the solution's sources have tight ones, because students may also
+ * include a report, a whole project or a repository.
  */
 public final class Limits {
-  /** Bytes of all sources that count. */
+  /** The total bytes of the solution's sources. */
   public static final int MAX_BYTES = 2_000_000;
 
-  /** Sources that count. */
+  /** The number of the solution's sources. */
   public static final int MAX_FILES = 200;
 
-  /** Entries of any kind, which only need to be listed. */
+  /** The number of entries of any kind, which only need to be listed. */
   static final int MAX_ENTRIES = 50_000;
 
-  /** Bytes of all Java files and of archives inside, which are read into memory. */
+  /** The total bytes of Java files and nested archives, which are read into memory. */
   static final int MAX_READ = 64_000_000;
 
-  /** Bytes of a tar, unpacked: to reach its last file, all others must be unpacked too. */
+  /** The unpacked bytes of a tar. Reaching its last file means unpacking all the others. */
   static final long MAX_TAR_BYTES = 1_000_000_000;
 
   private Limits() {}

@@ -3,7 +3,7 @@ package paxoslab.intake;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Explains why a file that isn't Java source doesn't count, by its name. */
+/** Explains from its name why a file that isn't Java source is skipped. */
 final class NoSource {
   private static final Pattern BUILD_FILE =
       Pattern.compile(
@@ -14,7 +14,7 @@ final class NoSource {
 
   private NoSource() {}
 
-  /** True for the name of an archive, even of a form that the lab can't open. */
+  /** True for the name of an archive, even in an unsupported format. */
   static boolean isArchive(String path) {
     return ARCHIVE.matcher(path.toLowerCase(Locale.ROOT)).matches();
   }

@@ -13,8 +13,8 @@ final class Printable {
   private Printable() {}
 
   /**
-   * The text on one line: characters that control a terminal or reverse the direction of writing
-   * appear as numbers, and the middle of a very long text is left out.
+   * Returns the text on one line. Characters that control a terminal or reverse the writing
+   * direction are escaped, and the middle of a very long text is cut.
    */
   static String of(String text) {
     String shown =

@@ -2,7 +2,7 @@ package paxoslab.intake;
 
 import java.util.Objects;
 
-/** Ends the reading of a submission that is forbidden; {@link Intake#of} turns it into a value. */
+/** Aborts reading a submission that must be rejected; {@link Intake#of} turns it into a result. */
 final class RefusedException extends RuntimeException {
   private final boolean isMissing;
 

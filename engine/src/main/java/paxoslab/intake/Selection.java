@@ -9,13 +9,13 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Decides which of a submission's sources count. One that may be no part of the solution, such as a
- * test or a program of the student's own, counts only if another one needs it.
+ * Decides which of a submission's sources form the solution. A doubtful one, such as the student's
+ * own test or program, is included only if an included source needs it.
  */
 final class Selection {
   private final SourceSpec wanted;
 
-  /** The others, with the reasons. */
+  /** The skipped sources by path, with the reasons. */
   final Map<String, String> leftOut = new TreeMap<>();
 
   private final List<Candidate> chosen = new ArrayList<>();
@@ -23,7 +23,7 @@ final class Selection {
   /**
    * Chooses among sources.
    *
-   * @throws RefusedException if it isn't clear which ones count, or one can't be compiled
+   * @throws RefusedException if the choice is ambiguous, or a source imports a missing library
    */
   Selection(List<Candidate> candidates, SourceSpec wanted) {
     this.wanted = wanted;
@@ -94,7 +94,7 @@ final class Selection {
         .toList();
   }
 
-  /** Notes on sources that count, but not as they are. */
+  /** Notes on included sources that were adjusted. */
   List<LeftOut> notes() {
     return chosen.stream()
         .filter(each -> !each.note().isEmpty())

@@ -4,16 +4,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Shortens a list of files: a folder in which many were left out and none counts is one line. */
+/**
+ * Shortens a list of skipped files: a folder with many of them and no used source gets one line.
+ */
 final class SkippedFilesSummary {
   private static final int MANY = 10;
 
   private SkippedFilesSummary() {}
 
   /**
-   * The list by path, with such folders in place of their files.
+   * Returns the list by path, with those folders in place of their files.
    *
-   * @param chosen the sources that count
+   * @param chosen the solution's sources
    */
   static Map<String, String> of(Map<String, String> files, List<SourceFile> chosen) {
     Map<String, Integer> inFolder = new TreeMap<>();
@@ -27,7 +29,7 @@ final class SkippedFilesSummary {
     Map<String, String> folded = new TreeMap<>(files);
     inFolder.forEach(
         (folder, count) -> {
-          // A folder within one that was folded before has no files left.
+          // A folder inside one that is already collapsed has no files left.
           if (folded.keySet().removeIf(path -> path.startsWith(folder))) {
             folded.put(folder, count + " files that don't count");
           }

@@ -1,7 +1,7 @@
 package paxoslab.intake;
 
 /**
- * A source that counts.
+ * A source file of the solution.
  *
  * @param fileName the name under which it is compiled, such as {@code PaxosPeer.java}
  * @param text its text, which declares the package

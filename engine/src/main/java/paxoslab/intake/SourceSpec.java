@@ -3,11 +3,10 @@ package paxoslab.intake;
 import java.util.List;
 
 /**
- * The sources that a submission is searched for.
+ * Describes the sources to look for in a submission.
  *
- * @param packageName the package whose sources count, in whatever folder
- * @param files the files whose classes the lab looks for by name; without the first there is no
- *     solution
+ * @param packageName the solution's package; its sources may be in any folder
+ * @param files the files whose classes are loaded by name; the first is the required main source
  * @param api the package of the lab's messages and interfaces
  */
 public record SourceSpec(String packageName, List<String> files, String api) {
@@ -15,7 +14,7 @@ public record SourceSpec(String packageName, List<String> files, String api) {
     files = List.copyOf(files);
   }
 
-  /** Peers and stores of Paxos. */
+  /** The sources of a Paxos peer and its store. */
   static SourceSpec paxos(String packageName) {
     List<String> files = List.of("PaxosPeer.java", "KvServer.java", "KvStoreClient.java");
     return new SourceSpec(packageName, files, "paxoslab.api");
@@ -29,7 +28,7 @@ public record SourceSpec(String packageName, List<String> files, String api) {
     return candidate.fileName().equals(main());
   }
 
-  /** The advice on a submission that is too big. */
+  /** The remedy for a submission that is too big. */
   String alone() {
     return "hand in only " + main() + " and the files that it needs";
   }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import paxoslab.intake.Collector.EntryType;
 
-/** Recognizes the form of a submission, and has it read. */
+/** Recognizes a submission's format, and passes it to the matching reader. */
 final class SubmissionEntries {
   private SubmissionEntries() {}
 

@@ -27,7 +27,7 @@ final class TarEntries {
         throw new IOException("an entry's checksum is wrong");
       }
       if (entry.isSparse()) {
-        // The entry itself gives its number of zeros, and skipping them could take forever.
+        // The entry declares its own number of zeros, and skipping them could take forever.
         throw new RefusedException(
             Printable.of(entry.getName()) + " is a sparse file; pack it with ./lab submit");
       }
@@ -37,8 +37,8 @@ final class TarEntries {
   }
 
   /**
-   * Watches a tar as it is read. It ends in blocks of zeros; without them it could be cut off
-   * between two files unseen.
+   * Checks a tar's size and ending while it is read. A tar ends in blocks of zeros; without that
+   * check, truncation between two files would go unnoticed.
    */
   private static final class Tail extends FilterInputStream {
     private long bytes;
@@ -72,14 +72,14 @@ final class TarEntries {
       return count;
     }
 
-    /** Skipped bytes are looked at, too. */
+    /** Reads the skipped bytes, so that they are checked too. */
     @Override
     public long skip(long most) throws IOException {
       return Math.max(0, read(skipped, 0, (int) Math.min(most, skipped.length)));
     }
 
     void requireEnd() throws IOException {
-      // To the very end, where a compressed tar has its checksum.
+      // Read to the very end, where a compressed tar has its checksum.
       transferTo(OutputStream.nullOutputStream());
       if (bytes - lastNonZero - 1 < TarConstants.DEFAULT_RCDSIZE) {
         throw new IOException("no end");

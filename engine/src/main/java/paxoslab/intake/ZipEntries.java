@@ -12,8 +12,8 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import paxoslab.intake.Collector.EntryType;
 
 /**
- * Reads a submission that is a zip: the entries in its central directory, which alone gives their
- * types.
+ * Reads a submission that is a zip. It uses the central directory, because only that has the
+ * entries' types.
  */
 final class ZipEntries {
   private ZipEntries() {}
@@ -26,9 +26,7 @@ final class ZipEntries {
     }
   }
 
-  /**
-   * Modes count whatever system the zip names as its origin: anybody can write another name there.
-   */
+  /** Honors Unix modes whatever system the zip names as its origin, because that can be forged. */
   private static EntryType type(ZipArchiveEntry entry) {
     int mode = (int) (entry.getExternalAttributes() >>> 16) & UnixStat.FILE_TYPE_FLAG;
     if (mode == UnixStat.LINK_FLAG) {

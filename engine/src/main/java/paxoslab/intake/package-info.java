@@ -1,9 +1,9 @@
 /**
- * Reads submissions: picks the sources out of a directory, a zip or a tar, or explains why the
- * submission is refused.
+ * Reads submissions: extracts the sources from a directory, a zip or a tar, or explains why the
+ * submission is rejected.
  *
- * <p>A submission is hostile until it has passed. None of it is written to disk, no link is
- * followed, and no more of it is unpacked than the limits allow.
+ * <p>A submission is untrusted. None of it is written to disk, no link is followed, and no more of
+ * it is unpacked than the limits allow.
  *
  * <p>Imports no other package.
  *
