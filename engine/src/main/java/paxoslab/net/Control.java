@@ -17,8 +17,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 
 /**
- * Takes a run's faults from other terminals. A file in the run's folder, which only its owner can
- * read, holds the port and the run's token.
+ * Receives fault commands for a run from other terminals. A file in the run's folder, which only
+ * its owner can read, holds the port and the run's token.
  */
 public final class Control implements Closeable {
   private static final String FILE = "control";
@@ -57,18 +57,18 @@ public final class Control implements Closeable {
     return control;
   }
 
-  /** True if a run is going on, and takes faults. */
+  /** True if a run is in progress and accepts commands. */
   public static boolean isOpen(Path folder) {
     try {
       new Socket(InetAddress.getLoopbackAddress(), port(folder)).close();
       return true;
     } catch (IOException e) {
-      // It has ended, or its launcher was killed and left the file behind.
+      // The run has ended, or its launcher was killed and left the file behind.
       return false;
     }
   }
 
-  /** The port at which the first server of a run takes requests; that tells runs apart. */
+  /** The HTTP port of a run's first server, which distinguishes concurrent runs. */
   public static int firstPort(Path folder) throws IOException {
     return Integer.parseInt(Files.readAllLines(folder.resolve(FILE)).get(2));
   }
@@ -78,11 +78,11 @@ public final class Control implements Closeable {
   }
 
   /**
-   * Causes a fault in a run that another process launched.
+   * Injects a fault into a run that another process launched.
    *
-   * @param words such as {@code kill s2}
-   * @return what happened, in a sentence
-   * @throws IOException if that run is over, or refuses; the message says why
+   * @param words the command, such as {@code kill s2}
+   * @return a sentence that says what happened
+   * @throws IOException if that run is over, or rejects the command; the message says why
    */
   public static String ask(Path folder, String words) throws IOException {
     String token = Files.readAllLines(folder.resolve(FILE)).get(1);
@@ -118,7 +118,7 @@ public final class Control implements Closeable {
           write(caller, answer(String.valueOf(in.readLine())) + "\n");
         }
       } catch (IOException e) {
-        // The caller is gone; or this door is closed, and the loop ends.
+        // The caller is gone; or this socket is closed, and the loop ends.
       }
     }
   }

@@ -8,7 +8,7 @@ import paxoslab.wire.Messages;
 /**
  * A message from one process to another.
  *
- * @param stimulus what its receiver's host gets: a request or a reply
+ * @param stimulus the request or reply for the receiver's host
  */
 record Envelope(CallId call, Stimulus stimulus) {
   static final Codec<Envelope> FORM =

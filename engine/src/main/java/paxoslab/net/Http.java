@@ -12,8 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * As much of HTTP/1.1 as curl and browsers need: each connection brings one request. The JDK's own
- * server answers some requests itself, a path such as {@code /%zz} with the name of an exception.
+ * Implements as much of HTTP/1.1 as curl and browsers need, with one request per connection. The
+ * JDK's server is unsuitable because it answers some requests itself, such as {@code /%zz} with the
+ * name of an exception.
  */
 final class Http {
   private static final int LONGEST_LINE = 16 << 10;
@@ -22,22 +23,22 @@ final class Http {
   private Http() {}
 
   /**
-   * A request.
+   * An HTTP request.
    *
    * @param target the path as it was sent, one character for each byte
-   * @param host where the client believes to be
+   * @param host the Host header
    * @param body empty if it is too long
    */
   record Request(String method, String target, String host, Optional<byte[]> body) {}
 
-  /** An answer in plain text. */
+  /** A plain-text response. */
   record Answer(int status, String text) {}
 
   /**
-   * Reads a request to its end: a client that still sends would hear no answer.
+   * Reads a request to its end, because a client that is still sending would miss the response.
    *
    * @param mostBytes the longest body
-   * @throws ProtocolException if this is no HTTP; the message is for the client
+   * @throws ProtocolException if this isn't HTTP; the message is for the client
    */
   static Request read(InputStream in, OutputStream out, int mostBytes) throws IOException {
     String[] first = line(in).split(" ");
@@ -85,12 +86,12 @@ final class Http {
         return number;
       }
     } catch (NumberFormatException e) {
-      // The sentence below names it.
+      // Reported by the exception below.
     }
     throw new ProtocolException("this is no length: " + text);
   }
 
-  /** Takes what fits, and one byte more if there is more. */
+  /** Copies up to the limit, plus one byte to signal overflow, and skips the rest. */
   private static void copy(InputStream in, long size, ByteArrayOutputStream to, int most)
       throws IOException {
     int taken = (int) Math.min(size, most + 1 - to.size());
@@ -110,7 +111,7 @@ final class Http {
     return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
   }
 
-  /** Writes an answer; without its text if the client asked for its headers only. */
+  /** Writes a response; without its body if the client asked only for headers. */
   static void write(OutputStream out, Answer answer, boolean headersOnly) throws IOException {
     byte[] text = answer.text.getBytes(StandardCharsets.UTF_8);
     String headers =

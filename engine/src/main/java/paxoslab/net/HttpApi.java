@@ -29,12 +29,12 @@ import paxoslab.net.Http.Answer;
 import paxoslab.wire.Value;
 
 /**
- * A server's HTTP door. For a store, PUT, GET and POST on a key become operations of the student's
- * client, and the answer is the client's. For peers alone, POST starts an instance, and GET tells
- * its fate.
+ * A server's HTTP API. For a store, PUT, GET and POST on a key become operations of the student's
+ * client, whose result is the response. For peers without a store, POST starts an instance, and GET
+ * returns its status.
  */
 record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
-  /** Longer values outlast the time that a call may take, and are sent again and again. */
+  /** The longest value. Longer ones would exceed the RPC timeout, and be resent repeatedly. */
   static final int MOST_BYTES = 64 << 10;
 
   private static final int LONGEST_KEY = 1_000;
@@ -46,7 +46,7 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
       Pattern.compile("(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
 
   /**
-   * Opens the door; returns its port.
+   * Starts listening, and returns the port.
    *
    * @param port 0 for any free one
    * @param patienceMillis how long a request waits for the student's client
@@ -73,7 +73,7 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
               Socket client = door.accept();
               threads.execute(() -> front.handle(client));
             } catch (IOException e) {
-              // That client is gone; the next one may stay.
+              // That client is gone; keep accepting others.
             }
           }
         });
@@ -96,12 +96,12 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
       }
       Http.write(out, answer, head);
     } catch (IOException e) {
-      // The client didn't wait for its answer.
+      // The client didn't wait for its response.
     }
   }
 
   private Answer answer(Http.Request request) {
-    // A page in a browser may call any name that leads here, but can't choose this header.
+    // A web page can request any name that resolves to this machine, but can't forge this header.
     if (!HERE.matcher(request.host()).matches()) {
       return sentence(403, "this server answers to localhost only, not to " + request.host());
     } else if (request.body().isEmpty()) {
@@ -162,7 +162,7 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
     } else if (key.length() > LONGEST_KEY) {
       return sentence(400, "a key may have 1000 characters");
     } else if (value.isEmpty() && (method.equals("PUT") || method.equals("POST"))) {
-      // A store can't tell an empty value from none.
+      // A store can't distinguish an empty value from a missing one.
       return sentence(
           400,
           "an empty value can't be stored; give one, as in curl -X %s -d hello %s"
@@ -170,7 +170,7 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
     }
     return switch (method) {
       case "GET" ->
-          // To a store, a missing key is an empty text.
+          // A store returns an empty string for a missing key.
           operate(
               Stimulus.Op.GET,
               key,
@@ -209,7 +209,7 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
     }
   }
 
-  // ---- peers alone ----
+  // ---- peers without a store ----
 
   private Answer agree(String method, String path, String value) {
     Matcher instance = INSTANCE.matcher(path);

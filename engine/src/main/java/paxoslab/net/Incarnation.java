@@ -11,20 +11,21 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 
 /**
- * The life of a server's memory: a process, or several if each began with what the one before knew.
+ * One lifetime of a server's memory: a process, or several if each resumed with the state of the
+ * previous one. Also called a life.
  *
  * @param servers the number of servers in the run
- * @param store true if they are those of a store, false if they are peers alone
+ * @param store true for a store's servers, false for plain Paxos peers
  * @param node the server's index
- * @param number no other life of the run has it; the first ones have their servers' indexes
- * @param seed of the server's random numbers
- * @param first what the server hears first: that it is created, or starts again with its disk
+ * @param number unique within the run; the first incarnations have their servers' indexes
+ * @param seed the seed of the server's random numbers
+ * @param first the server's first stimulus: its creation, or a restart with its disk
  */
 record Incarnation(int servers, boolean store, int node, int number, long seed, Stimulus first) {
   static final Codec<Incarnation> FORM =
       Codec.record(Incarnation.class, INT, BOOL, INT, INT, LONG, HostCodecs.STIMULUS);
 
-  /** The life of a server that is new. */
+  /** The incarnation of a new server. */
   Incarnation(int servers, boolean store, int node, int number, long seed) {
     this(servers, store, node, number, seed, new Stimulus.Created());
   }
@@ -32,19 +33,19 @@ record Incarnation(int servers, boolean store, int node, int number, long seed, 
   /** The number of the server's host in its process; its clients follow. */
   static final int SERVER = 0;
 
-  /** The nodes that a host of this life knows. */
+  /** The nodes that a host of this incarnation knows. */
   NodeList cast(int host) {
     return store
         ? new NodeList(NodeList.store(servers, 1).names(), List.of(client(host)))
         : NodeList.peers(servers);
   }
 
-  /** A host's place among those that it knows. */
+  /** A host's index among the nodes that it knows. */
   int place(int host) {
     return host == SERVER ? node : servers;
   }
 
-  /** The id of a client, which no other client of the run has. */
+  /** A client's id, which is unique within the run. */
   String client(int host) {
     return "c" + number + (host <= 1 ? "" : "-" + host);
   }

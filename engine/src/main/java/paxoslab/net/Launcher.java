@@ -31,8 +31,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /**
- * A run: starts a process for each server, causes the faults that the user asks for, and makes one
- * trace in the end. Closing it ends all processes.
+ * Manages a run of real processes: starts one for each server, injects the faults that the user
+ * asks for, and merges their records into one trace. Closing it ends all processes.
  */
 public final class Launcher implements AutoCloseable {
   private final Path folder;
@@ -46,7 +46,7 @@ public final class Launcher implements AutoCloseable {
   private int lives;
   private boolean over;
 
-  /** A server, and its present process. */
+  /** A server and its current process. */
   private static final class Server {
     private final int node;
     private final String name;
@@ -75,9 +75,9 @@ public final class Launcher implements AutoCloseable {
    * Starts the servers, and waits until all are up.
    *
    * @param folder for the run's files; must not exist
-   * @param store true for servers of a store, false for peers alone
-   * @param port the first server's for HTTP, the others have the next ones; 0 for any free ones
-   * @param news hears what a server does unasked, one line each
+   * @param store true for a store's servers, false for plain Paxos peers
+   * @param port the first server's HTTP port, followed by the others'; 0 for any free ones
+   * @param news receives one-line notices, such as that a server has stopped
    * @throws IOException if they don't come up; the message says why
    */
   public static Launcher start(
@@ -141,7 +141,7 @@ public final class Launcher implements AutoCloseable {
 
   // ---- processes ----
 
-  /** Prepares a new life of a server, in which it knows nothing. */
+  /** Prepares a new incarnation of a server, with empty memory. */
   private void begin(Server server, Stimulus first) throws IOException {
     server.life = lives++;
     long seed = new SecureRandom().nextLong();
@@ -174,7 +174,7 @@ public final class Launcher implements AutoCloseable {
     }
   }
 
-  /** A server's process has ended, whoever ended it. */
+  /** Records that a server's process has ended, for whatever reason. */
   private void ended(Server server) {
     server.process = null;
     server.port = 0;
@@ -190,7 +190,7 @@ public final class Launcher implements AutoCloseable {
     moments.add(new Merger.Moment(now(), event));
   }
 
-  // ---- faults: each returns what happened, in words ----
+  // ---- faults: each returns a description of what happened ----
 
   private void link() throws IOException {
     for (Server from : servers) {
@@ -213,7 +213,7 @@ public final class Launcher implements AutoCloseable {
                     "no server %s; there are %s".formatted(name, String.join(", ", names()))));
   }
 
-  /** Ends a server's process at once, as if its machine had lost power. */
+  /** Kills a server's process immediately, as if its machine had lost power. */
   public synchronized String kill(String name) {
     Server server = server(name);
     ServerProcess process = server.process;
@@ -229,8 +229,8 @@ public final class Launcher implements AutoCloseable {
   /**
    * Cuts the links between groups of servers.
    *
-   * @param groups such as {@code s0 | s1 s2}; those that are not named are one more group
-   * @return all groups, in this form, with a word if none of them can decide anything
+   * @param groups such as {@code s0 | s1 s2}; unnamed servers form one more group
+   * @return all groups in the same format, with a warning if none is a majority
    */
   public synchronized String cut(String groups) throws IOException {
     String[] sides = groups.split("\\|");
@@ -260,7 +260,7 @@ public final class Launcher implements AutoCloseable {
     return servers.stream().map(server -> server.name).collect(Collectors.joining(" "));
   }
 
-  /** Makes each message to and from a server take so much longer; returns that in words. */
+  /** Delays each message to and from a server by this time; returns a description. */
   synchronized String slow(String name, long millis) throws IOException {
     server(name).slowMicros = TimeUnit.MILLISECONDS.toMicros(millis);
     link();
@@ -280,10 +280,10 @@ public final class Launcher implements AutoCloseable {
   }
 
   /**
-   * Starts a server again; kills it first if it is alive. A peer that uses its disk, as in part D,
-   * gets what it had synced.
+   * Restarts a server, killing it first if it is alive. A peer that uses its disk, as in part D,
+   * recovers what it had synced.
    *
-   * @param memory true if it knows what it knew, as if it had only been very slow
+   * @param memory true to keep its in-memory state, as if it had only been very slow
    */
   public synchronized String restart(String name, boolean memory) throws IOException {
     Server server = server(name);
@@ -309,7 +309,7 @@ public final class Launcher implements AutoCloseable {
 
   // ---- the end ----
 
-  /** Ends all processes, and makes the trace of the run. */
+  /** Ends all processes, and returns the trace of the run. */
   public synchronized Trace end() throws IOException {
     close();
     return Merger.merge(

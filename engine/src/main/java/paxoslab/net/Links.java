@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent.Why;
 
 /**
- * The connections of one process to those of the other servers, on this machine alone, and their
- * faults. Each connection begins with the run's token, so that no other program's letters count.
+ * Manages one process's loopback connections to the other servers, and applies partitions and
+ * delays to them. Each connection begins with the run's token, so that other programs' messages are
+ * ignored.
  */
 final class Links implements Reactor.Post, Closeable {
   private static final int MOST_WAITING = 10_000;
@@ -30,14 +31,14 @@ final class Links implements Reactor.Post, Closeable {
   private final byte[] token;
   private final Link[] links;
 
-  /** The way to one server; a thread of its own waits for a slow one. */
+  /** The connection to one server. It has its own thread, so a slow server delays no other. */
   private static final class Link {
     private final BlockingQueue<Waiting> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
     private volatile int port;
     private volatile boolean cut;
     private volatile long delayNanos;
 
-    // For the writing thread alone.
+    // Used only by the writing thread.
     private @Nullable DataOutputStream out;
     private int connectedTo;
   }
@@ -56,7 +57,7 @@ final class Links implements Reactor.Post, Closeable {
     return socket.getLocalPort();
   }
 
-  /** Begins to carry letters to and from a reactor. */
+  /** Starts carrying messages to and from a reactor. */
   void open(Reactor here) {
     inBackground("accept", () -> accept(here));
     for (Link link : links) {
@@ -78,12 +79,12 @@ final class Links implements Reactor.Post, Closeable {
     links[node].delayNanos = TimeUnit.MICROSECONDS.toNanos(delayMicros);
   }
 
-  // ---- letters that leave ----
+  // ---- outgoing messages ----
 
   @Override
   public void send(int to, Envelope letter) {
     Link link = links[to];
-    // If a server is far too slow, the letters to it are lost here, as in any network.
+    // If a server is far too slow, its queue fills and messages are lost, as in any network.
     link.waiting.offer(new Waiting(letter, System.nanoTime() + link.delayNanos));
   }
 
@@ -106,7 +107,7 @@ final class Links implements Reactor.Post, Closeable {
     }
   }
 
-  /** Tries again with a new connection if the old one leads to a process that is gone. */
+  /** Sends a message, reconnecting once if the old connection leads to a process that is gone. */
   private boolean isSent(Link link, byte[] letter) {
     boolean fresh = false;
     while (link.port != 0 && !fresh) {
@@ -145,14 +146,14 @@ final class Links implements Reactor.Post, Closeable {
         link.out.close();
       }
     } catch (IOException e) {
-      // It was broken, which is why it is closed.
+      // The connection was already broken, which is why it is being closed.
     }
     link.out = null;
   }
 
-  // ---- letters that arrive ----
+  // ---- incoming messages ----
 
-  /** From now on nobody can connect. */
+  /** Stops accepting connections. */
   @Override
   public void close() throws IOException {
     socket.close();
@@ -164,7 +165,7 @@ final class Links implements Reactor.Post, Closeable {
         Socket caller = socket.accept();
         inBackground("receive", () -> receive(caller, here));
       } catch (IOException e) {
-        // One caller more or less: it will try again.
+        // The caller will try again.
       }
     }
   }
@@ -184,7 +185,7 @@ final class Links implements Reactor.Post, Closeable {
         here.receive(Envelope.FORM.of(in.readNBytes(length)));
       }
     } catch (IOException e) {
-      // The other process is gone, or cut a letter short: its server will call again.
+      // The other process is gone, or truncated a message. Its server will retry.
     }
   }
 }

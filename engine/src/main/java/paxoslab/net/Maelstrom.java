@@ -21,9 +21,9 @@ import paxoslab.host.Stimulus;
 import paxoslab.solution.Solution;
 
 /**
- * One server as a node of Maelstrom, for its workload {@code lin-kv}: messages are lines of JSON on
- * standard input and output, and Maelstrom is the network. Its clients' requests become operations
- * of the student's client.
+ * Runs one server as a Maelstrom node for the workload {@code lin-kv}. Messages are lines of JSON
+ * on standard input and output, and Maelstrom is the network. Its clients' requests become
+ * operations of the student's client.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md">The protocol</a>
  */
@@ -38,7 +38,10 @@ public final class Maelstrom implements Reactor.Post {
   private final List<String> nodes = new ArrayList<>();
   private final Reactor reactor;
 
-  /** Answers first: Maelstrom waits ten seconds, and several nodes that compile may take longer. */
+  /**
+   * Replies to init before compiling, because Maelstrom waits only ten seconds, and several nodes
+   * compiling in parallel may take longer.
+   */
   private Maelstrom(
       JsonObject message, Supplier<Solution> solution, PrintWriter out, PrintWriter log) {
     JsonObject init = message.getAsJsonObject("body");
@@ -59,11 +62,11 @@ public final class Maelstrom implements Reactor.Post {
   }
 
   /**
-   * Serves until the student's code breaks, and returns how; or until Maelstrom goes.
+   * Serves until the student's code fails, and returns the failure; or until Maelstrom disconnects.
    *
-   * @param solution compiles the student's code, once Maelstrom has its first answer
-   * @param log takes what is no message
-   * @param gone called if there are no more messages
+   * @param solution compiles the student's code, after the reply to init
+   * @param log receives all output that isn't a message
+   * @param gone called when the input ends
    */
   public static Optional<Effect.Fault> serve(
       Supplier<Solution> solution,
@@ -122,7 +125,7 @@ public final class Maelstrom implements Reactor.Post {
               Stimulus.Op.GET,
               null,
               read -> {
-                // To a store, a missing key is an empty text.
+                // A store returns an empty string for a missing key.
                 if (read.isEmpty()) {
                   refuse(message, NO_SUCH_KEY, "nobody has written this key");
                 } else {

@@ -23,8 +23,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 
 /**
- * Makes one trace of the turns of all processes. They come in the order of the machine's clock, but
- * none before its cause.
+ * Merges the turns of all processes into one trace. Turns are ordered by the machine's clock, but
+ * none precedes its cause.
  */
 final class Merger {
   private final List<Source> sources = new ArrayList<>();
@@ -38,7 +38,7 @@ final class Merger {
   /** An event that no server causes. */
   record Moment(long t, Journal.Making<?> event) {}
 
-  /** A call as the trace knows it. */
+  /** An RPC's events in the trace. */
   private static final class Sent {
     private final TraceEvent.Send event;
     private int reply = TraceEvent.NONE;
@@ -48,15 +48,15 @@ final class Merger {
     }
   }
 
-  /** A request that has arrived, at an event. */
+  /** A delivered request, and the event of its delivery. */
   private record Delivery(CallId call, int at) {}
 
-  /** A host as the trace knows it. */
+  /** A host's node in the trace, and its pending timers, syncs and requests. */
   private static final class Actor {
     private final int node;
     private final Map<Integer, Integer> timers = new HashMap<>();
 
-    /** By timer: the sync that ends with it. */
+    /** Maps a timer to the disk sync that it completes. */
     private final Map<Integer, Integer> syncs = new HashMap<>();
 
     private final Map<Integer, Delivery> deliveries = new HashMap<>();
@@ -67,7 +67,7 @@ final class Merger {
     }
   }
 
-  /** The turns of one life, of which the first is not in the trace yet. */
+  /** The remaining turns of one incarnation; {@code head} is the next one to merge. */
   private static final class Source {
     private final TurnFile.Reader in;
     private final Map<Integer, Actor> actors = new HashMap<>();
@@ -87,7 +87,7 @@ final class Merger {
     this.moments = new ArrayDeque<>(moments);
   }
 
-  /** Merges the turns of a run, and the faults that were caused, in their order. */
+  /** Merges the turns of a run and its injected faults, in time order. */
   static Trace merge(Path folder, List<Moment> moments, Function<List<Node>, Header> header)
       throws IOException {
     Merger merger = new Merger(moments);

@@ -34,22 +34,24 @@ import paxoslab.trace.TraceEvent.Why;
 import paxoslab.wire.Value;
 
 /**
- * One server's process without its sockets: the server, and clients that ask for operations from
- * here. Their hosts get stimuli from outside and from the clock, one at a time; each turn is on
- * disk before its effects go out.
+ * The event loop of one server's process, without its sockets. It runs the server and the clients
+ * that execute operations requested here. Their hosts get stimuli from outside and from the clock,
+ * one at a time, and each turn is on disk before its effects go out.
  *
- * <p>{@link #run} belongs to one thread; any thread may call the methods below it.
+ * <p>Only one thread may call {@link #run}; any thread may call the methods for outside input.
  */
 final class Reactor implements Conductor {
-  /** The operations that clients here do at one time; each client does one. */
+  /** The most concurrent operations in this process; each client executes one. */
   static final int MOST_CLIENTS = 16;
 
-  /** As long as in the lessons, so that a peer can be killed while it waits for its disk. */
+  /**
+   * The same sync time as in the tests, so that a peer can be killed while it waits for its disk.
+   */
   private static final long SYNC_MICROS = 2_000;
 
-  /** Carries letters to the servers' processes. It may lose them, or bring them late. */
+  /** Carries messages to the servers' processes. It may lose or delay them. */
   interface Post {
-    /** Takes a letter to a server, without waiting. */
+    /** Sends a message to a server, without blocking. */
     void send(int to, Envelope letter);
   }
 
@@ -76,7 +78,7 @@ final class Reactor implements Conductor {
   private @Nullable Told told;
   private Effect.@Nullable Fault fault;
 
-  /** Something that happens: gives a host a stimulus, or nobody. */
+  /** A queued action, which yields a stimulus for a host, or null. */
   private interface Step {
     @Nullable Told happen() throws IOException;
   }
@@ -85,7 +87,7 @@ final class Reactor implements Conductor {
 
   private record Told(Resident to, Stimulus stimulus, @Nullable CallId call) {}
 
-  /** A host here, and what it waits for. */
+  /** A host in this process, with its pending calls, timers and requests. */
   private static final class Resident {
     private final int number;
     private final Host host;
@@ -103,11 +105,11 @@ final class Reactor implements Conductor {
   }
 
   /**
-   * A process whose server doesn't live yet.
+   * Creates the event loop; the server starts in {@link #run}.
    *
-   * @param file takes its turns
+   * @param file receives its turns
    * @param clock microseconds since the run began; the same for all processes of the run
-   * @param post takes the letters to other processes
+   * @param post carries messages to other processes
    */
   Reactor(Solution solution, Incarnation life, TurnFile.Sink file, LongSupplier clock, Post post) {
     this.solution = solution;
@@ -118,7 +120,7 @@ final class Reactor implements Conductor {
     this.server = settle(Incarnation.SERVER);
   }
 
-  /** Gives the server the turns of an earlier process again. */
+  /** Restores the server's state by replaying the turns of an earlier process. */
   Replay.Outcome remember(TurnFile.Reader before) throws IOException {
     Replay replay = new Replay(this, before);
     play(replay);
@@ -127,14 +129,14 @@ final class Reactor implements Conductor {
   }
 
   /**
-   * Runs until the student's code breaks, and returns how. The server begins its life, unless it
-   * remembers one.
+   * Runs until the student's code fails, and returns the failure. The server gets its first
+   * stimulus, unless its state was restored by a replay.
    *
    * @throws IOException if the turns can't be written
    */
   Effect.Fault run() throws IOException {
     if (told == null) {
-      // Before all that has come already.
+      // This runs before everything that is already in the inbox.
       after(0, () -> server(life.first()));
     }
     return play(this).orElseThrow();
@@ -151,14 +153,14 @@ final class Reactor implements Conductor {
     }
   }
 
-  // ---- from outside ----
+  // ---- outside input ----
 
-  /** A letter from another process arrives. */
+  /** Queues a message from another process. */
   void receive(Envelope letter) {
     inbox.add(() -> arrive(letter));
   }
 
-  /** A letter could not be brought, and won't be. */
+  /** Records that a message was dropped. */
   void lost(Envelope letter, Why why) {
     try {
       file.write(new TurnFile.Dropped(clock.getAsLong(), letter.call(), letter.isReply(), why));
@@ -171,11 +173,11 @@ final class Reactor implements Conductor {
   }
 
   /**
-   * Has a client do an operation.
+   * Queues an operation for a client.
    *
    * @param value the value to put or append; null for a get
-   * @return what was read, or "" if it was no get, once the client says so; empty if {@link
-   *     #MOST_CLIENTS} are busy
+   * @return the future result: the value read, or "" for a write; empty if {@link #MOST_CLIENTS}
+   *     are busy
    */
   Optional<CompletableFuture<String>> operate(Stimulus.Op op, String key, @Nullable String value) {
     if (busy.incrementAndGet() > MOST_CLIENTS) {
@@ -187,13 +189,13 @@ final class Reactor implements Conductor {
     return Optional.of(answer);
   }
 
-  /** The application starts an instance at the peer here. */
+  /** Starts an instance at this process's peer. */
   void start(int seq, String value) {
     inbox.add(() -> server(new Stimulus.Watch(seq)));
     inbox.add(() -> server(new Stimulus.Start(seq, new Value.Text(value))));
   }
 
-  /** Asks the peer here for the status of an instance. */
+  /** Asks this process's peer for the status of an instance. */
   CompletableFuture<Effect.StatusIs> status(int seq) {
     CompletableFuture<Effect.StatusIs> answer = new CompletableFuture<>();
     inbox.add(() -> server(new Stimulus.Watch(seq)));
@@ -205,7 +207,7 @@ final class Reactor implements Conductor {
     return answer;
   }
 
-  // ---- one step after another ----
+  // ---- the event loop ----
 
   @Override
   public @Nullable Cue next() {
@@ -220,13 +222,13 @@ final class Reactor implements Conductor {
     }
   }
 
-  /** The server's next turn in its past. */
+  /** Prepares a recorded turn of the server for replay. */
   Cue cue(TurnFile.Turn past) {
     now = past.t();
     return cue(new Told(server, past.stimulus(), past.call()));
   }
 
-  /** Gives a host a stimulus, for which it no longer waits. */
+  /** Prepares a stimulus for a host, and updates the host's pending calls, timers and requests. */
   private Cue cue(Told next) {
     told = next;
     Resident to = next.to;
@@ -252,7 +254,7 @@ final class Reactor implements Conductor {
         try {
           step = inbox.poll(wait, TimeUnit.MICROSECONDS);
         } catch (InterruptedException e) {
-          // A task that was interrupted may have left this behind; nobody interrupts a wait here.
+          // An interrupted task may have left the flag set; nothing interrupts this wait itself.
           continue;
         }
       }
@@ -279,7 +281,7 @@ final class Reactor implements Conductor {
     return resident;
   }
 
-  /** An earlier process had a client of this number: it is gone, but its name is taken. */
+  /** Reserves the number of an earlier process's client, so that its id isn't reused. */
   void isTaken(int client) {
     nextClient = Math.max(nextClient, client + 1);
   }
@@ -310,7 +312,7 @@ final class Reactor implements Conductor {
     return new Told(caller, letter.stimulus(), call);
   }
 
-  // ---- what a turn causes ----
+  // ---- a turn's effects ----
 
   @Override
   public void ended(Host host, List<Effect> effects) {
@@ -329,7 +331,7 @@ final class Reactor implements Conductor {
 
   private void send(int to, Envelope letter) {
     if (isHere(to)) {
-      // Through the inbox like all others: a chain of such letters must not shut them out.
+      // Use the inbox, so that a chain of messages to itself can't starve other input.
       receive(letter);
     } else {
       post.send(to, letter);
@@ -342,7 +344,7 @@ final class Reactor implements Conductor {
     return pool;
   }
 
-  /** The effects of the latest turn; its letters go by the given post. */
+  /** Executes the effects of the latest turn, sending its messages through the given transport. */
   void happen(List<Effect> effects, Post by) {
     Resident from = Objects.requireNonNull(told, "a turn has a stimulus").to;
     for (Effect effect : effects) {

@@ -16,8 +16,8 @@ import paxoslab.host.Host;
 import paxoslab.solution.Solution;
 
 /**
- * Gives a server the stimuli of an earlier process again, so that it knows what it knew there.
- * Nothing leaves this process meanwhile.
+ * Replays the stimuli of an earlier process to a server, to restore its state. No message leaves
+ * this process meanwhile.
  */
 public final class Replay implements Conductor {
   private final Reactor reactor;
@@ -26,14 +26,14 @@ public final class Replay implements Conductor {
   private int turns;
   private boolean same = true;
 
-  /** The server's messages to itself of which no turn tells that they arrived. */
+  /** The server's messages to itself whose arrival no turn has recorded. */
   private final Map<CallId, Envelope> underWay = new LinkedHashMap<>();
 
   /**
-   * The outcome.
+   * The result of a replay.
    *
-   * @param turns how many turns there were
-   * @param same true if each had the same effects as before, to the byte; else the last one had not
+   * @param turns the number of turns replayed
+   * @param same true if each had byte-identical effects; otherwise the last one differed
    */
   public record Outcome(int turns, boolean same) {}
 
@@ -43,9 +43,9 @@ public final class Replay implements Conductor {
   }
 
   /**
-   * Plays the turns of a server again, one life after another, until one has other effects.
+   * Replays a server's turns, one incarnation after another, until a turn's effects differ.
    *
-   * @param folder of a run that is over
+   * @param folder the folder of a finished run
    */
   public static Outcome of(Path folder, int node) throws IOException {
     Solution solution = RunFolder.readSolution(folder);
@@ -66,7 +66,7 @@ public final class Replay implements Conductor {
     return new Outcome(turns, same);
   }
 
-  /** Letters that the server must still get. */
+  /** The messages that must still be delivered to the server. */
   Iterable<Envelope> underWay() {
     return underWay.values();
   }

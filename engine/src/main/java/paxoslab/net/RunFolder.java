@@ -10,13 +10,13 @@ import paxoslab.child.BrokenFrameException;
 import paxoslab.child.HostCodecs;
 import paxoslab.solution.Solution;
 
-/** The files of one run. */
+/** Locates and reads the files of one run. */
 public final class RunFolder {
   private static final String TURNS = ".turns";
 
   private RunFolder() {}
 
-  /** The trace of a run that is over. */
+  /** The trace file of a finished run. */
   public static Path trace(Path folder) {
     return folder.resolve("run.jsonl");
   }
@@ -26,7 +26,7 @@ public final class RunFolder {
     return folder.resolve("solution");
   }
 
-  /** False if another version of the lab recorded the run, and wrote its files in another form. */
+  /** False if another version of Paxos Lab recorded the run in a different format. */
   public static boolean isReadable(Path folder) throws IOException {
     try {
       readSolution(folder);
@@ -44,12 +44,12 @@ public final class RunFolder {
     return HostCodecs.SOLUTION.of(Files.readAllBytes(solution(folder)));
   }
 
-  /** The file for the turns of one life. */
+  /** The turn file of one incarnation. */
   static Path turns(Path folder, int life) {
     return folder.resolve(life + TURNS);
   }
 
-  /** The turns of all lives, the first first. */
+  /** The turn files of all incarnations, oldest first. */
   static List<Path> turns(Path folder) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files

@@ -15,24 +15,24 @@ import paxoslab.host.Effect;
 import paxoslab.solution.Solution;
 
 /**
- * The program of one server's process. Its standard input brings the launcher's words, one a line,
- * and its standard output answers them. It ends with its input, so that it can't outlive its
+ * The main class of a server's process. It reads the launcher's commands from standard input, one
+ * per line, and replies on standard output. It exits when its input ends, so it can't outlive its
  * launcher, however that ended.
  */
 public final class ServerMain {
-  /** The time for which a request waits for the student's client. */
+  /** How long an HTTP request waits for the student's client. */
   private static final long PATIENCE_MILLIS = 5_000;
 
   private ServerMain() {}
 
   /**
-   * Serves until its input ends, or the student's code breaks.
+   * Serves until its input ends, or the student's code fails.
    *
-   * @param arguments the file for its turns, which tells what it is and may hold turns of an
-   *     earlier process; the time at which the run began; the port for HTTP
+   * @param arguments the turn file, which identifies the server and may hold turns of an earlier
+   *     process; the time at which the run began; the HTTP port
    */
   public static void main(String[] arguments) {
-    // As in the launcher, which may play the same turns again, and for clients of HTTP.
+    // The same locale as in the launcher, which may replay these turns, and for HTTP clients.
     Locale.setDefault(Locale.ROOT);
     PrintStream answers = stream(FileDescriptor.out);
     // Ctrl-C in the launcher's terminal reaches this process too, but the launcher decides.
@@ -81,7 +81,10 @@ public final class ServerMain {
     answers.println(ServerProcess.BROKE + fault.text() + where);
   }
 
-  /** Each line tells how to reach one server: its index, port, whether it is cut off, its delay. */
+  /**
+   * Reads link commands, one per line: a server's index, its port, whether it is cut off, its
+   * delay.
+   */
   private static void listen(BufferedReader words, Links links, PrintStream answers) {
     try {
       for (String line = words.readLine(); line != null; line = words.readLine()) {

@@ -11,12 +11,12 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** One process of a server as its launcher has it: gets words, and answers each. */
+/** The launcher's handle on a server's process: sends it commands, and reads its replies. */
 final class ServerProcess {
-  /** The word with which a process says that it is up, and its ports: for HTTP, for letters. */
+  /** Begins the line in which a process reports that it is up, with its HTTP and message ports. */
   static final String UP = "up ";
 
-  /** The word with which a process says why it ends. */
+  /** Begins the line in which a process reports why it exits. */
   static final String BROKE = "broke ";
 
   private static final int PATIENCE_SECONDS = 30;
@@ -26,14 +26,14 @@ final class ServerProcess {
   private final BlockingQueue<String> answers = new LinkedBlockingQueue<>();
 
   /**
-   * Starts a process, which can connect to the others once it knows them.
+   * Starts a process, which connects to the others once {@link #link} has given it their ports.
    *
-   * @param name the server's
-   * @param turns the file of the life that it begins or goes on with
+   * @param name the server's name
+   * @param turns the turn file of the incarnation that it begins or continues
    * @param begun the time at which the run began
-   * @param http the port for HTTP; 0 for any free one
-   * @param token the run's
-   * @param ended hears that it has ended, and why, in words that follow "has stopped"
+   * @param http the HTTP port; 0 for any free one
+   * @param token the run's token
+   * @param ended called when the process ends, with a reason that can follow "has stopped"
    */
   ServerProcess(
       String name,
@@ -64,7 +64,7 @@ final class ServerProcess {
     Links.inBackground(name, () -> ended.accept(this, listen()));
   }
 
-  /** Hears the process until it ends; returns why it did. */
+  /** Reads the process's output until it ends; returns the reason. */
   private String listen() {
     String why = " by itself";
     try (BufferedReader in = process.inputReader(StandardCharsets.UTF_8)) {
@@ -82,7 +82,7 @@ final class ServerProcess {
     return why;
   }
 
-  /** Says something to the process; false if it is gone, which its listener notices. */
+  /** Sends a line to the process; false if it is gone, which its listener notices. */
   private boolean isSaid(String words) {
     try {
       Writer out = process.outputWriter(StandardCharsets.UTF_8);
@@ -107,7 +107,7 @@ final class ServerProcess {
         "%s hasn't responded for %d s: is the machine busy?".formatted(name, PATIENCE_SECONDS));
   }
 
-  /** Waits until it is up; returns its ports for HTTP and for letters. */
+  /** Waits until the process is up; returns its HTTP port and its message port. */
   int[] awaitPorts() throws IOException {
     String told = answer();
     if (!told.startsWith(UP)) {
@@ -118,9 +118,9 @@ final class ServerProcess {
   }
 
   /**
-   * Tells it how to reach another server, and waits until it knows.
+   * Tells the process how to reach another server, and waits for its acknowledgement.
    *
-   * @param port where that server takes letters; 0 if it is dead
+   * @param port that server's message port; 0 if it is dead
    */
   void link(int node, int port, boolean cut, long slowMicros) throws IOException {
     if (isSaid("%d %d %b %d".formatted(node, port, cut, slowMicros))) {
@@ -128,7 +128,7 @@ final class ServerProcess {
     }
   }
 
-  /** Ends it at once, as if its machine had lost power. */
+  /** Kills the process immediately, as if its machine had lost power. */
   void kill() {
     process.destroyForcibly();
     process.onExit().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();

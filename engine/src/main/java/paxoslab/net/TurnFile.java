@@ -24,12 +24,14 @@ import paxoslab.trace.TraceEvent.Why;
 import paxoslab.wire.Value;
 
 /**
- * The turns of one {@link Incarnation} on disk. An entry is written at once, before the messages of
- * its turn leave the process: whoever kills the process can't make another one's record of a
- * message stand without its sender's.
+ * The on-disk log of one {@link Incarnation}'s turns. Each entry is written before its turn's
+ * messages leave the process, so even after a kill, every recorded receipt has a recorded send.
  */
 record TurnFile(FileChannel channel, long mostBytes) {
-  /** A day of a quiet store, or some ten thousand operations: a trace that can still be checked. */
+  /**
+   * The size limit, which keeps the trace checkable: a day of an idle store, or some ten thousand
+   * operations.
+   */
   static final long MOST_BYTES = 48L << 20;
 
   private static final Codec<Entry> ENTRY =
@@ -44,7 +46,7 @@ record TurnFile(FileChannel channel, long mostBytes) {
               HostCodecs.EFFECTS),
           Codec.record(Dropped.class, LONG, CallId.FORM, BOOL, Codec.oneOf(Why.values())));
 
-  /** Takes what a process did. */
+  /** Receives a process's entries. */
   interface Sink {
     void write(Entry entry) throws IOException;
   }
@@ -64,10 +66,10 @@ record TurnFile(FileChannel channel, long mostBytes) {
   record Turn(long t, int host, @Nullable CallId call, Stimulus stimulus, List<Effect> effects)
       implements Entry {}
 
-  /** A message ended here. */
+  /** A message that was dropped in this process. */
   record Dropped(long t, CallId call, boolean reply, Why why) implements Entry {}
 
-  /** Writes the beginning of a life's file. */
+  /** Creates an incarnation's file, and writes its header. */
   static void create(Path file, Incarnation life) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -75,7 +77,7 @@ record TurnFile(FileChannel channel, long mostBytes) {
     }
   }
 
-  /** Goes on with a file; an entry that was cut off goes. */
+  /** Opens a file for appending, and discards a truncated last entry. */
   static TurnFile resume(Path file, long mostBytes) throws IOException {
     Reader before = new Reader(file);
     while (before.entry().isPresent()) {}
@@ -85,8 +87,8 @@ record TurnFile(FileChannel channel, long mostBytes) {
   }
 
   /**
-   * What the server's disk holds after its process was killed: all that was synced; empty if the
-   * server never wrote to it.
+   * The server's disk contents after its process was killed: everything that was synced. Empty if
+   * the server never wrote to its disk.
    */
   static Optional<Map<String, Value>> disk(Path file) throws IOException {
     DiskImage disk = new DiskImage();
@@ -131,7 +133,7 @@ record TurnFile(FileChannel channel, long mostBytes) {
     }
   }
 
-  /** Reads a file from the beginning; an entry that was cut off counts as never written. */
+  /** Reads a file from the beginning, and ignores a truncated last entry. */
   static final class Reader {
     private final ByteBuffer rest;
     final Incarnation life;
