@@ -34,8 +34,8 @@ import paxoslab.diagnose.Hints;
 import paxoslab.rules.RuleEntry;
 
 /**
- * A JSON file that people write, such as {@code rubric.json}, as it is read: field by field, and
- * every mistake is told with its place.
+ * Reads a hand-written JSON file, such as {@code rubric.json}, field by field, and reports every
+ * error with its position.
  *
  * <pre>{@code
  * String due = JsonFile.read("rubric.json", text, top -> top.only(Set.of("due")).text("due"));
@@ -45,21 +45,21 @@ public final class JsonFile {
   private static final int MOST_PROBLEMS = 20;
   private static final int LARGEST = 1_000_000;
 
-  /** Gson tells places in texts only. */
+  /** Gson exposes positions only in its messages. */
   private static final Pattern PLACE = Pattern.compile("line (\\d+) column (\\d+)");
 
-  /** The name of a field is misspelled if it takes so few changes to make it one that exists. */
+  /** The largest edit distance at which an unknown field counts as a misspelling of a known one. */
   private static final int SLIPS = 2;
 
   private final String file;
 
-  /** By the path of an object or field. */
+  /** The position of each object and field, by JSON path. */
   private final Map<String, Place> places = new HashMap<>();
 
   private final List<Problem> problems = new ArrayList<>();
 
   private record Place(int line, int column) {
-    /** Of the character before the one that Gson is at. */
+    /** Parses the position of the character before the one that Gson is at. */
     static Place in(@Nullable String text) {
       Matcher told = PLACE.matcher(String.valueOf(text));
       return told.find()
@@ -76,11 +76,11 @@ public final class JsonFile {
   }
 
   /**
-   * Reads such a file. Comments are allowed in it.
+   * Reads a JSON file, which may contain comments.
    *
    * @param file its name, for messages
-   * @param meaning makes of its fields what they mean; what is wrong there counts as missing
-   * @throws IllegalArgumentException with a line for each mistake: its place, and the remedy
+   * @param meaning converts its fields to the result; invalid fields appear as missing
+   * @throws IllegalArgumentException with a line for each error: its position and the remedy
    */
   public static <T> T read(String file, String text, Function<Fields, T> meaning) {
     JsonFile json = new JsonFile(file);
@@ -126,13 +126,13 @@ public final class JsonFile {
             joining("\n", "", more > 0 ? "\n%s: and %d more errors".formatted(file, more) : ""));
   }
 
-  /** Notes where objects and fields begin, and fields that are there twice. */
+  /** Records where objects and fields begin, and reports duplicate fields. */
   private final class LocatingReader extends JsonReader {
     LocatingReader(String text) {
       super(new StringReader(text));
     }
 
-    /** The place where the next object or name begins. */
+    /** The position of the next object or name. */
     private Place next() throws IOException {
       var unused = peek();
       return Place.in(toString());
@@ -155,7 +155,10 @@ public final class JsonFile {
     }
   }
 
-  /** The fields of one object. What a getter finds wrong is noted, and null. */
+  /**
+   * The fields of one object. A getter that finds an invalid value records an error and returns
+   * null.
+   */
   public final class Fields {
     private final JsonObject json;
     private final String path;
@@ -173,7 +176,7 @@ public final class JsonFile {
       }
     }
 
-    /** The same fields, and of a more general object those that are missing here. */
+    /** Returns these fields, with defaults for missing ones from a more general object. */
     public Fields or(Fields other) {
       return new Fields(json, path, owner, other);
     }
@@ -189,14 +192,14 @@ public final class JsonFile {
       return value instanceof JsonNull ? null : value;
     }
 
-    /** A comma after the last part of a list begins no other. */
+    /** Returns a list's elements, ignoring a trailing comma. */
     private static List<JsonElement> parts(JsonArray list) {
       int last = list.size() - 1;
       boolean ends = last < 0 || !list.get(last).isJsonNull();
       return ends ? list.asList() : list.asList().subList(0, last);
     }
 
-    /** Notes a mistake in a field, or in the object if it has no such field. */
+    /** Records an error at a field, or at the object if it has no such field. */
     public void wrong(String name, String what) {
       problem(place(holding(name).path + "." + name), what);
     }
@@ -212,7 +215,7 @@ public final class JsonFile {
       return place(holding(name).path + "." + name).line;
     }
 
-    /** The same, once all fields but these are noted as wrong. */
+    /** Records an error for each field that isn't one of these, and returns this. */
     public Fields only(Set<String> known) {
       for (String name : json.keySet()) {
         if (!known.contains(name)) {
@@ -229,7 +232,7 @@ public final class JsonFile {
       return this;
     }
 
-    /** The same, once those of these fields that are missing are noted. */
+    /** Records an error for each of these fields that is missing, and returns this. */
     public Fields with(String... names) {
       Stream.of(names)
           .filter(name -> !has(name))
@@ -237,12 +240,12 @@ public final class JsonFile {
       return this;
     }
 
-    /** True if there is such a field, whatever it says. */
+    /** True if the field exists and isn't null, even if its value is invalid. */
     public boolean has(String name) {
       return get(name) != null;
     }
 
-    /** True for a field that is there, with the value null. */
+    /** True if the field is explicitly null. */
     public boolean isNull(String name) {
       return holding(name).json.get(name) instanceof JsonNull;
     }
@@ -260,7 +263,7 @@ public final class JsonFile {
     /**
      * The objects in a list.
      *
-     * @param each what one is, for messages, such as {@code a lesson}
+     * @param each a name for one element in messages, such as {@code a test}
      */
     public List<Fields> items(String name, String each) {
       List<Fields> items = new ArrayList<>();
@@ -275,10 +278,10 @@ public final class JsonFile {
     }
 
     /**
-     * The objects in a list in which a name may stand for an object that has only that field; names
-     * may also stand in one text, with blanks between.
+     * The objects in a list where a bare name is short for an object with only that name. Several
+     * names may also share one string, separated by spaces or commas.
      *
-     * @param key the field for the name
+     * @param key the field that holds the name
      */
     public List<Fields> named(String name, String key, String each) {
       JsonElement value = get(name);
@@ -304,10 +307,10 @@ public final class JsonFile {
     }
 
     /**
-     * The value of a field.
+     * Parses the value of a field.
      *
-     * @param remedy how to write it right, such as {@code use true or false}
-     * @param meaning of its text; empty if it has none
+     * @param remedy how to correct an invalid value, such as {@code use true or false}
+     * @param meaning parses its text; returns empty if it is invalid
      */
     public <T> @Nullable T value(
         String name, String remedy, Function<String, Optional<T>> meaning) {
@@ -315,7 +318,7 @@ public final class JsonFile {
       return value == null ? null : value(name, value, remedy, meaning);
     }
 
-    /** The values in a list, each as {@link #value}; one alone needs no brackets. */
+    /** The values in a list, each parsed as by {@link #value}. A single value needs no brackets. */
     public <T> List<T> values(String name, String remedy, Function<String, Optional<T>> meaning) {
       JsonElement value = get(name);
       List<JsonElement> all =
@@ -346,12 +349,12 @@ public final class JsonFile {
       return read.orElse(null);
     }
 
-    /** Some text, without blanks around it. */
+    /** A non-empty string, stripped of surrounding whitespace. */
     public @Nullable String text(String name) {
       return value(name, "use some text in quotes", t -> Optional.of(t).filter(s -> !s.isEmpty()));
     }
 
-    /** True or false. */
+    /** A boolean. */
     public @Nullable Boolean flag(String name) {
       return value(
           name,
@@ -359,12 +362,12 @@ public final class JsonFile {
           text -> Stream.of(true, false).filter(f -> f.toString().equals(text)).findFirst());
     }
 
-    /** A whole number, at least so high. */
+    /** An integer from {@code least} to one million. */
     public @Nullable Integer whole(String name, int least) {
       return whole(name, least, LARGEST);
     }
 
-    /** A whole number within bounds. */
+    /** An integer within inclusive bounds. */
     public @Nullable Integer whole(String name, int least, int most) {
       return value(
           name,
@@ -379,16 +382,16 @@ public final class JsonFile {
           });
     }
 
-    /** How much students are told, in the field {@code hints}. */
+    /** The level in the field {@code hints}. */
     public @Nullable Hints hints() {
       return value("hints", "use one of " + Hints.NAMES, Hints::named);
     }
 
     /**
-     * The laws in the field {@code laws}: rules whose breach leaves a run meaningful, each with the
-     * lessons that are about it.
+     * Reads the field {@code laws}: the rules whose violation leaves a run meaningful, each with
+     * the ids of the tests that are about it.
      *
-     * @param rules those that the lessons can break
+     * @param rules the rules that the tests can violate
      */
     public Map<String, Set<String>> laws(List<RuleEntry> rules) {
       Fields laws = object("laws");
