@@ -4,9 +4,9 @@ import java.util.concurrent.CompletionException;
 import paxoslab.api.NoReplyException;
 
 /**
- * The failure of futures that depend on a reply that never came. It is a CompletionException like
- * any other, but has no stack: that would show only the simulator's event loop, and walking it took
- * a sixth of the time of a lossy run.
+ * The failure of futures that depend on a reply that never came. It is an ordinary
+ * CompletionException without a stack trace: that would show only the simulator's event loop, and
+ * filling it in took a sixth of the time of a lossy run.
  */
 final class NoReplyCompletionException extends CompletionException {
   NoReplyCompletionException(NoReplyException cause) {

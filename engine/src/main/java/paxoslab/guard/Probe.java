@@ -3,23 +3,23 @@ package paxoslab.guard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The changes to one turn of a peer that is played alone, or what the host looks for in it.
+ * A change to, or an observation of, one turn of a peer that is replayed alone.
  *
- * @param number how many, which one, or the number itself: see the kinds
+ * @param number a count, a position or a value, depending on the {@link Kind}
  */
 public record Probe(Kind kind, int number) {
   public enum Kind {
-    /** The peer's code stops after so many lines that begin, and methods that return. */
+    /** Stops the peer's code after this many line starts and method returns. */
     STOP,
-    /** One condition comes out the other way: its place among them, from 1. */
+    /** Inverts the condition at this position in the turn, counted from 1. */
     INVERT,
     /** One answer that the student's methods return is denied: its place, from 1. */
     DENY,
-    /** The host wants to know of each computation of this number. */
+    /** Reports each computation of this number to the host. */
     SEEK
   }
 
-  /** The number of a probe of this kind; without one, a number that nothing reaches. */
+  /** The probe's number if it is of this kind; otherwise a number that no counter reaches. */
   public static long number(Kind kind, @Nullable Probe probe) {
     return probe != null && probe.kind == kind ? probe.number : Long.MAX_VALUE;
   }

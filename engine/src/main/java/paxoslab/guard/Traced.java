@@ -3,7 +3,10 @@ package paxoslab.guard;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The calls in traced classes; see {@link Tracer}. A template, like {@link Guard}. */
+/**
+ * The static hooks that traced classes call, which forward to the {@link Tracer}. A template, like
+ * {@link Guard}.
+ */
 public final class Traced {
   private Traced() {}
 

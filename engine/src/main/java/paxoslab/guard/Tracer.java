@@ -22,7 +22,7 @@ public interface Tracer {
 
   void leave();
 
-  /** An argument, a local variable or a result has this value; {@code name} numbers its name. */
+  /** An argument, a local variable or a result has this value; {@code name} is its name's index. */
   void local(@Nullable Object value, int name);
 
   /**
