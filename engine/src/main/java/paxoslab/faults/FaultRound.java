@@ -11,7 +11,8 @@ import java.util.function.Consumer;
 import paxoslab.solution.Solution;
 
 /**
- * Tries many faults, two at a time. What it says doesn't depend on which ends first.
+ * Runs the trials of many seeded bugs, two at a time. The results don't depend on which trial ends
+ * first.
  *
  * <pre>{@code
  * List<FaultVerdict> verdicts = new FaultRound(trial).play(faults, false, verdict -> {});
@@ -21,13 +22,14 @@ public record FaultRound(FaultTrial trial) {
   private static final int AT_A_TIME = 2;
 
   /**
-   * Tries these faults.
+   * Tries these seeded bugs.
    *
-   * @param all true to play all runs; else each trial ends when the fault's rule has spoken
-   * @param told hears each verdict as soon as it and those before it are known
-   * @return the verdicts, in order of the faults
-   * @throws FaultFileException if a fault doesn't fit the sources: before any fault is played
-   * @throws paxoslab.solution.SolutionException if what comes of one doesn't compile: likewise
+   * @param all true to execute all runs; otherwise each trial ends when the bug's rule is violated
+   * @param told receives each verdict as soon as it and all earlier ones are known
+   * @return the verdicts, in the order of the bugs
+   * @throws FaultFileException before any trial, if a bug doesn't apply to the sources
+   * @throws paxoslab.solution.SolutionException before any trial, if a modified solution doesn't
+   *     compile
    */
   public List<FaultVerdict> play(List<FaultFile> faults, boolean all, Consumer<FaultVerdict> told)
       throws InterruptedException {

@@ -1,6 +1,6 @@
 /**
- * The catalogue of known faults, and how it is played: each is a mistake put into the reference,
- * and tests whether the graded suite notices it.
+ * Loads and runs the catalogue of seeded bugs, which this package calls faults. Each is inserted
+ * into the reference, to check that the graded tests detect it.
  *
  * <p>Imports {@code explore}, {@code host}, {@code lab}, {@code runner}, {@code rules}, {@code
  * solution}, {@code trace}.
