@@ -153,9 +153,10 @@ final class ReplicatedCommands {
       return Optional.of((alone ? "" : "log ending in ") + name(last.group(1)));
     }
     Matcher encoded = ENCODED.matcher(text);
-    return encoded.matches()
-        ? Optional.of(encoded.group(1) == null ? "ok" : name(encoded.group(1)))
-        : Optional.empty();
+    if (!encoded.matches()) {
+      return Optional.empty();
+    }
+    return Optional.of(encoded.group(1) == null ? "ok" : name(encoded.group(1)));
   }
 
   private static Matcher lastOf(String log) {

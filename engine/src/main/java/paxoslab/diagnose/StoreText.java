@@ -96,11 +96,12 @@ public final class StoreText {
     } else if (msg instanceof PutReply p) {
       return word(p.result());
     } else if (msg instanceof LabReply reply) {
+      if (reply.isRefusal() && !Words.tellRefusal(reply.body())) {
+        return "rejected" + numbers(reply.body());
+      }
       List<String> parts = parts(reply.body());
-      return reply.isRefusal() && !Words.tellRefusal(reply.body())
-          ? "rejected" + numbers(reply.body())
-          : Words.of(reply.body())
-              .orElseGet(() -> parts.isEmpty() ? "done" : String.join(", ", parts));
+      return Words.of(reply.body())
+          .orElseGet(() -> parts.isEmpty() ? "done" : String.join(", ", parts));
     }
     return word(((AppendReply) msg).result());
   }

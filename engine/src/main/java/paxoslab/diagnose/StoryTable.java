@@ -71,7 +71,10 @@ record StoryTable(List<Step> steps, String pointer) {
   }
 
   private String head(Step step) {
-    String star = !hasStars() ? "" : step.proves() ? "* " : GAP;
+    String star = "";
+    if (hasStars()) {
+      star = step.proves() ? "* " : GAP;
+    }
     String id = String.valueOf(step.id());
     return star
         + " ".repeat(widest(one -> String.valueOf(one.id())) - id.length())

@@ -139,7 +139,10 @@ final class BallotAttempt {
     /** The ballot that the reply reports, or -1. */
     int told() {
       Record msg = reply == null ? null : reply.msg();
-      return msg instanceof PrepareReply p ? p.n() : msg instanceof AcceptReply a ? a.n() : -1;
+      if (msg instanceof PrepareReply p) {
+        return p.n();
+      }
+      return msg instanceof AcceptReply a ? a.n() : -1;
     }
   }
 
@@ -188,8 +191,11 @@ final class BallotAttempt {
     String outcome(InstanceLog log) {
       Map<Integer, String> answers = new TreeMap<>();
       for (Asked one : asked) {
+        String answer = "";
+        if (one.heard != null) {
+          answer = isYes(one.reply) ? done : "rejected";
+        }
         // An acceptor may reply differently to a retry, but can't take back its vote.
-        String answer = one.heard == null ? "" : isYes(one.reply) ? done : "rejected";
         answers.merge(
             one.send.to(),
             answer,

@@ -104,6 +104,10 @@ public final class FailedRounds {
     BallotAttempt next = all.get(all.indexOf(lost) + 1);
     Phase phase = lost.latest();
     Send other = lost.accept.asked.isEmpty() ? acceptOfAnother(lost, next).orElse(null) : null;
+    String instead = lost.accept.asked.isEmpty() ? "sent no accept" : "did not report CHOSEN";
+    if (other != null) {
+      instead = "sent accept %d instead".formatted(Messages.ballot(other.msg()));
+    }
     long asked = phase.asked.get(0).send().t();
     String text = "%s: %s %d had a majority after %s (%s), but it %s and began ballot %d after %s";
     text =
@@ -113,9 +117,7 @@ public final class FailedRounds {
             lost.ballot,
             VirtualTime.of(phase.won(log.majority()).t() - asked),
             phase.outcome(log),
-            other != null
-                ? "sent accept %d instead".formatted(Messages.ballot(other.msg()))
-                : lost.accept.asked.isEmpty() ? "sent no accept" : "did not report CHOSEN",
+            instead,
             next.ballot,
             VirtualTime.of(next.first().t() - asked));
     if (other != null) {

@@ -91,10 +91,12 @@ public final class MissingChoose {
         sent.stream()
             .filter(send -> log.run.about(send, Deliver.class).findAny().isPresent())
             .count();
-    String fate =
-        sent.size() == 1
-            ? (came == 0 ? "but it has not arrived" : "and it arrived")
-            : (came == 0 ? "but none has arrived" : "and " + came + " of them arrived");
+    String fate;
+    if (sent.size() == 1) {
+      fate = came == 0 ? "but it has not arrived" : "and it arrived";
+    } else {
+      fate = came == 0 ? "but none has arrived" : "and " + came + " of them arrived";
+    }
     String text =
         "%s was sent choose %s by %s at %s, %s"
             .formatted(
