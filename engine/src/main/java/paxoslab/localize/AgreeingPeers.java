@@ -150,8 +150,9 @@ final class AgreeingPeers implements Iterator<Turn> {
       int ballot = chosen == null ? TraceEvent.NONE : Math.max(0, prepare.n() - 1);
       return new PrepareReply(true, prepare.n(), ballot, chosen);
     }
-    return request instanceof AcceptArgs accept
-        ? new AcceptReply(true, accept.n())
-        : request instanceof ChooseArgs ? new ChooseReply(true) : new SeqReply(true);
+    if (request instanceof AcceptArgs accept) {
+      return new AcceptReply(true, accept.n());
+    }
+    return request instanceof ChooseArgs ? new ChooseReply(true) : new SeqReply(true);
   }
 }

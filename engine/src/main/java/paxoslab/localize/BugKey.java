@@ -61,10 +61,9 @@ public final class BugKey {
       String key = finding.facts().key();
       return List.of(finding.rule(), key.isEmpty() ? finding.text() : key);
     }
-    return Stream.of(finding.where(), finding.cause(), "")
-        .filter(Objects::nonNull)
-        .findFirst()
-        .map(what -> List.of(finding.rule(), what))
-        .orElseThrow();
+    if (finding.where() != null) {
+      return List.of(finding.rule(), finding.where());
+    }
+    return List.of(finding.rule(), Objects.requireNonNullElse(finding.cause(), ""));
   }
 }

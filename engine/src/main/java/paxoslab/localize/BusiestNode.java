@@ -62,7 +62,10 @@ final class BusiestNode {
 
   /** The event of the latest such action, or the given event if the node did neither. */
   int latestOr(int event) {
-    return deeds() == 0 ? event : sends() ? lastSend : lastTimer;
+    if (deeds() == 0) {
+      return event;
+    }
+    return sends() ? lastSend : lastTimer;
   }
 
   /**

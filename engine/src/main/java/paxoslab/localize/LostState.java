@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
@@ -245,26 +244,29 @@ final class LostState {
    */
   private int higherDone(int turn, Result status) {
     Integer now = done(turn);
-    return !status.op().equals("status") || now == null || now >= status.seq()
-        ? -1
-        : IntStream.range(0, turn)
-            .filter(
-                earlier -> {
-                  Integer done = done(earlier);
-                  return done != null && done >= status.seq();
-                })
-            .findFirst()
-            .orElse(-1);
+    if (!status.op().equals("status") || now == null || now >= status.seq()) {
+      return -1;
+    }
+    for (int earlier = 0; earlier < turn; earlier++) {
+      Integer done = done(earlier);
+      if (done != null && done >= status.seq()) {
+        return earlier;
+      }
+    }
+    return -1;
   }
 
   /** The done number that a turn delivers, from the application or from a peer; else null. */
   private @Nullable Integer done(int turn) {
     Stimulus heard = peer.heard(turn).stimulus();
-    return heard instanceof Stimulus.Done called
-        ? Integer.valueOf(called.seq())
-        : heard instanceof Stimulus.Deliver news && news.request() instanceof SeqArgs told
-            ? Integer.valueOf(told.seq())
-            : null;
+    if (heard instanceof Stimulus.Done called) {
+      return called.seq();
+    }
+    if (heard instanceof Stimulus.Deliver delivery
+        && delivery.request() instanceof SeqArgs update) {
+      return update.seq();
+    }
+    return null;
   }
 
   /** True for the status of an instance that the peer was right to forget. */

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.check.store.StoreChecks;
@@ -57,26 +56,27 @@ record MisappliedOperation(
       return Optional.empty();
     }
     List<List<PeerCalled>> reads = server.reads(server.turnBefore(get.answer().id()));
-    return Stream.of(
-            chosen.shownTooOften(get.returned()).stream()
-                .map(
-                    one ->
-                        new MisappliedOperation(run.index, get, one, server, reads)
-                            .appliedTwice(finding)),
-            chosen.misapplied(get.returned(), finding.evidence()).stream()
-                .map(
-                    one ->
-                        new MisappliedOperation(run.index, get, one, server, reads)
-                            .locate(finding)),
-            chosen.effective().stream()
-                .limit(MOST_WRITES)
-                .map(one -> new MisappliedOperation(run.index, get, one, server, reads))
-                .filter(MisappliedOperation::isWrongSince)
-                .limit(1)
-                .map(first -> first.miswritten(finding)))
-        .flatMap(candidates -> candidates)
-        .flatMap(Optional::stream)
-        .findFirst();
+    for (Write write : chosen.shownTooOften(get.returned())) {
+      Optional<Finding> found =
+          new MisappliedOperation(run.index, get, write, server, reads).appliedTwice(finding);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    for (Write write : chosen.misapplied(get.returned(), finding.evidence())) {
+      Optional<Finding> found =
+          new MisappliedOperation(run.index, get, write, server, reads).locate(finding);
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    for (Write write : chosen.effective().stream().limit(MOST_WRITES).toList()) {
+      MisappliedOperation suspect = new MisappliedOperation(run.index, get, write, server, reads);
+      if (suspect.isWrongSince()) {
+        return suspect.miswritten(finding);
+      }
+    }
+    return Optional.empty();
   }
 
   private Optional<Finding> locate(Finding finding) {
@@ -100,21 +100,21 @@ record MisappliedOperation(
     }
     int error = error(server.upTo(turn));
     List<Effect> before = server.last(server.upTo(turn));
+    if (error == 0 || error == UNKNOWN) {
+      return Optional.empty();
+    }
     Optional<String> line =
-        error == 0 || error == UNKNOWN
-            ? Optional.empty()
-            : server.innermostDecision(
-                turn,
-                decidedBefore(turn),
-                turns -> error(turns) < error && PeerReplay.goesOn(server.last(turns), before));
+        server.innermostDecision(
+            turn,
+            decidedBefore(turn),
+            turns -> error(turns) < error && PeerReplay.goesOn(server.last(turns), before));
+    if (line.isPresent()) {
+      return Optional.of(misread(finding, turn, PeerReplay.placeOf(line.get())));
+    }
     // A server that never checks for duplicates has no such condition.
-    boolean repeats = wrong.isRepeated() && error > 0 && error != UNKNOWN;
-    return line.map(at -> misread(finding, turn, PeerReplay.placeOf(at)))
-        .or(
-            () ->
-                repeats
-                    ? lineOfWrite(turn).map(at -> misread(finding, turn, at))
-                    : Optional.empty());
+    return wrong.isRepeated()
+        ? lineOfWrite(turn).map(at -> misread(finding, turn, at))
+        : Optional.empty();
   }
 
   private Finding misread(Finding finding, int turn, String place) {

@@ -90,9 +90,11 @@ final class PeerReplay {
     int high = wrong;
     while (high - low > 1) {
       int middle = low + (high - low) / 2;
-      boolean lost = isWrong.test(middle);
-      high = lost ? middle : high;
-      low = lost ? low : middle;
+      if (isWrong.test(middle)) {
+        high = middle;
+      } else {
+        low = middle;
+      }
     }
     return high;
   }

@@ -138,13 +138,14 @@ final class StoppedRun {
     boolean served =
         node != TraceEvent.NONE && (handlers.isEmpty() || LastAttempts.allAnswered(events, node));
     String line = served ? state.waitsAt(node) : null;
-    return line == null
-        ? mostWait(handlers.isEmpty() ? waiting(task -> true) : handlers)
-        : Optional.of(
-            finding
-                .saying("%s; %s waits at %s".formatted(finding.text(), name(node), line))
-                .at(finding.at(), node)
-                .shownBy(lastTry(events, node), line));
+    if (line == null) {
+      return mostWait(handlers.isEmpty() ? waiting(task -> true) : handlers);
+    }
+    return Optional.of(
+        finding
+            .saying("%s; %s waits at %s".formatted(finding.text(), name(node), line))
+            .at(finding.at(), node)
+            .shownBy(lastTry(events, node), line));
   }
 
   /** Points to the line at which most tasks wait. */
@@ -298,25 +299,31 @@ final class StoppedRun {
     List<Integer> proof = why.evidence();
     // A client waits where it chose the server; the request may have been built elsewhere.
     boolean byClient = why.cause() == Cause.REQUESTS_LOST || why.cause() == Cause.CLIENT_IDLE;
-    String client = byClient ? state.waitsAt(why.peer()) : null;
-    String pause = why.cause() == Cause.DUEL ? pause() : null;
-    String line = client != null ? client : pause != null ? pause : why.where();
+    String line = byClient ? state.waitsAt(why.peer()) : null;
+    if (why.cause() == Cause.DUEL) {
+      line = pause();
+    }
+    if (line == null) {
+      line = why.where();
+    }
+    if (line == null && !lines.isEmpty()) {
+      line = lines.get(0).getKey();
+    }
     // For a flood, the test's own text already counts the messages.
     boolean counted = why.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
-    Finding told =
-        (counted
-                ? finding
-                : finding.saying(
-                    "%s: %s%s%s"
-                        .formatted(
-                            finding.text(),
-                            why.text(),
-                            tasks.suspect(peer -> peer == why.peer()),
-                            text(why.peer(), lines)),
-                    why.steps()))
-            .at(proof.isEmpty() ? finding.at() : proof.get(proof.size() - 1), why.peer())
-            .shownBy(proof, line != null || lines.isEmpty() ? line : lines.get(0).getKey())
-            .because(why.cause().id());
+    Finding told = finding;
+    if (!counted) {
+      String text =
+          "%s: %s%s%s"
+              .formatted(
+                  finding.text(),
+                  why.text(),
+                  tasks.suspect(peer -> peer == why.peer()),
+                  text(why.peer(), lines));
+      told = finding.saying(text, why.steps());
+    }
+    int event = proof.isEmpty() ? finding.at() : proof.get(proof.size() - 1);
+    told = told.at(event, why.peer()).shownBy(proof, line).because(why.cause().id());
     return why.headline().isEmpty() ? told : told.headed(why.headline());
   }
 

@@ -77,7 +77,10 @@ final class WrongCondition {
   }
 
   private static int promised(Record reply) {
-    return reply instanceof PrepareReply p ? p.n() : reply instanceof AcceptReply a ? a.n() : -1;
+    if (reply instanceof PrepareReply p) {
+      return p.n();
+    }
+    return reply instanceof AcceptReply a ? a.n() : -1;
   }
 
   private boolean knowsTheDecision(List<Effect> effects) {
@@ -244,14 +247,17 @@ final class WrongCondition {
       return false;
     }
     Stimulus heard = peer.heard(turn).stimulus();
-    Stimulus other =
-        heard instanceof Stimulus.ReplyArrived refusal
-            ? new Stimulus.NoReply(refusal.call())
-            : new Stimulus.ReplyArrived(
-                ((Stimulus.NoReply) heard).call(),
-                asked(turn).orElseThrow() instanceof PrepareArgs prepare
-                    ? new PrepareReply(false, prepare.n() + 1, TraceEvent.NONE, null)
-                    : new AcceptReply(false, Messages.ballot(asked(turn).orElseThrow()) + 1));
+    Stimulus other;
+    if (heard instanceof Stimulus.ReplyArrived refusal) {
+      other = new Stimulus.NoReply(refusal.call());
+    } else {
+      Request<?> request = asked(turn).orElseThrow();
+      Record rejection =
+          request instanceof PrepareArgs prepare
+              ? new PrepareReply(false, prepare.n() + 1, TraceEvent.NONE, null)
+              : new AcceptReply(false, Messages.ballot(request) + 1);
+      other = new Stimulus.ReplyArrived(((Stimulus.NoReply) heard).call(), rejection);
+    }
     return isSilent(peer.hearing(other, turn, last));
   }
 
@@ -290,10 +296,12 @@ final class WrongCondition {
     if (effect instanceof Effect.StatusIs status) {
       return status.seq() == seq() && status.value() != null;
     }
-    return effect instanceof Effect.Fault
-        || (effect instanceof Effect.SendRequest sent
-            && (sent.request() instanceof ChooseArgs choose
-                ? choose.seq() == seq()
-                : shows instanceof Send send && sent.request().equals(send.msg())));
+    if (!(effect instanceof Effect.SendRequest sent)) {
+      return effect instanceof Effect.Fault;
+    }
+    if (sent.request() instanceof ChooseArgs choose) {
+      return choose.seq() == seq();
+    }
+    return shows instanceof Send send && sent.request().equals(send.msg());
   }
 }

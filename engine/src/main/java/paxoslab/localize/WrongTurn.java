@@ -121,7 +121,8 @@ final class WrongTurn {
       return Optional.empty();
     }
     IntPredicate isSet = most -> latest(mins(peer.effects(peer.upTo(set, most)))) >= min;
-    return Optional.ofNullable(set < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, isSet))
+    String line = set < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, isSet);
+    return Optional.ofNullable(line)
         .map(run::at)
         .map(found -> turn == heard ? found.lineRanAt(finding.at()) : found);
   }
