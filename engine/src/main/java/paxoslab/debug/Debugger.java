@@ -337,10 +337,10 @@ public final class Debugger {
     if (!solution.kit().isPaxos()) {
       return solution.kit().role(node, nodes.names().size()).simpleName();
     }
-    String name =
-        nodes.isClient(node)
-            ? solution.clientClass()
-            : nodes.isStore() ? solution.serverClass() : solution.peerClass();
+    String name = nodes.isStore() ? solution.serverClass() : solution.peerClass();
+    if (nodes.isClient(node)) {
+      name = solution.clientClass();
+    }
     return name.substring(name.lastIndexOf('.') + 1);
   }
 }

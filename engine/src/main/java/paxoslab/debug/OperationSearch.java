@@ -146,8 +146,10 @@ final class OperationSearch {
         }
       }
     }
-    return Optional.ofNullable(
-        byMachine != null ? byMachine : changing != null ? changing : reading);
+    if (byMachine != null) {
+      return Optional.of(byMachine);
+    }
+    return Optional.ofNullable(changing != null ? changing : reading);
   }
 
   private static Stream<HeapValue> arguments(Ran line) {

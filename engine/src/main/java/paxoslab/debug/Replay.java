@@ -140,10 +140,10 @@ final class Replay {
         }
       }
     }
-    int event =
-        heard.stimulus() instanceof Stimulus.Created
-            ? NONE
-            : own.isEmpty() ? lastBefore(first) : own.get(0);
+    int event = NONE;
+    if (!(heard.stimulus() instanceof Stimulus.Created)) {
+      event = own.isEmpty() ? lastBefore(first) : own.get(0);
+    }
     return new Received(
         new NodeInput.Turn(heard.nowMicros(), heard.stimulus(), answers),
         event,

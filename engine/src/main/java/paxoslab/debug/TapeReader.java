@@ -93,15 +93,15 @@ final class TapeReader {
       return text;
     }
     StringBuilder shown = new StringBuilder();
-    text.chars()
-        .forEach(
-            c ->
-                shown.append(
-                    c == '\n'
-                        ? "\\n"
-                        : Character.isISOControl(c)
-                            ? "\\u%04x".formatted(c)
-                            : String.valueOf((char) c)));
+    for (char c : text.toCharArray()) {
+      if (c == '\n') {
+        shown.append("\\n");
+      } else if (Character.isISOControl(c)) {
+        shown.append("\\u%04x".formatted((int) c));
+      } else {
+        shown.append(c);
+      }
+    }
     return shown.toString();
   }
 
@@ -285,8 +285,10 @@ final class TapeReader {
     }
     String name = heap.type(id).name();
     long like = roots.stream().filter(root -> heap.type(root.id()).name().equals(name)).count();
-    String label =
-        like > 0 ? "." + name + "#" + (like + 1) : name.equals(mainClass) ? "" : "." + name;
+    String label = name.equals(mainClass) ? "" : "." + name;
+    if (like > 0) {
+      label = "." + name + "#" + (like + 1);
+    }
     List<Turn.Root> more = new ArrayList<>(roots);
     more.add(label.isEmpty() ? 0 : more.size(), new Turn.Root(label, id));
     roots = List.copyOf(more);

@@ -104,6 +104,9 @@ final class WriteFinder {
         }
       }
     }
+    if (paths.isEmpty() && ofTask != null) {
+      return List.of(ofTask);
+    }
     List<String> shown =
         paths.stream()
             .filter(
@@ -114,7 +117,7 @@ final class WriteFinder {
                                 isHeld(root, roots, heap)
                                     && HeapValue.contains(root.label(), path)))
             .toList();
-    return paths.isEmpty() && ofTask != null ? List.of(ofTask) : shown.isEmpty() ? paths : shown;
+    return shown.isEmpty() ? paths : shown;
   }
 
   /** True for a root that is also a field of another root, and is shown there. */
