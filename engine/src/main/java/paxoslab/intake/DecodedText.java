@@ -69,7 +69,10 @@ public record DecodedText(String text, String note, boolean guessed) {
     int first = (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
     boolean little = first == 0xfffe || (bytes[0] != 0 && bytes[1] == 0 && bytes[3] == 0);
     boolean big = first == 0xfeff || (bytes[0] == 0 && bytes[1] != 0 && bytes[2] == 0);
-    return little ? StandardCharsets.UTF_16LE : big ? StandardCharsets.UTF_16BE : null;
+    if (little) {
+      return StandardCharsets.UTF_16LE;
+    }
+    return big ? StandardCharsets.UTF_16BE : null;
   }
 
   /** The number of lines that end before the buffer's position. */
