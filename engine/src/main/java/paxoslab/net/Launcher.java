@@ -303,7 +303,12 @@ public final class Launcher implements AutoCloseable {
     start(server);
     awaitUp(server);
     link();
-    String knows = remembers ? "what it knew" : disk.isPresent() ? "what its disk held" : "nothing";
+    String knows = "nothing";
+    if (remembers) {
+      knows = "what it knew";
+    } else if (disk.isPresent()) {
+      knows = "what its disk held";
+    }
     return "%s is up again, and knows %s".formatted(name, knows);
   }
 
