@@ -206,8 +206,11 @@ public final class JsonFile {
 
     private Place place(String of) {
       Place known = places.get(of);
+      if (known != null) {
+        return known;
+      }
       int end = Math.max(of.lastIndexOf('.'), of.lastIndexOf('['));
-      return known != null ? known : end < 0 ? new Place(1, 1) : place(of.substring(0, end));
+      return end < 0 ? new Place(1, 1) : place(of.substring(0, end));
     }
 
     /** The line of a field, or of the object if it has no such field. */
@@ -321,11 +324,11 @@ public final class JsonFile {
     /** The values in a list, each parsed as by {@link #value}. A single value needs no brackets. */
     public <T> List<T> values(String name, String remedy, Function<String, Optional<T>> meaning) {
       JsonElement value = get(name);
-      List<JsonElement> all =
-          value == null
-              ? List.of()
-              : value instanceof JsonArray list ? parts(list) : List.of(value);
       List<T> values = new ArrayList<>();
+      if (value == null) {
+        return values;
+      }
+      List<JsonElement> all = value instanceof JsonArray list ? parts(list) : List.of(value);
       for (JsonElement one : all) {
         T read = value(name, one, remedy, meaning);
         if (read != null) {
@@ -342,8 +345,12 @@ public final class JsonFile {
               ? meaning.apply(one.getAsString().strip())
               : Optional.empty();
       if (read.isEmpty()) {
-        String shown =
-            value.isJsonObject() ? "an object" : value.isJsonArray() ? "a list" : value.toString();
+        String shown;
+        if (value.isJsonObject()) {
+          shown = "an object";
+        } else {
+          shown = value.isJsonArray() ? "a list" : value.toString();
+        }
         wrong(name, "%s is %s; %s".formatted(name, shown, remedy));
       }
       return read.orElse(null);
