@@ -30,7 +30,7 @@ import paxoslab.wire.Messages;
  * acceptors that two of them share ("Paxos Made Simple", section 2.2: any two majorities have a
  * member in common).
  */
-record QuorumStory(EventText words, int majority) {
+record QuorumStory(EventText eventText, int majority) {
   private static final Set<String> WHERE_QUORUMS_MATTER =
       Set.of(
           Rules.QUORUM_BEFORE_ACCEPT.id(),
@@ -60,8 +60,8 @@ record QuorumStory(EventText words, int majority) {
    * Returns a line per ballot, then lines on the shared acceptors; empty if the rule isn't about
    * quorums.
    */
-  static List<String> of(Finding finding, Trace trace, EventText words) {
-    TraceIndex index = words.index;
+  static List<String> of(Finding finding, Trace trace, EventText eventText) {
+    TraceIndex index = eventText.index;
     Optional<TraceEvent> at = index.event(finding.at());
     if (!WHERE_QUORUMS_MATTER.contains(finding.rule()) || at.isEmpty()) {
       return List.of();
@@ -71,7 +71,8 @@ record QuorumStory(EventText words, int majority) {
     InstanceRecord instance = book.instance(instance(at.get(), index));
     return instance == null
         ? List.of()
-        : new QuorumStory(words, book.majority()).lines(instance.ballots(), trace.header().peers());
+        : new QuorumStory(eventText, book.majority())
+            .lines(instance.ballots(), trace.header().peers());
   }
 
   private static int instance(TraceEvent event, TraceIndex index) {
@@ -171,15 +172,15 @@ record QuorumStory(EventText words, int majority) {
                 name(earlier.round.proposer),
                 later.ballot,
                 name(later.round.proposer)));
-    both.stream().limit(MOST_SHARED).forEach(a -> lines.add(said(a, earlier, later)));
+    both.stream().limit(MOST_SHARED).forEach(a -> lines.add(describeReplies(a, earlier, later)));
     return lines;
   }
 
-  private String said(int acceptor, Votes earlier, Votes later) {
+  private String describeReplies(int acceptor, Votes earlier, Votes later) {
     return Stream.of(earlier.accepted, later.promised, later.accepted)
         .flatMap(votes -> Stream.ofNullable(votes.get(acceptor)))
         .sorted(Comparator.comparingInt(Reply::id))
-        .map(reply -> "at event %d %s".formatted(reply.id(), words.sentence(reply)))
+        .map(reply -> "at event %d %s".formatted(reply.id(), eventText.sentence(reply)))
         .collect(Collectors.joining("; "));
   }
 
@@ -188,6 +189,6 @@ record QuorumStory(EventText words, int majority) {
   }
 
   private String name(int peer) {
-    return words.index.name(peer);
+    return eventText.index.name(peer);
   }
 }

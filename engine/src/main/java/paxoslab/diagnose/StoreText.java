@@ -25,7 +25,7 @@ import paxoslab.wire.Words;
 /** Formats client calls and client-server messages briefly, such as {@code append(k, "a")}. */
 public final class StoreText {
   /** Fields of a lab's messages that are shown in another way, or not at all. */
-  private static final Set<String> SILENT = Set.of("opId", "clientId", "ok");
+  private static final Set<String> HIDDEN_FIELDS = Set.of("opId", "clientId", "ok");
 
   private StoreText() {}
 
@@ -71,7 +71,7 @@ public final class StoreText {
 
   private static List<String> parts(Value.Struct body) {
     return body.fields().stream()
-        .filter(part -> !SILENT.contains(part.name()))
+        .filter(part -> !HIDDEN_FIELDS.contains(part.name()))
         .map(part -> Brief.of(part.value()))
         .toList();
   }
@@ -92,9 +92,9 @@ public final class StoreText {
   /** Formats a server's reply: {@code done}, {@code retry}, or the value that was read. */
   public static String outcome(Record msg) {
     if (msg instanceof GetReply g) {
-      return g.result() == KvResult.DONE ? quoted(g.value()) : word(g.result());
+      return g.result() == KvResult.DONE ? quoted(g.value()) : resultName(g.result());
     } else if (msg instanceof PutReply p) {
-      return word(p.result());
+      return resultName(p.result());
     } else if (msg instanceof LabReply reply) {
       if (reply.isRefusal() && !Words.tellRefusal(reply.body())) {
         return "rejected" + numbers(reply.body());
@@ -103,7 +103,7 @@ public final class StoreText {
       return Words.of(reply.body())
           .orElseGet(() -> parts.isEmpty() ? "done" : String.join(", ", parts));
     }
-    return word(((AppendReply) msg).result());
+    return resultName(((AppendReply) msg).result());
   }
 
   /** Formats the positive numbers that a rejection gives as its reason: {@code (term 11)}. */
@@ -131,7 +131,7 @@ public final class StoreText {
         .collect(Collectors.joining(", ", call.op() + "(", ")"));
   }
 
-  private static String word(KvResult result) {
+  private static String resultName(KvResult result) {
     return result.name().toLowerCase(Locale.ROOT);
   }
 

@@ -28,7 +28,7 @@ import paxoslab.trace.TraceEvent.Timeout;
  */
 final class Story {
   private final Finding finding;
-  private final EventText words;
+  private final EventText eventText;
   private final Set<Integer> evidence;
   private final int last;
   private final List<Step> steps = new ArrayList<>();
@@ -45,30 +45,30 @@ final class Story {
   /** The active network faults: the deaf nodes, and NONE for a partition. */
   private final Set<Integer> faults = new HashSet<>();
 
-  private Story(Finding finding, EventText words, int last, List<Integer> evidence) {
+  private Story(Finding finding, EventText eventText, int last, List<Integer> evidence) {
     this.finding = finding;
-    this.words = words;
+    this.eventText = eventText;
     this.evidence = new HashSet<>(evidence);
     this.last = last;
   }
 
   /** Returns the rows up to the violating event. */
-  static List<Step> of(Finding finding, Trace trace, EventText words) {
-    return upTo(end(finding), finding, trace, words);
+  static List<Step> of(Finding finding, Trace trace, EventText eventText) {
+    return upTo(end(finding), finding, trace, eventText);
   }
 
   /**
    * Returns a row for each given event. As in the full story, a row says if its message was lost.
    */
-  static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText words) {
+  static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText eventText) {
     // A missed deadline also concerns the events after the last evidence.
     int last = finding.facts().waited() > 0 ? Integer.MAX_VALUE : end(finding);
-    Story story = new Story(finding, words, last, events.stream().map(TraceEvent::id).toList());
+    Story story = new Story(finding, eventText, last, events.stream().map(TraceEvent::id).toList());
     for (TraceEvent event : events) {
       if (event instanceof TraceEvent.Reply reply) {
         story.lineOf.put(reply.id(), story.steps.size());
-        story.steps.add(story.told(reply));
-      } else if (!story.isToldWithItsReply(event)) {
+        story.steps.add(story.replyRow(reply));
+      } else if (!story.isShownWithItsReply(event)) {
         story.steps.add(story.withLoss(event));
       }
     }
@@ -82,11 +82,11 @@ final class Story {
    */
   private void markOvertaken(int line, List<TraceEvent> rows) {
     int id = steps.get(line).id();
-    words
+    eventText
         .index
         .event(id)
-        .flatMap(words.index::reply)
-        .flatMap(reply -> became(reply, DeliverReply.class))
+        .flatMap(eventText.index::reply)
+        .flatMap(reply -> fateOf(reply, DeliverReply.class))
         .filter(
             arrival ->
                 rows.stream()
@@ -110,25 +110,25 @@ final class Story {
   }
 
   /** Returns the rows of the whole run. */
-  static List<Step> toTheEnd(Finding finding, Trace trace, EventText words) {
-    return upTo(Integer.MAX_VALUE, finding, trace, words);
+  static List<Step> toTheEnd(Finding finding, Trace trace, EventText eventText) {
+    return upTo(Integer.MAX_VALUE, finding, trace, eventText);
   }
 
-  private static List<Step> upTo(int last, Finding finding, Trace trace, EventText words) {
-    Story story = new Story(finding, words, last, finding.evidence());
-    Predicate<TraceEvent> replicates = withinGroups(words.index);
+  private static List<Step> upTo(int last, Finding finding, Trace trace, EventText eventText) {
+    Story story = new Story(finding, eventText, last, finding.evidence());
+    Predicate<TraceEvent> replicates = withinGroups(eventText.index);
     // Replication traffic would fill the page, so it is shown only if the evidence includes it.
     boolean matters =
         finding.at() == TraceEvent.NONE
             || finding.evidence().stream()
-                .flatMap(id -> words.index.event(id).stream())
+                .flatMap(id -> eventText.index.event(id).stream())
                 .anyMatch(replicates);
-    List<TraceEvent> told =
+    List<TraceEvent> shown =
         trace.events().stream()
-            .filter(event -> story.isTold(event) && (matters || !replicates.test(event)))
+            .filter(event -> story.isIncluded(event) && (matters || !replicates.test(event)))
             .toList();
-    story.findBusyHandlers(told);
-    told.forEach(story::tell);
+    story.findBusyHandlers(shown);
+    shown.forEach(story::addEvent);
     return story.steps;
   }
 
@@ -165,22 +165,22 @@ final class Story {
     }
   }
 
-  private void tell(TraceEvent event) {
+  private void addEvent(TraceEvent event) {
     boolean proves = evidence.contains(event.id());
-    boolean changes = changesTheWorld(event);
+    boolean changes = changesFaults(event);
     if (event instanceof TraceEvent.Reply reply) {
-      add(told(reply), event);
+      add(replyRow(reply), event);
       lineOf.put(reply.id(), steps.size() - 1);
     } else if (event instanceof DeliverReply arrival) {
       arrives(arrival, proves);
-    } else if (proves && isToldWithItsReply(event)) {
+    } else if (proves && isShownWithItsReply(event)) {
       int line = requireNonNull(lineOf.get(event.send()));
       steps.set(line, steps.get(line).proving());
     } else if (proves
         || busy.contains(event.id())
         || (event instanceof TraceEvent.Call call && !isIdle(call))
         || (event instanceof TraceEvent.Result r && (r.value() != null || r.isStores()))
-        || (event instanceof Timeout && event.peer() >= words.index.header.peers())
+        || (event instanceof Timeout && event.peer() >= eventText.index.header.peers())
         || changes) {
       add(withLoss(event), event);
     }
@@ -188,9 +188,9 @@ final class Story {
 
   /** Returns an event's row, which notes a lost request unless the loss has its own row. */
   private Step withLoss(TraceEvent event) {
-    Step step = Step.of(event, words);
+    Step step = Step.of(event, eventText);
     if (!(event instanceof Send || event instanceof Timeout)
-        || words.index.request(event).filter(this::isLostWithoutLine).isEmpty()) {
+        || eventText.index.request(event).filter(this::isLostWithoutLine).isEmpty()) {
       return step;
     }
     return step.saying(step.outcome() + (event instanceof Send ? " (lost)" : " (request lost)"));
@@ -198,17 +198,17 @@ final class Story {
 
   private boolean isLostWithoutLine(Send request) {
     List<Drop> drops =
-        words
+        eventText
             .index
             .about(request, Drop.class)
             .filter(drop -> drop.send() == request.id() && isKnown(drop))
             .toList();
-    return drops.size() > words.index.about(request, TraceEvent.Duplicate.class).count()
+    return drops.size() > eventText.index.about(request, TraceEvent.Duplicate.class).count()
         && drops.stream().noneMatch(drop -> evidence.contains(drop.id()));
   }
 
   /** True for the loss of a reply whose line already says so, unless the report cites the loss. */
-  private boolean isToldWithItsReply(TraceEvent event) {
+  private boolean isShownWithItsReply(TraceEvent event) {
     return event instanceof Drop drop
         && lineOf.containsKey(drop.send())
         && drop.send() != finding.at()
@@ -216,13 +216,13 @@ final class Story {
   }
 
   /** Returns a reply's row, which says what happened to the reply if it didn't arrive. */
-  private Step told(TraceEvent.Reply reply) {
-    Step step = Step.of(reply, words);
-    if (reply.id() == finding.at() || became(reply, DeliverReply.class).isPresent()) {
+  private Step replyRow(TraceEvent.Reply reply) {
+    Step step = Step.of(reply, eventText);
+    if (reply.id() == finding.at() || fateOf(reply, DeliverReply.class).isPresent()) {
       return step;
     }
     String fate =
-        became(reply, Drop.class)
+        fateOf(reply, Drop.class)
             .map(
                 drop ->
                     switch (drop.why()) {
@@ -234,20 +234,20 @@ final class Story {
     return step.saying("%s (%s)".formatted(step.outcome(), fate));
   }
 
-  private <E extends TraceEvent> Optional<E> became(TraceEvent.Reply reply, Class<E> end) {
-    return words.index.request(reply).stream()
-        .flatMap(send -> words.index.about(send, end))
+  private <E extends TraceEvent> Optional<E> fateOf(TraceEvent.Reply reply, Class<E> end) {
+    return eventText.index.request(reply).stream()
+        .flatMap(send -> eventText.index.about(send, end))
         .filter(event -> event.send() == reply.id() && isKnown(event))
         .findFirst();
   }
 
   /** A message that is dropped when it is sent was never in flight, even in the last row. */
   private boolean isKnown(TraceEvent fate) {
-    return isTold(fate) || (fate instanceof Drop && fate.id() == fate.send() + 1);
+    return isIncluded(fate) || (fate instanceof Drop && fate.id() == fate.send() + 1);
   }
 
   /** True for events up to the end of the evidence; later ones had no part in the violation. */
-  private boolean isTold(TraceEvent event) {
+  private boolean isIncluded(TraceEvent event) {
     return finding.at() == TraceEvent.NONE || event.id() <= last;
   }
 
@@ -258,11 +258,11 @@ final class Story {
   private void arrives(DeliverReply event, boolean proves) {
     Integer line = lineOf.get(event.send());
     if (line == null) {
-      add(Step.of(event, words), event);
+      add(Step.of(event, eventText), event);
     } else if (lastAt.getOrDefault(event.to(), -1) > line
         || (isCited(event) && (line < steps.size() - 1 || LineLabel.isOfTask(finding)))) {
       markInFlight(line, event);
-      add(Step.of(event, words), event);
+      add(Step.of(event, eventText), event);
     } else {
       lastAt.put(event.to(), line);
       if (proves) {
@@ -290,7 +290,7 @@ final class Story {
    * True if the event starts or ends a fault. Tracks the active network faults, because a shrunk
    * run may end one that never began.
    */
-  private boolean changesTheWorld(TraceEvent event) {
+  private boolean changesFaults(TraceEvent event) {
     if (event instanceof TraceEvent.Partition) {
       faults.add(TraceEvent.NONE);
       return true;

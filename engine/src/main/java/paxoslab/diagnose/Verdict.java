@@ -29,7 +29,7 @@ public final class Verdict {
   /** The number of characters that fit in two lines of a small window, and usually in one. */
   private static final int WIDE = 110;
 
-  private static final Map<String, String> WORDS =
+  private static final Map<String, String> BY_RULE =
       Map.ofEntries(
           Map.entry("ballot-fresh", "{p} reused a ballot"),
           Map.entry("ballot-unique", "Two proposers used the same ballot"),
@@ -187,11 +187,11 @@ public final class Verdict {
     String cause = rule == null ? null : finding.cause();
     Optional<String> byCause =
         words(CAUSES, finding.cause(), finding, index)
-            .or(() -> words(WORDS, cause, finding, index));
+            .or(() -> words(BY_RULE, cause, finding, index));
     String symptom = finding.symptom().replaceFirst(FULL_STOP, "");
-    return words(WORDS, rule, finding, index)
+    return words(BY_RULE, rule, finding, index)
         .map(brief::orElse)
-        .or(() -> answers(finding, index).filter(words -> words.length() <= LONGEST))
+        .or(() -> wrongResult(finding, index).filter(words -> words.length() <= LONGEST))
         .or(() -> byCause)
         .or(() -> brief)
         .or(
@@ -224,7 +224,7 @@ public final class Verdict {
   }
 
   /** Describes a non-linearizable result, and the earlier operation that contradicts it. */
-  private static Optional<String> answers(Finding finding, TraceIndex index) {
+  private static Optional<String> wrongResult(Finding finding, TraceIndex index) {
     if (finding.kind() != Kind.WRONG_ANSWER
         || (finding.cause() != null && MISTAKEN.contains(finding.cause()))
         || !(index.event(finding.at()).orElse(null) instanceof Result wrong)) {
@@ -242,7 +242,7 @@ public final class Verdict {
         .map(Result.class::cast)
         // "After" suggests that a read should have seen that operation.
         .filter(before -> !wrong.op().equals("get") || key(before, index).equals(key(wrong, index)))
-        .flatMap(before -> did(before, finding, index))
+        .flatMap(before -> describeOperation(before, finding, index))
         .map(
             did ->
                 "%s %s %s after %s"
@@ -263,7 +263,8 @@ public final class Verdict {
   }
 
   /** Describes the other client's operation, such as {@code c1 had got 6}. */
-  private static Optional<String> did(Result before, Finding finding, TraceIndex index) {
+  private static Optional<String> describeOperation(
+      Result before, Finding finding, TraceIndex index) {
     String client = index.name(before.peer());
     Value answer = before.value();
     if (answer != null) {

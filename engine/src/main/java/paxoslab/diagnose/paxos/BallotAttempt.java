@@ -35,7 +35,7 @@ final class BallotAttempt {
   private final Set<Integer> prepared = new HashSet<>();
 
   /** Maps an acceptor that rejected a prepare to the event at which the proposer first heard so. */
-  private final Map<Integer, Integer> refused = new HashMap<>();
+  private final Map<Integer, Integer> rejected = new HashMap<>();
 
   BallotAttempt(int proposer, int ballot) {
     this.proposer = proposer;
@@ -44,17 +44,17 @@ final class BallotAttempt {
 
   /** True if another prepare to this acceptor begins a new round, though the ballot is the same. */
   boolean isOver(Send next) {
-    return refused.getOrDefault(next.to(), next.id()) < next.id()
+    return rejected.getOrDefault(next.to(), next.id()) < next.id()
         || (!accept.asked.isEmpty() && prepared.contains(next.to()));
   }
 
   /** Records a request that the proposer sent with this ballot. */
-  void ask(Asked one) {
+  void ask(Exchange one) {
     if (one.send.msg() instanceof PrepareArgs) {
       prepare.asked.add(one);
       prepared.add(one.send.to());
       if (one.heard != null && !isYes(one.reply)) {
-        refused.merge(one.send.to(), one.heard.id(), Math::min);
+        rejected.merge(one.send.to(), one.heard.id(), Math::min);
       }
     } else {
       accept.asked.add(one);
@@ -97,7 +97,7 @@ final class BallotAttempt {
   }
 
   /** The rejections that reached the proposer. */
-  List<Asked> refusals() {
+  List<Exchange> rejections() {
     return Stream.of(prepare, accept)
         .flatMap(phase -> phase.asked.stream())
         .filter(one -> one.heard != null && !isYes(one.reply))
@@ -115,10 +115,10 @@ final class BallotAttempt {
    * @param reply the reply that arrived, or else the last one that was sent
    * @param heard the reply's arrival, or null if none arrived
    */
-  record Asked(Send send, @Nullable Reply reply, @Nullable DeliverReply heard) {
-    static Asked of(Send send, RunIndex run) {
+  record Exchange(Send send, @Nullable Reply reply, @Nullable DeliverReply heard) {
+    static Exchange of(Send send, RunIndex run) {
       DeliverReply heard = run.about(send, DeliverReply.class).findFirst().orElse(null);
-      return new Asked(
+      return new Exchange(
           send,
           run.about(send, Reply.class)
               .filter(reply -> heard == null || reply.id() == heard.send())
@@ -137,7 +137,7 @@ final class BallotAttempt {
     }
 
     /** The ballot that the reply reports, or -1. */
-    int told() {
+    int reportedBallot() {
       Record msg = reply == null ? null : reply.msg();
       if (msg instanceof PrepareReply p) {
         return p.n();
@@ -150,7 +150,7 @@ final class BallotAttempt {
   static final class Phase {
     private static final Comparator<DeliverReply> BY_ID = Comparator.comparingInt(DeliverReply::id);
 
-    final List<Asked> asked = new ArrayList<>();
+    final List<Exchange> asked = new ArrayList<>();
     private final String name;
     private final String done;
 
@@ -179,7 +179,7 @@ final class BallotAttempt {
 
     private Map<Integer, DeliverReply> firstYes() {
       Map<Integer, DeliverReply> yes = new TreeMap<>();
-      for (Asked one : asked) {
+      for (Exchange one : asked) {
         if (one.heard != null && isYes(one.reply)) {
           yes.merge(one.send.to(), one.heard, BinaryOperator.minBy(BY_ID));
         }
@@ -190,7 +190,7 @@ final class BallotAttempt {
     /** Summarizes the replies, such as {@code p0 promised, p1 rejected, no reply from p2}. */
     String outcome(InstanceLog log) {
       Map<Integer, String> answers = new TreeMap<>();
-      for (Asked one : asked) {
+      for (Exchange one : asked) {
         String answer = "";
         if (one.heard != null) {
           answer = isYes(one.reply) ? done : "rejected";

@@ -33,20 +33,22 @@ public final class DonePropagation {
   private static final long PAUSE_MICROS = 2_000_000;
 
   /** A message that carries its sender's done number. */
-  private record News(Send send, SeqArgs told) {
-    static Stream<News> of(Send send) {
-      return send.msg() instanceof SeqArgs told ? Stream.of(new News(send, told)) : Stream.of();
+  private record DoneMessage(Send send, SeqArgs args) {
+    static Stream<DoneMessage> of(Send send) {
+      return send.msg() instanceof SeqArgs args
+          ? Stream.of(new DoneMessage(send, args))
+          : Stream.of();
     }
 
     boolean covers(int sender, int seq) {
-      return told.sender() == sender && told.seq() >= seq;
+      return args.sender() == sender && args.seq() >= seq;
     }
   }
 
   /** A done number that was delivered. */
-  private record Heard(Deliver event, News news) {
+  private record ReceivedDone(Deliver event, DoneMessage message) {
     int number() {
-      return news.told.seq();
+      return message.args.seq();
     }
   }
 
@@ -69,9 +71,10 @@ public final class DonePropagation {
     for (int other = 0; other < names.size(); other++) {
       if (other != peer) {
         int sender = other;
-        Optional<Heard> first = heard(peer).filter(one -> one.news.covers(sender, seq)).findFirst();
+        Optional<ReceivedDone> first =
+            heard(peer).filter(one -> one.message.covers(sender, seq)).findFirst();
         if (first.isEmpty()) {
-          return untold(peer, other, seq);
+          return notReceived(peer, other, seq);
         }
         heard.add(first.get().event);
       }
@@ -84,14 +87,14 @@ public final class DonePropagation {
     return olderAfter(peer, seq, complete).orElseGet(() -> unused(peer, seq, heard, own));
   }
 
-  private Stream<Heard> heard(int peer) {
+  private Stream<ReceivedDone> heard(int peer) {
     return TraceIndex.all(events, Deliver.class)
         .filter(arrival -> arrival.to() == peer)
         .flatMap(
             arrival ->
                 run.request(arrival).stream()
-                    .flatMap(News::of)
-                    .map(news -> new Heard(arrival, news)));
+                    .flatMap(DoneMessage::of)
+                    .map(message -> new ReceivedDone(arrival, message)));
   }
 
   private Diagnosis unused(int peer, int seq, List<Deliver> heard, Call own) {
@@ -124,13 +127,13 @@ public final class DonePropagation {
    * @param complete the event from which the peer had every number that it needs
    */
   private Optional<Diagnosis> olderAfter(int peer, int seq, int complete) {
-    List<Heard> all = heard(peer).toList();
-    Map<Integer, Heard> newer = new HashMap<>();
+    List<ReceivedDone> all = heard(peer).toList();
+    Map<Integer, ReceivedDone> newer = new HashMap<>();
     all.stream()
         .filter(one -> one.number() >= seq)
-        .forEach(one -> newer.put(one.news.told.sender(), one));
-    for (Heard one : all) {
-      Heard before = newer.get(one.news.told.sender());
+        .forEach(one -> newer.put(one.message.args.sender(), one));
+    for (ReceivedDone one : all) {
+      ReceivedDone before = newer.get(one.message.args.sender());
       if (before != null && before.event.id() < one.event.id() && mayHoldBack(one, seq, complete)) {
         String text =
             "%1$s received %3$s's done number %4$d at event %2$d, and then the lower number %5$d at"
@@ -139,7 +142,7 @@ public final class DonePropagation {
             text.formatted(
                 names.get(peer),
                 before.event.id(),
-                names.get(one.news.told.sender()),
+                names.get(one.message.args.sender()),
                 before.number(),
                 one.number(),
                 one.event.id());
@@ -159,7 +162,7 @@ public final class DonePropagation {
    * True if min() wasn't too low already when an older number arrived, and ends as if the peer had
    * kept that number: just above it, or unchanged if it was higher than that.
    */
-  private boolean mayHoldBack(Heard older, int seq, int complete) {
+  private boolean mayHoldBack(ReceivedDone older, int seq, int complete) {
     int before = minBefore(older.event.to(), older.event.id());
     int last = minBefore(older.event.to(), Integer.MAX_VALUE);
     boolean wasRight = older.event.id() < complete || before > seq;
@@ -174,13 +177,13 @@ public final class DonePropagation {
   }
 
   /** Explains why a peer lacks another's done number: it was never sent, or never arrived. */
-  private Diagnosis untold(int peer, int other, int seq) {
-    List<News> all =
+  private Diagnosis notReceived(int peer, int other, int seq) {
+    List<DoneMessage> all =
         TraceIndex.all(events, Send.class)
-            .flatMap(News::of)
+            .flatMap(DoneMessage::of)
             .filter(one -> one.send().from() == other && one.covers(other, seq))
             .toList();
-    List<News> sent = all.stream().filter(one -> one.send().to() == peer).toList();
+    List<DoneMessage> sent = all.stream().filter(one -> one.send().to() == peer).toList();
     if (!sent.isEmpty()) {
       return lost(peer, other, sent);
     }
@@ -191,21 +194,21 @@ public final class DonePropagation {
     String whom = all.isEmpty() ? "any other peer" : names.get(peer);
     String text =
         "%s never reported its done(%d) to %s".formatted(names.get(other), called.seq(), whom);
-    List<News> vain = toldInVain(all);
-    if (vain.isEmpty()) {
+    List<DoneMessage> unanswered = longestUnanswered(all);
+    if (unanswered.isEmpty()) {
       return Diagnosis.of(Cause.DONE_UNSENT, text, other, null, Stream.of(called));
     }
-    Send last = vain.get(vain.size() - 1).send();
+    Send last = unanswered.get(unanswered.size() - 1).send();
     String instead =
         "; meanwhile it sent that number or a higher one to %s %d times and got no reply"
-            .formatted(names.get(last.to()), vain.size());
+            .formatted(names.get(last.to()), unanswered.size());
     return Diagnosis.of(
         Cause.DONE_BLOCKED, text + instead, other, last.at(), Stream.of(called, last));
   }
 
-  private Diagnosis lost(int peer, int other, List<News> all) {
-    News last = all.get(all.size() - 1);
-    List<News> sent = all.stream().filter(one -> one.told().equals(last.told())).toList();
+  private Diagnosis lost(int peer, int other, List<DoneMessage> all) {
+    DoneMessage last = all.get(all.size() - 1);
+    List<DoneMessage> sent = all.stream().filter(one -> one.args().equals(last.args())).toList();
     long silent = now - last.send().t();
     boolean once = sent.size() == 1;
     String text =
@@ -213,7 +216,7 @@ public final class DonePropagation {
             .formatted(
                 names.get(peer),
                 names.get(other),
-                last.told().seq(),
+                last.args().seq(),
                 names.get(other),
                 once ? "only once, at" : sent.size() + " times, most recently at",
                 last.send().id(),
@@ -266,7 +269,7 @@ public final class DonePropagation {
   }
 
   /** The longest series of done messages to one peer that never replied. */
-  private List<News> toldInVain(List<News> all) {
+  private List<DoneMessage> longestUnanswered(List<DoneMessage> all) {
     return all.stream()
         .collect(Collectors.groupingBy(one -> one.send().to(), TreeMap::new, Collectors.toList()))
         .values()
@@ -277,7 +280,7 @@ public final class DonePropagation {
         .orElse(List.of());
   }
 
-  private boolean isAnswered(News one) {
+  private boolean isAnswered(DoneMessage one) {
     return run.about(one.send(), TraceEvent.DeliverReply.class).findAny().isPresent();
   }
 

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import paxoslab.api.PrepareArgs;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.paxos.BallotAttempt.Asked;
+import paxoslab.diagnose.paxos.BallotAttempt.Exchange;
 import paxoslab.diagnose.paxos.BallotAttempt.Phase;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
@@ -41,14 +41,14 @@ public final class FailedRounds {
 
   /** Applies a detector to each proposer with enough rounds, and returns the first diagnosis. */
   public static Optional<Diagnosis> in(
-      InstanceLog log, Function<FailedRounds, Optional<Diagnosis>> mistake) {
+      InstanceLog log, Function<FailedRounds, Optional<Diagnosis>> detector) {
     return log.attempts.stream()
         .map(attempt -> attempt.proposer)
         .distinct()
         .filter(log::isAble)
         .map(log::attemptsOf)
         .filter(all -> all.size() > ALIKE)
-        .flatMap(all -> mistake.apply(new FailedRounds(log, all)).stream())
+        .flatMap(all -> detector.apply(new FailedRounds(log, all)).stream())
         .findFirst();
   }
 
@@ -65,7 +65,7 @@ public final class FailedRounds {
     // The proposer may ask itself without a message.
     asked.remove(last.proposer);
     // A proposer that asks peers in sequence may stop at the first rejection.
-    if (asked.size() + 1 >= log.majority() || inEachRound((round, refusal) -> true).isPresent()) {
+    if (asked.size() + 1 >= log.majority() || inEachRound((round, rejection) -> true).isPresent()) {
       return Optional.empty();
     }
     String text =
@@ -91,7 +91,7 @@ public final class FailedRounds {
     // Rejections in the latest rounds don't explain why earlier rounds failed without any.
     List<BallotAttempt> won =
         all.subList(0, all.size() - 1).stream()
-            .filter(round -> log.isMajority(round.prepare) && round.refusals().isEmpty())
+            .filter(round -> log.isMajority(round.prepare) && round.rejections().isEmpty())
             .toList();
     boolean neverAccepts = all.stream().allMatch(round -> round.accept.asked.isEmpty());
     return neverAccepts && won.size() >= ALIKE ? givenUp(won.get(0)) : Optional.empty();
@@ -142,7 +142,7 @@ public final class FailedRounds {
     return log.attempts.stream()
         .filter(other -> other.proposer == promised.proposer && other.ballot != promised.ballot)
         .flatMap(other -> other.accept.asked.stream())
-        .map(Asked::send)
+        .map(Exchange::send)
         .filter(send -> send.id() > promised.first().id() && send.id() < next.first().id())
         .findFirst();
   }
@@ -151,26 +151,27 @@ public final class FailedRounds {
   public Optional<Diagnosis> unclearRefusals() {
     int latest = rounds.get(rounds.size() - 1).ballot;
     return inEachRound(
-            (round, refusal) ->
-                promisedBefore(refusal) > latest
-                    && round.refusals().stream().noneMatch(r -> r.told() > round.ballot))
+            (round, rejection) ->
+                promisedBefore(rejection) > latest
+                    && round.rejections().stream()
+                        .noneMatch(r -> r.reportedBallot() > round.ballot))
         .map(
-            refusal -> {
+            rejection -> {
               BallotAttempt lost = rounds.get(rounds.size() - 2);
               String text =
                   "%s rejected %s's ballot %d with n = %d, although it had replied ok to"
                       + " ballot %d";
-              int refuser = refusal.send().to();
+              int rejecter = rejection.send().to();
               return diagnosis(
                   Cause.REFUSAL_UNCLEAR,
                   text.formatted(
-                      log.name(refuser),
+                      log.name(rejecter),
                       log.name(lost.proposer),
                       lost.ballot,
-                      refusal.told(),
-                      promisedBefore(refusal)),
-                  refuser,
-                  refusal);
+                      rejection.reportedBallot(),
+                      promisedBefore(rejection)),
+                  rejecter,
+                  rejection);
             });
   }
 
@@ -182,18 +183,19 @@ public final class FailedRounds {
         "%1$s repeatedly chose a ballot that was too low: %2$s rejected ballot %3$d with n ="
             + " %4$d, but %1$s's next ballot was %5$d (handout §4.1)";
     return inEachRound(
-            (round, refusal) -> {
+            (round, rejection) -> {
               BallotAttempt next = rounds.get(rounds.indexOf(round) + 1);
-              boolean heard = refusal.heard() != null && refusal.heard().id() < next.first().id();
-              return heard && refusal.told() >= next.ballot;
+              boolean heard =
+                  rejection.heard() != null && rejection.heard().id() < next.first().id();
+              return heard && rejection.reportedBallot() >= next.ballot;
             })
         .map(
-            refusal ->
+            rejection ->
                 text.formatted(
                     log.name(lost.proposer),
-                    log.name(refusal.send().to()),
+                    log.name(rejection.send().to()),
                     lost.ballot,
-                    refusal.told(),
+                    rejection.reportedBallot(),
                     latest.ballot))
         .map(why -> lost.diagnosis(Cause.REFUSAL_UNHEEDED, why, latest.first()));
   }
@@ -205,34 +207,34 @@ public final class FailedRounds {
         "%s rejected its own request in %d rounds in a row, such as %s %d, although it had replied"
             + " ok to no higher ballot";
     return inEachRound(
-            (round, refusal) ->
-                refusal.send().to() == round.proposer
-                    && promisedBefore(refusal)
-                        < round.ballot + (refusal.send().msg() instanceof PrepareArgs ? 0 : 1))
+            (round, rejection) ->
+                rejection.send().to() == round.proposer
+                    && promisedBefore(rejection)
+                        < round.ballot + (rejection.send().msg() instanceof PrepareArgs ? 0 : 1))
         .map(
-            refusal ->
+            rejection ->
                 diagnosis(
                     Cause.REFUSES_ITSELF,
                     text.formatted(
                         log.name(lost.proposer),
                         ALIKE,
-                        refusal.send().msg() instanceof PrepareArgs ? lost.prepare : lost.accept,
+                        rejection.send().msg() instanceof PrepareArgs ? lost.prepare : lost.accept,
                         lost.ballot),
                     lost.proposer,
-                    refusal));
+                    rejection));
   }
 
   /**
    * If every finished round has a matching rejection, returns that of the last finished round.
    * Prefers a rejection by another peer, which is more informative than the proposer's own.
    */
-  private Optional<Asked> inEachRound(BiPredicate<BallotAttempt, Asked> kind) {
-    Optional<Asked> found = Optional.empty();
+  private Optional<Exchange> inEachRound(BiPredicate<BallotAttempt, Exchange> kind) {
+    Optional<Exchange> found = Optional.empty();
     for (BallotAttempt round : rounds.subList(0, rounds.size() - 1)) {
       found =
-          round.refusals().stream()
-              .filter(refusal -> kind.test(round, refusal))
-              .min(Comparator.comparing(refusal -> refusal.send().to() == round.proposer));
+          round.rejections().stream()
+              .filter(rejection -> kind.test(round, rejection))
+              .min(Comparator.comparing(rejection -> rejection.send().to() == round.proposer));
       if (found.isEmpty()) {
         return found;
       }
@@ -241,18 +243,18 @@ public final class FailedRounds {
   }
 
   /** The highest ballot that an acceptor promised or accepted before this rejection, or -1. */
-  private int promisedBefore(Asked refusal) {
-    return log.yesBefore(refusal).mapToInt(Asked::ballot).max().orElse(-1);
+  private int promisedBefore(Exchange rejection) {
+    return log.yesBefore(rejection).mapToInt(Exchange::ballot).max().orElse(-1);
   }
 
-  private static Diagnosis diagnosis(Cause cause, String text, int peer, Asked refusal) {
-    TraceEvent.Reply reply = refusal.reply();
+  private static Diagnosis diagnosis(Cause cause, String text, int peer, Exchange rejection) {
+    TraceEvent.Reply reply = rejection.reply();
     String where = reply == null ? null : reply.at();
     return Diagnosis.of(
         cause,
         text,
         peer,
         where,
-        Stream.concat(Stream.of(refusal.send()), Stream.ofNullable(reply)));
+        Stream.concat(Stream.of(rejection.send()), Stream.ofNullable(reply)));
   }
 }

@@ -17,7 +17,7 @@ import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.diagnose.Names;
 import paxoslab.diagnose.Reachability;
-import paxoslab.diagnose.paxos.BallotAttempt.Asked;
+import paxoslab.diagnose.paxos.BallotAttempt.Exchange;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
@@ -41,7 +41,7 @@ public final class InstanceLog {
   /** In the order of their first requests. */
   final List<BallotAttempt> attempts = new ArrayList<>();
 
-  final List<Send> tellings = new ArrayList<>();
+  final List<Send> chooseRequests = new ArrayList<>();
 
   /** Each peer's first CHOSEN status. */
   final Map<Integer, TraceEvent.Result> chosen = new LinkedHashMap<>();
@@ -51,7 +51,7 @@ public final class InstanceLog {
   private final Set<Integer> settled = new HashSet<>();
 
   /** The peers that the test scripts, which aren't expected to decide. */
-  private final Set<Integer> played = new HashSet<>();
+  private final Set<Integer> scripted = new HashSet<>();
 
   private final Map<List<Integer>, BallotAttempt> byBallot = new HashMap<>();
 
@@ -81,7 +81,7 @@ public final class InstanceLog {
   private void see(TraceEvent event) {
     network.see(event);
     if (TraceEvent.PLAYED.equals(event.at())) {
-      played.add(event.peer());
+      scripted.add(event.peer());
     }
     if (event instanceof TraceEvent.Call call) {
       if (call.op().equals("start") && call.seq() == seq && !call.isStores()) {
@@ -118,7 +118,7 @@ public final class InstanceLog {
   private void sent(Send send) {
     int ballot = Messages.ballot(send.msg());
     if (send.msg() instanceof ChooseArgs) {
-      tellings.add(send);
+      chooseRequests.add(send);
     } else if (ballot >= 0) {
       boolean first = send.msg() instanceof PrepareArgs;
       List<Integer> key = List.of(send.from(), ballot);
@@ -128,7 +128,7 @@ public final class InstanceLog {
         attempts.add(attempt);
         byBallot.put(key, attempt);
       }
-      attempt.ask(Asked.of(send, run));
+      attempt.ask(Exchange.of(send, run));
     }
   }
 
@@ -156,29 +156,30 @@ public final class InstanceLog {
   /** Live peers that don't know the decision. */
   List<Integer> behind() {
     return IntStream.range(0, peers)
-        .filter(peer -> !network.isDead(peer) && !settled.contains(peer) && !played.contains(peer))
+        .filter(
+            peer -> !network.isDead(peer) && !settled.contains(peer) && !scripted.contains(peer))
         .boxed()
         .toList();
   }
 
   /** True if the peer runs the student's code, is alive, and can reach a majority. */
   boolean isAble(int peer) {
-    return !network.isDead(peer) && !played.contains(peer) && network.reached(peer) >= majority();
+    return !network.isDead(peer) && !scripted.contains(peer) && network.reached(peer) >= majority();
   }
 
   /** The promises and acceptances that an acceptor gave before this rejection. */
-  Stream<Asked> yesBefore(Asked refusal) {
+  Stream<Exchange> yesBefore(Exchange rejection) {
     return attempts.stream()
         .flatMap(attempt -> Stream.of(attempt.prepare, attempt.accept))
         .flatMap(phase -> phase.asked.stream())
-        .filter(one -> one.send().to() == refusal.send().to())
+        .filter(one -> one.send().to() == rejection.send().to())
         // A duplicate may get a different reply from the one that its sender received.
         .flatMap(
             one ->
                 run.about(one.send(), TraceEvent.Reply.class)
-                    .map(reply -> new Asked(one.send(), reply, null)))
+                    .map(reply -> new Exchange(one.send(), reply, null)))
         .filter(one -> BallotAttempt.isYes(one.reply()))
-        .filter(one -> one.answeredAt() < refusal.answeredAt());
+        .filter(one -> one.answeredAt() < rejection.answeredAt());
   }
 
   String name(int peer) {

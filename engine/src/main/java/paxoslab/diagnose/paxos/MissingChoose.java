@@ -22,7 +22,7 @@ import paxoslab.trace.VirtualTime;
  * Explains why a decision that some peers know hasn't reached another, from the choose messages.
  */
 public final class MissingChoose {
-  private static final int MOST_TELLERS = 3;
+  private static final int MOST_SENDERS = 3;
 
   private final InstanceLog log;
 
@@ -33,29 +33,30 @@ public final class MissingChoose {
   public Optional<Diagnosis> cause() {
     // Prefer a peer that was never sent a choose, as the clearest case.
     return log.behind().stream()
-        .filter(peer -> tellers(peer).findAny().isPresent())
-        .min(Comparator.comparing(peer -> !toldTo(peer).isEmpty()))
+        .filter(peer -> informedPeers(peer).findAny().isPresent())
+        .min(Comparator.comparing(peer -> !choosesTo(peer).isEmpty()))
         .map(
             peer ->
-                blocked(peer).orElseGet(() -> toldTo(peer).isEmpty() ? untold(peer) : lost(peer)));
+                blocked(peer)
+                    .orElseGet(() -> choosesTo(peer).isEmpty() ? neverSent(peer) : lost(peer)));
   }
 
   /** The first CHOSEN status of each peer that no partition separates from this one. */
-  private Stream<Result> tellers(int peer) {
+  private Stream<Result> informedPeers(int peer) {
     return log.chosen.values().stream().filter(known -> log.network.join(known.peer(), peer));
   }
 
-  private List<Send> toldTo(int peer) {
-    return log.tellings.stream().filter(send -> send.to() == peer).toList();
+  private List<Send> choosesTo(int peer) {
+    return log.chooseRequests.stream().filter(send -> send.to() == peer).toList();
   }
 
   /** Detects a peer that sends choose in sequence and is stuck retrying an unresponsive peer. */
   private Optional<Diagnosis> blocked(int peer) {
-    for (Result known : tellers(peer).toList()) {
-      int teller = known.peer();
-      List<Send> own = log.tellings.stream().filter(send -> send.from() == teller).toList();
+    for (Result known : informedPeers(peer).toList()) {
+      int sender = known.peer();
+      List<Send> own = log.chooseRequests.stream().filter(send -> send.from() == sender).toList();
       int first = own.size();
-      while (first > 0 && isVain(own.get(first - 1), own.get(own.size() - 1))) {
+      while (first > 0 && isUnansweredRetry(own.get(first - 1), own.get(own.size() - 1))) {
         first--;
       }
       int times = own.size() - first;
@@ -67,15 +68,15 @@ public final class MissingChoose {
             "%s learned the decision, and has sent choose to %s without getting a reply (%d"
                 + " times from event %d on), but none to %s in between";
         int since = own.get(first).id();
-        text = text.formatted(log.name(teller), log.name(last.to()), times, since, log.name(peer));
+        text = text.formatted(log.name(sender), log.name(last.to()), times, since, log.name(peer));
         return Optional.of(
-            Diagnosis.of(Cause.CHOOSE_BLOCKED, text, teller, last.at(), Stream.of(last)));
+            Diagnosis.of(Cause.CHOOSE_BLOCKED, text, sender, last.at(), Stream.of(last)));
       }
     }
     return Optional.empty();
   }
 
-  private boolean isVain(Send send, Send last) {
+  private boolean isUnansweredRetry(Send send, Send last) {
     return send.to() == last.to() && !isAnswered(send);
   }
 
@@ -84,7 +85,7 @@ public final class MissingChoose {
   }
 
   private Diagnosis lost(int peer) {
-    List<Send> sent = toldTo(peer);
+    List<Send> sent = choosesTo(peer);
     Send last = sent.get(sent.size() - 1);
     String times = sent.size() == 1 ? "once," : sent.size() + " times, most recently";
     long came =
@@ -104,17 +105,17 @@ public final class MissingChoose {
     return Diagnosis.of(Cause.CHOOSE_LOST, text, last.from(), last.at(), Stream.of(last));
   }
 
-  private Diagnosis untold(int peer) {
-    Result first = tellers(peer).findFirst().orElseThrow();
+  private Diagnosis neverSent(int peer) {
+    Result first = informedPeers(peer).findFirst().orElseThrow();
     String known =
         "%s reported the decision at %s, but nobody has sent %s a choose"
             .formatted(log.name(first.peer()), VirtualTime.of(first.t()), log.name(peer));
-    if (log.tellings.stream().allMatch(send -> send.from() == send.to())) {
+    if (log.chooseRequests.stream().allMatch(send -> send.from() == send.to())) {
       return Diagnosis.of(
           Cause.CHOOSE_UNSENT, known, first.peer(), accepts(first.peer()), Stream.of(first));
     }
     Map<Integer, Set<Integer>> receivers =
-        log.tellings.stream()
+        log.chooseRequests.stream()
             .collect(
                 Collectors.groupingBy(
                     Send::from,
@@ -122,13 +123,13 @@ public final class MissingChoose {
                     Collectors.mapping(Send::to, Collectors.toCollection(TreeSet::new))));
     String text =
         receivers.entrySet().stream()
-            .limit(MOST_TELLERS)
+            .limit(MOST_SENDERS)
             .map(
-                told ->
+                entry ->
                     "%s sent choose only to %s"
-                        .formatted(log.name(told.getKey()), log.names(told.getValue())))
+                        .formatted(log.name(entry.getKey()), log.names(entry.getValue())))
             .collect(Collectors.joining(", ", known + "; ", ""));
-    Send last = log.tellings.get(log.tellings.size() - 1);
+    Send last = log.chooseRequests.get(log.chooseRequests.size() - 1);
     return Diagnosis.of(Cause.CHOOSE_UNSENT, text, last.from(), last.at(), Stream.of(first, last));
   }
 

@@ -36,7 +36,7 @@ final class RivalProposers {
       return requests.get(0);
     }
 
-    boolean isAtWork(Send request) {
+    boolean isActiveAt(Send request) {
       return first().id() <= request.id() && request.id() <= requests.get(requests.size() - 1).id();
     }
   }
@@ -60,7 +60,7 @@ final class RivalProposers {
     RivalProposers rivals = new RivalProposers(events, peer);
     events.forEach(rivals::see);
     return rivals.proposers.values().stream()
-        .map(RivalProposers::atOnce)
+        .map(RivalProposers::largestOverlap)
         .filter(together -> together.size() > 1)
         .max(Comparator.comparingInt(List::size))
         .map(together -> diagnosis(together, names.apply(peer)));
@@ -117,9 +117,9 @@ final class RivalProposers {
   }
 
   /** The largest subset of these proposers that are active at the same time. */
-  private static List<Proposer> atOnce(Map<Integer, Proposer> all) {
+  private static List<Proposer> largestOverlap(Map<Integer, Proposer> all) {
     return all.values().stream()
-        .map(one -> all.values().stream().filter(o -> o.isAtWork(one.first())).toList())
+        .map(one -> all.values().stream().filter(o -> o.isActiveAt(one.first())).toList())
         .max(Comparator.comparingInt(List::size))
         .orElse(List.of());
   }

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import paxoslab.diagnose.Diagnosis;
-import paxoslab.diagnose.paxos.BallotAttempt.Asked;
+import paxoslab.diagnose.paxos.BallotAttempt.Exchange;
 import paxoslab.rules.Cause;
 
 /**
@@ -23,9 +23,9 @@ record SharedBallot(InstanceLog log) {
       return Optional.empty();
     }
     BallotAttempt lost = over.get(over.size() - 1);
-    Asked refusal =
-        lost.refusals().stream().filter(r -> taken(r).isPresent()).findFirst().orElseThrow();
-    Asked first = taken(refusal).orElseThrow();
+    Exchange rejection =
+        lost.rejections().stream().filter(r -> taken(r).isPresent()).findFirst().orElseThrow();
+    Exchange first = taken(rejection).orElseThrow();
     String text =
         "%s both use ballot %d, and an acceptor that has promised it to one of them rejects the"
             + " other";
@@ -35,27 +35,27 @@ record SharedBallot(InstanceLog log) {
             text.formatted(
                 log.names(new TreeSet<>(List.of(first.send().from(), lost.proposer))), lost.ballot),
             lost.proposer,
-            refusal.send().at(),
-            Stream.of(first.send(), first.reply(), refusal.send(), refusal.reply())));
+            rejection.send().at(),
+            Stream.of(first.send(), first.reply(), rejection.send(), rejection.reply())));
   }
 
   private boolean wouldHaveWon(BallotAttempt round) {
     TreeSet<Integer> promised = new TreeSet<>(round.prepare.yes());
     boolean had = promised.size() >= log.majority();
-    round.refusals().stream()
-        .filter(refusal -> taken(refusal).isPresent())
-        .forEach(refusal -> promised.add(refusal.send().to()));
+    round.rejections().stream()
+        .filter(rejection -> taken(rejection).isPresent())
+        .forEach(rejection -> promised.add(rejection.send().to()));
     return !had && promised.size() >= log.majority();
   }
 
   /** Finds the acceptor's earlier vote for the same ballot from another proposer. */
-  private Optional<Asked> taken(Asked refusal) {
-    int ballot = refusal.ballot();
+  private Optional<Exchange> taken(Exchange rejection) {
+    int ballot = rejection.ballot();
     // Only earlier promises bind the acceptor, and a higher one would also justify the rejection.
-    return log.yesBefore(refusal).anyMatch(one -> one.ballot() > ballot)
+    return log.yesBefore(rejection).anyMatch(one -> one.ballot() > ballot)
         ? Optional.empty()
-        : log.yesBefore(refusal)
-            .filter(one -> one.ballot() == ballot && one.send().from() != refusal.send().from())
+        : log.yesBefore(rejection)
+            .filter(one -> one.ballot() == ballot && one.send().from() != rejection.send().from())
             .findFirst();
   }
 }

@@ -114,7 +114,7 @@ public record UndecidedCause(InstanceLog log) {
         all.stream()
             .flatMap(
                 round -> Stream.concat(round.prepare.asked.stream(), round.accept.asked.stream()))
-            .map(BallotAttempt.Asked::send)
+            .map(BallotAttempt.Exchange::send)
             .filter(send -> send.to() == phase.last().to() && send.msg().equals(phase.last().msg()))
             .count();
     if (times >= FailedRounds.ALIKE) {

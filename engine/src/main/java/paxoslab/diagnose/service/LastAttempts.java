@@ -45,10 +45,10 @@ public final class LastAttempts {
     UNANSWERED("delivered but not answered"),
     UNDELIVERED("not delivered");
 
-    final String words;
+    final String text;
 
-    Outcome(String words) {
-      this.words = words;
+    Outcome(String text) {
+      this.text = text;
     }
   }
 
@@ -174,7 +174,7 @@ public final class LastAttempts {
                                 count,
                                 type,
                                 count == 1 ? "request was" : "requests were",
-                                outcome.words))));
+                                outcome.text))));
     List<Integer> asked =
         last.stream().map(rpc -> requireNonNull(requests.get(rpc)).to()).distinct().toList();
     String only = asked.size() == 1 ? " all to %s,".formatted(name.apply(asked.get(0))) : "";
@@ -186,7 +186,7 @@ public final class LastAttempts {
       return Optional.of("Of %s,%s %s.".formatted(whose, only, Names.listed(parts)));
     }
     String type = counts.keySet().iterator().next();
-    String outcome = requireNonNull(outcomes.get(last.get(0))).words;
+    String outcome = requireNonNull(outcomes.get(last.get(0))).text;
     String to = asked.size() == 1 ? " to " + name.apply(asked.get(0)) : "";
     return Optional.of("%s (%s%s) were %s.".formatted(whose, type, to, outcome));
   }

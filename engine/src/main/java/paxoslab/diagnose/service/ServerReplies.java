@@ -37,13 +37,13 @@ final class ServerReplies {
   private final Set<Integer> asked = new HashSet<>();
 
   /** Each server's latest rejection. */
-  private final Map<Integer, Reply> refusals = new TreeMap<>();
+  private final Map<Integer, Reply> rejections = new TreeMap<>();
 
   /** The requests that each server has received since it last replied or crashed, by RPC id. */
   private final Map<Integer, Map<Integer, Deliver>> pending = new TreeMap<>();
 
   /** The replies to the client that are not rejections, such as redirections, by event id. */
-  private final TreeMap<Integer, Reply> otherAnswers = new TreeMap<>();
+  private final TreeMap<Integer, Reply> otherReplies = new TreeMap<>();
 
   /** The number of rejections from each server. */
   private final Map<Integer, Integer> counts = new HashMap<>();
@@ -61,7 +61,7 @@ final class ServerReplies {
    */
   Optional<Diagnosis> diagnosis() {
     boolean ignored = pending.values().stream().anyMatch(calls -> calls.size() > MOST_PENDING);
-    return isStillRefused() && !ignored ? rejected() : unanswered();
+    return isStillRejected() && !ignored ? rejected() : unanswered();
   }
 
   /**
@@ -99,8 +99,8 @@ final class ServerReplies {
   }
 
   private boolean hasReplied(int server) {
-    return refusals.containsKey(server)
-        || otherAnswers.values().stream().anyMatch(reply -> reply.from() == server);
+    return rejections.containsKey(server)
+        || otherReplies.values().stream().anyMatch(reply -> reply.from() == server);
   }
 
   private boolean isRecent(TraceEvent event) {
@@ -108,8 +108,8 @@ final class ServerReplies {
   }
 
   /** Rejections that ended in the first half of the wait don't explain it. */
-  private boolean isStillRefused() {
-    return count(refusals.keySet()) > 1 && refusals.values().stream().anyMatch(this::isRecent);
+  private boolean isStillRejected() {
+    return count(rejections.keySet()) > 1 && rejections.values().stream().anyMatch(this::isRecent);
   }
 
   private int count(Collection<Integer> servers) {
@@ -133,11 +133,11 @@ final class ServerReplies {
     } else if (event instanceof Reply reply && requests.containsKey(reply.rpc())) {
       pending.remove(reply.from());
       if (LastAttempts.rejects(reply)) {
-        refusals.put(reply.from(), reply);
+        rejections.put(reply.from(), reply);
         first = first == null ? reply : first;
         counts.merge(reply.from(), 1, Integer::sum);
       } else {
-        otherAnswers.put(reply.id(), reply);
+        otherReplies.put(reply.id(), reply);
       }
     }
   }
@@ -145,18 +145,18 @@ final class ServerReplies {
   private Optional<Diagnosis> rejected() {
     Comparator<Reply> studentsLast =
         Comparator.comparing(ServerReplies::isStudents).thenComparing(Reply::id);
-    Reply last = Collections.max(refusals.values(), studentsLast);
+    Reply last = Collections.max(rejections.values(), studentsLast);
     Send refused = Objects.requireNonNull(requests.get(last.rpc()));
-    Stream<Reply> told =
-        otherAnswers.headMap(refused.id(), false).descendingMap().values().stream().limit(1);
-    Stream<TraceEvent> proof = Stream.concat(Stream.of(call, refused, last), told);
+    Stream<Reply> lastOtherReply =
+        otherReplies.headMap(refused.id(), false).descendingMap().values().stream().limit(1);
+    Stream<TraceEvent> proof = Stream.concat(Stream.of(call, refused, last), lastOtherReply);
     boolean asksNoOther =
         !operation.isOfPartB()
-            && otherAnswers.isEmpty()
+            && otherReplies.isEmpty()
             && asked.size() < operation.header.peers()
-            && refusals.keySet().containsAll(asked);
+            && rejections.keySet().containsAll(asked);
     List<Integer> servers =
-        refusals.values().stream()
+        rejections.values().stream()
             .filter(latest -> asksNoOther || latest.equals(last) || isRecent(latest))
             .map(Reply::from)
             .toList();
