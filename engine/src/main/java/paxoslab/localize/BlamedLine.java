@@ -39,7 +39,7 @@ final class BlamedLine {
 
   private BlamedLine(FailedRun run, Finding.Step step, Solution solution) {
     this.event = run.index.event(step.event()).orElseThrow();
-    this.node = run.play(event.peer());
+    this.node = run.replay(event.peer());
     this.clue = step.clue();
     this.names = new LineNames(solution);
     Stream<Integer> began = causes(event, run, MOST_CAUSES).map(node::turn);

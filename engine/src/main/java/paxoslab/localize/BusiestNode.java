@@ -42,7 +42,7 @@ final class BusiestNode {
       }
     }
     return nodes.values().stream()
-        .max(Comparator.<BusiestNode>comparingInt(BusiestNode::deeds).thenComparing(c -> -c.node))
+        .max(Comparator.<BusiestNode>comparingInt(BusiestNode::actions).thenComparing(c -> -c.node))
         .orElseGet(() -> new BusiestNode(0));
   }
 
@@ -51,7 +51,7 @@ final class BusiestNode {
     return in(events.stream().filter(event -> event.peer() == node).toList());
   }
 
-  private int deeds() {
+  private int actions() {
     return sent + woken;
   }
 
@@ -62,7 +62,7 @@ final class BusiestNode {
 
   /** The event of the latest such action, or the given event if the node did neither. */
   int latestOr(int event) {
-    if (deeds() == 0) {
+    if (actions() == 0) {
       return event;
     }
     return sends() ? lastSend : lastTimer;

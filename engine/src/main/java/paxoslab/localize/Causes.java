@@ -45,7 +45,7 @@ final class Causes {
           // A peer has forgotten the instance, and others need it.
           known(undecided(), StoppedRun::forgotten),
           // An acceptor rejects without a reason, which no proposer can overcome.
-          known(undecided(), run -> run.advised(Rules.REFUSES_FRESH_BALLOT)),
+          known(undecided(), run -> run.earlierWarning(Rules.REFUSES_FRESH_BALLOT)),
           // Every round of a proposer has the same bug. Check this first: it can resemble a duel.
           cause(undecided(), run -> run.eachRound(FailedRounds::tooFewAsked)),
           cause(undecided(), run -> run.eachRound(FailedRounds::majorityUnused)),
@@ -64,14 +64,14 @@ final class Causes {
           // The servers' own code causes the load, not their Paxos peers.
           flooded(
               cause(
-                  breaks(StoreRules.KV_PROGRESS),
+                  violates(StoreRules.KV_PROGRESS),
                   run -> RepeatedProposals.in(run.events, run.header()))),
           // A node's timers fire endlessly.
-          flooded(known(late(), run -> run.idleCrowd().map(node -> tooLong(run.state, node)))),
+          flooded(known(late(), run -> run.timerFlood().map(node -> tooLong(run.state, node)))),
           // Servers make unnecessary proposals.
-          cause(breaks(Rules.RPC_BUDGET), run -> NeedlessProposals.in(run.events, run.header())),
+          cause(violates(Rules.RPC_BUDGET), run -> NeedlessProposals.in(run.events, run.header())),
           // A node keeps sending the same request.
-          cause(breaks(Rules.RPC_BUDGET), StoppedRun::flood),
+          cause(violates(Rules.RPC_BUDGET), StoppedRun::flood),
           flooded(cause(late(), StoppedRun::flood)),
 
           // ---- A node stopped too early.
@@ -83,16 +83,16 @@ final class Causes {
           // No choose message has reached a peer.
           cause(undecided(), run -> new MissingChoose(run.log()).cause()),
           // A done number is missing or ignored.
-          cause(breaks(Rules.MIN_PROGRESS), StoppedRun::doneNews),
+          cause(violates(Rules.MIN_PROGRESS), StoppedRun::missingDone),
           // A client stopped or retries uselessly, or servers reject or ignore its requests.
-          cause(breaks(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::stalled),
+          cause(violates(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::stalled),
           // ---- Nothing is proved, so fall back on the best available clue.
 
           // The line at which most tasks wait.
-          known(breaks(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::waiting),
-          known(breaks(HostRules.TASK_LEAK), StoppedRun::mostWait),
+          known(violates(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::waiting),
+          known(violates(HostRules.TASK_LEAK), StoppedRun::mostWait),
           // A ballot was reused.
-          known(undecided(), run -> run.advised(Rules.BALLOT_FRESH)),
+          known(undecided(), run -> run.earlierWarning(Rules.BALLOT_FRESH)),
           // A task has waited for a long time.
           known(late(), run -> Optional.of(run.suspected())));
 
@@ -100,11 +100,11 @@ final class Causes {
    * Causes checked after a run, by replaying one node with changes until it behaves correctly. A
    * bug often surfaces in correct code, so the report names the line that had to change.
    */
-  private static final List<Known<FailedRun>> OF_PLAYED_RUN =
+  private static final List<Known<FailedRun>> OF_FINISHED_RUN =
       List.of(
           // A vote or a done number was on the disk, but the peer lacks it after a restart.
           known(
-              vote().or(breaks(Rules.MIN_PROGRESS)).and(by(Cause.WRITTEN_WRONG)),
+              vote().or(violates(Rules.MIN_PROGRESS)).and(by(Cause.WRITTEN_WRONG)),
               run -> new RecordReader(run).explain()),
           // A crash undid a peer's earlier reply. The invariant checks have already explained that.
           known(CrashExplainer::explain, run -> Optional.of(run.finding)),
@@ -112,7 +112,7 @@ final class Causes {
           // ---- A store's result is wrong.
 
           // A client returned without a reply.
-          known(breaks(StoreRules.KV_ANSWERED), run -> new StoreMistake(run).byClient()),
+          known(violates(StoreRules.KV_ANSWERED), run -> new StoreMistake(run).byClient()),
           // A server replied DONE too early, or to the wrong client.
           known(
               by(Cause.ANSWERED_EARLY, Cause.ANSWERS_ANOTHER),
@@ -131,7 +131,7 @@ final class Causes {
 
           // A server mistook an operation for another one.
           known(
-              breaks(LabRules.LINEARIZABLE).and(finding -> finding.cause() == null),
+              violates(LabRules.LINEARIZABLE).and(finding -> finding.cause() == null),
               MistakenOperation::explain),
 
           // ---- A peer's reply or result is wrong.
@@ -142,15 +142,15 @@ final class Causes {
           known(vote(), run -> new LostState(run).ofVote()),
           // A condition lets an acceptor reply ok, or lets a learner ignore a choose.
           proved(
-              breaks(Rules.PROMISE_KEPT, Rules.PROMISE_RISES, Rules.CHOOSE_BELIEVED),
+              violates(Rules.PROMISE_KEPT, Rules.PROMISE_RISES, Rules.CHOOSE_BELIEVED),
               run -> new WrongCondition(run).answer()),
           // A peer handled a start or a request for a forgotten instance.
-          line(breaks(Rules.FORGOTTEN_STAYS), FailedRun::entry),
+          line(violates(Rules.FORGOTTEN_STAYS), FailedRun::entry),
           // A peer lost state that it reported before, perhaps because of a bug elsewhere.
           known(
-              breaks(Rules.STABLE),
+              violates(Rules.STABLE),
               run -> new LostState(run).ofAnswer().map(lost -> run.repaired(lost).orElse(lost))),
-          known(breaks(Rules.MAX_LAW, Rules.MIN_MONOTONE), run -> new LostState(run).ofAnswer()),
+          known(violates(Rules.MAX_LAW, Rules.MIN_MONOTONE), run -> new LostState(run).ofAnswer()),
 
           // ---- A request or a decision is wrong.
 
@@ -161,7 +161,7 @@ final class Causes {
           known(by(Cause.DONE_UNUSED), run -> new WrongTurn(run).unused()),
           // The peer may not use the ballot, or no acceptor promised it.
           line(
-              breaks(Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
+              violates(Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)
                   .or(by(Cause.SHARED_BALLOT, Cause.SAME_BALLOT, Cause.REFUSAL_UNHEEDED)),
               run -> new BallotOrigin(run).line()),
           // The peer stopped although it still had to send this type of request.
@@ -175,17 +175,17 @@ final class Causes {
           // A second proposer runs beside the first.
           line(by(Cause.RIVAL_PROPOSERS), run -> new WrongCondition(run).rivals()),
           line(
-              breaks(Rules.ONE_VALUE_PER_BALLOT).or(by(Cause.SHARED_PROPOSAL)),
+              violates(Rules.ONE_VALUE_PER_BALLOT).or(by(Cause.SHARED_PROPOSAL)),
               run -> new WrongCondition(run).secondStart()),
           // A promise was misread. Any filter on the promises would change the value.
-          line(breaks(Rules.VALUE_ADOPTED), run -> new WrongCondition(run).adoption()),
+          line(violates(Rules.VALUE_ADOPTED), run -> new WrongCondition(run).adoption()),
           // A rejection or a timeout was counted as a vote.
           known(
-              breaks(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.ONE_VALUE_PER_BALLOT),
+              violates(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.ONE_VALUE_PER_BALLOT),
               run -> new WrongCondition(run).count()),
           // A computation is wrong in every turn, such as the size of a majority.
           known(
-              breaks(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.STABLE),
+              violates(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.STABLE),
               run -> run.repaired(run.finding)));
 
   /**
@@ -205,7 +205,7 @@ final class Causes {
 
   /** Returns a finished run's violation, with its cause or line if a replay proves one. */
   static Finding explain(FailedRun run) {
-    return first(OF_PLAYED_RUN, run.finding, run);
+    return first(OF_FINISHED_RUN, run.finding, run);
   }
 
   /** Returns the violation for a run with too many events, most of them from this node. */
@@ -241,7 +241,7 @@ final class Causes {
   /** A cause that the run's events prove. */
   private static Known<StoppedRun> cause(
       Predicate<Finding> mayExplain, Function<StoppedRun, Optional<Diagnosis>> proof) {
-    return new Known<>(mayExplain, run -> proof.apply(run).map(run::told));
+    return new Known<>(mayExplain, run -> proof.apply(run).map(run::withDiagnosis));
   }
 
   /** Restricts a cause to runs whose wait was cut short by too many events. */
@@ -269,7 +269,7 @@ final class Causes {
    * Selects violations of these rules, including missed deadlines that one of them caused. Excludes
    * a lab's {@code Law}, which may have the same id.
    */
-  private static Predicate<Finding> breaks(RuleEntry... rules) {
+  private static Predicate<Finding> violates(RuleEntry... rules) {
     return finding ->
         finding.law() == null
             && Stream.of(rules)
@@ -283,23 +283,23 @@ final class Causes {
   }
 
   private static Predicate<Finding> late() {
-    return breaks(
+    return violates(
         Rules.DECIDES_AFTER_HEAL, Rules.MIN_PROGRESS, StoreRules.KV_PROGRESS, LabRules.PROGRESS);
   }
 
   private static Predicate<Finding> undecided() {
-    return breaks(Rules.DECIDES_AFTER_HEAL);
+    return violates(Rules.DECIDES_AFTER_HEAL);
   }
 
   /** Selects violations in an acceptor's reply. */
   private static Predicate<Finding> vote() {
-    return breaks(
+    return violates(
         Rules.PROMISE_KEPT, Rules.PROMISE_RISES, Rules.PROMISE_HONEST, Rules.REFUSES_FRESH_BALLOT);
   }
 
   /** Selects wrong gets that a misapplied operation could explain. */
   private static Predicate<Finding> wrongGet() {
-    return breaks(StoreRules.KV_ONCE, StoreRules.KV_LINEARIZABLE)
+    return violates(StoreRules.KV_ONCE, StoreRules.KV_LINEARIZABLE)
         .and(
             by(Cause.WRITE_LOST, Cause.SERVER_DONE_EARLY, Cause.APPLIED_AGAIN)
                 .or(finding -> finding.cause() == null));

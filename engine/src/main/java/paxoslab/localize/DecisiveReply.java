@@ -34,7 +34,7 @@ final class DecisiveReply {
     if (replies.size() < 2) {
       return finding;
     }
-    PeerReplay node = run.play(wrong.from());
+    PeerReplay node = run.replay(wrong.from());
     Step decisive =
         replies.stream()
             .filter(reply -> suffices(node, reply, wrong))

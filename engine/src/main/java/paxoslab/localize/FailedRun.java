@@ -27,7 +27,7 @@ final class FailedRun {
   final TraceEvent shows;
 
   private final RepairSearch repairs;
-  private final Map<Integer, PeerReplay> played = new HashMap<>();
+  private final Map<Integer, PeerReplay> replays = new HashMap<>();
   private @Nullable Optional<WrongGet> get;
 
   /**
@@ -56,11 +56,11 @@ final class FailedRun {
 
   /** The replay of the node that the violation blames. */
   PeerReplay peer() {
-    return play(finding.peer());
+    return replay(finding.peer());
   }
 
-  PeerReplay play(int node) {
-    return played.computeIfAbsent(node, one -> new PeerReplay(test.recorded(trace), one));
+  PeerReplay replay(int node) {
+    return replays.computeIfAbsent(node, one -> new PeerReplay(test.recorded(trace), one));
   }
 
   /** The get with the wrong result; empty if the violation is about something else. */

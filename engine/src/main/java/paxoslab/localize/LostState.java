@@ -68,7 +68,7 @@ final class LostState {
    * Returns the violation with the point of loss, if an acceptor lost a promise or an acceptance.
    */
   Optional<Finding> ofVote() {
-    return run.shows instanceof Reply reply ? ofReply(reply).map(this::told) : Optional.empty();
+    return run.shows instanceof Reply reply ? ofReply(reply).map(this::withLoss) : Optional.empty();
   }
 
   private Optional<Loss> ofReply(Reply reply) {
@@ -79,7 +79,7 @@ final class LostState {
     if (question == null || first < 0 || first > last) {
       return Optional.empty();
     }
-    IntPredicate wrongAfter = turn -> peer.answersSo(question, turn, PeerReplay.ALL);
+    IntPredicate wrongAfter = turn -> peer.repliesAsExpected(question, turn, PeerReplay.ALL);
     if (wrongAfter.test(first)) {
       return bound == null || !isRightElsewhere(bound, question)
           ? Optional.empty()
@@ -87,7 +87,7 @@ final class LostState {
     }
     // If it is correct after all earlier turns, the loss is in the replying turn, or due to time.
     int turn = wrongAfter.test(last) ? PeerReplay.firstWrong(first, last, wrongAfter) : last + 1;
-    if (peer.answersSo(question, peer.upTo(turn - 1), peer.heard(turn).nowMicros())) {
+    if (peer.repliesAsExpected(question, peer.upTo(turn - 1), peer.heard(turn).nowMicros())) {
       return Optional.of(expired(question, first, turn));
     } else if (turn > last) {
       return Optional.empty();
@@ -95,7 +95,7 @@ final class LostState {
     if (isRefusal() && isBallotOfItsOwn(turn, reply)) {
       return Optional.empty(); // The violation already says what it had promised.
     }
-    String line = peer.lineThatChanges(turn, most -> peer.answersSo(question, turn, most));
+    String line = peer.lineThatChanges(turn, most -> peer.repliesAsExpected(question, turn, most));
     return Optional.of(Loss.by(turn, line));
   }
 
@@ -105,7 +105,8 @@ final class LostState {
     long from = peer.heard(turn - 1).nowMicros();
     int pause = (int) Math.min(PeerReplay.ALL, peer.heard(turn).nowMicros() - from);
     int passed =
-        PeerReplay.firstWrong(0, pause, after -> peer.answersSo(question, before, from + after));
+        PeerReplay.firstWrong(
+            0, pause, after -> peer.repliesAsExpected(question, before, from + after));
     // The condition that checks the time lets the acceptor vote instead of reject.
     boolean answers = !run.rule.equals(Rules.PROMISE_HONEST.id()) && !isRefusal();
     String line =
@@ -125,22 +126,22 @@ final class LostState {
    * handling of that vote, not in the code that gives the wrong reply.
    */
   private boolean isRightElsewhere(Reply bound, Question question) {
-    Request<?> said = index.request(bound).orElseThrow().msg();
+    Request<?> request = index.request(bound).orElseThrow().msg();
     List<LonePeer.Turn> turns = peer.upTo(0);
-    PrepareArgs first = new PrepareArgs(Messages.seq(said), Messages.ballot(said));
+    PrepareArgs first = new PrepareArgs(Messages.seq(request), Messages.ballot(request));
     turns.add(new LonePeer.Turn(0, new Stimulus.Deliver(PeerReplay.ALL - 2, first)));
-    turns.add(new LonePeer.Turn(0, new Stimulus.Deliver(PeerReplay.ALL - 1, said)));
-    return !peer.answersSo(question, turns, 0);
+    turns.add(new LonePeer.Turn(0, new Stimulus.Deliver(PeerReplay.ALL - 1, request)));
+    return !peer.repliesAsExpected(question, turns, 0);
   }
 
   /** True if the peer reports the proposal that it accepted in this turn to the next prepare. */
   private boolean storedAcceptance(Loss loss) {
-    if (!(peer.heard(loss.turn()).stimulus() instanceof Stimulus.Deliver said)
-        || !(said.request() instanceof AcceptArgs accept)) {
+    if (!(peer.heard(loss.turn()).stimulus() instanceof Stimulus.Deliver request)
+        || !(request.request() instanceof AcceptArgs accept)) {
       return false;
     }
     Request<?> next = new PrepareArgs(accept.seq(), accept.n() + 1);
-    return peer.answersSo(
+    return peer.repliesAsExpected(
         new Question(next, reply -> reply instanceof PrepareReply p && p.na() == accept.n()),
         loss.turn(),
         PeerReplay.ALL);
@@ -203,7 +204,7 @@ final class LostState {
   /** Returns the violation with the point of loss, if the peer contradicts an earlier result. */
   Optional<Finding> ofAnswer() {
     return run.shows instanceof Result result && binds(result)
-        ? ofResult(result).map(this::told)
+        ? ofResult(result).map(this::withLoss)
         : Optional.empty();
   }
 
@@ -298,7 +299,7 @@ final class LostState {
 
   // ---- the report's text ----
 
-  private Finding told(Loss loss) {
+  private Finding withLoss(Loss loss) {
     int began = peer.heard(loss.turn()).event();
     int event = answerTo(began).orElse(began);
     String when =
@@ -330,7 +331,7 @@ final class LostState {
     // Mark only the promise, its loss and the wrong reply. Nothing between them matters.
     List<Integer> marks =
         finding.marks().stream().filter(id -> id < event || id == finding.at()).toList();
-    Finding told =
+    Finding explained =
         finding
             .extended(
                 finding.text() + " " + text,
@@ -340,12 +341,12 @@ final class LostState {
                 loss.line() == null ? finding.where() : loss.line())
             .marking(FailedRun.with(marks, event))
             .because(isRefusal() ? finding.cause() : cause.id());
-    told = told.blamed().isPresent() ? told.blaming(told.where()) : told;
+    explained = explained.blamed().isPresent() ? explained.blaming(explained.where()) : explained;
     if (cause != Cause.STATE_EXPIRED) {
       // If the loss has no line, the violation keeps that of the wrong reply.
-      told = (loss.line() == null ? told : told.lineRanAt(event)).withAside(aside);
+      explained = (loss.line() == null ? explained : explained.lineRanAt(event)).withAside(aside);
     }
-    return loss.proved() ? told.proved() : told;
+    return loss.proved() ? explained.proved() : explained;
   }
 
   /** The reply of a handler that didn't wait. A report shows it in one row with its request. */

@@ -50,7 +50,7 @@ record MisappliedOperation(
 
   private static Optional<Finding> locate(FailedRun run, WrongGet get) {
     Finding finding = run.finding;
-    PeerReplay server = run.play(get.answer().from());
+    PeerReplay server = run.replay(get.answer().from());
     ChosenOperations chosen = get.chosen();
     if (!chosen.knowsValue() || get.returned().equals(chosen.value())) {
       return Optional.empty();
@@ -107,7 +107,7 @@ record MisappliedOperation(
         server.innermostDecision(
             turn,
             decidedBefore(turn),
-            turns -> error(turns) < error && PeerReplay.goesOn(server.last(turns), before));
+            turns -> error(turns) < error && PeerReplay.keepsPeerCalls(server.last(turns), before));
     if (line.isPresent()) {
       return Optional.of(misread(finding, turn, PeerReplay.placeOf(line.get())));
     }
@@ -122,16 +122,16 @@ record MisappliedOperation(
         wrong.isRepeated()
             ? " %s applied %s again in instance %d."
             : " In a replay, %s's value lacks %s after it has read that decision in instance %d.";
-    return told(
+    return withLine(
         finding,
         reading(turn, wrong.seq()),
         place,
-        isTold(finding) ? "" : text.formatted(name(), operation(), wrong.seq()),
+        isAlreadyExplained(finding) ? "" : text.formatted(name(), operation(), wrong.seq()),
         wrong.isRepeated() ? Cause.APPLIED_AGAIN : Cause.WRITE_LEFT_OUT);
   }
 
   /** True if the violation already has a cause whose evidence includes this write's decision. */
-  private boolean isTold(Finding finding) {
+  private boolean isAlreadyExplained(Finding finding) {
     return finding.cause() != null
         && finding.evidence().stream()
             .flatMap(id -> index.event(id).stream())
@@ -159,7 +159,7 @@ record MisappliedOperation(
     String text =
         " %s had read the decision of instance %d more than once, at %s."
             .formatted(name(), wrong.seq(), at);
-    return told(finding, reading(turn, wrong.seq()), at, text, Cause.APPLIED_TWICE);
+    return withLine(finding, reading(turn, wrong.seq()), at, text, Cause.APPLIED_TWICE);
   }
 
   private boolean isDecision(PeerCalled read) {
@@ -194,7 +194,7 @@ record MisappliedOperation(
     return lineOfWrite(turn)
         .map(
             at ->
-                told(
+                withLine(
                     finding.saying(
                         text.formatted(name(), value, right, operation(), finding.symptom())),
                     reading(turn, wrong.seq()),
@@ -210,7 +210,7 @@ record MisappliedOperation(
         .filter(reply -> reply.at() != null)
         .map(
             reply ->
-                told(
+                withLine(
                     finding.saying(text.formatted(operation(), finding.symptom())),
                     new Finding.Step(
                         reply.id(), index.name(reply.from()) + " answered " + operation()),
@@ -258,7 +258,7 @@ record MisappliedOperation(
             .findFirst()
             .map(
                 read ->
-                    told(
+                    withLine(
                         finding,
                         reading(turn, read.seq()),
                         read.at(),
@@ -273,16 +273,16 @@ record MisappliedOperation(
   }
 
   /** Returns the violation with a line, and the step in which that line ran. */
-  private Finding told(
+  private Finding withLine(
       Finding finding, Finding.Step step, @Nullable String line, String text, Cause cause) {
-    Finding told =
+    Finding explained =
         finding
             .at(finding.at(), get.answer().from())
             .extended(finding.text() + text, step.blamed(true))
             .because(cause.id());
     return step.event() == TraceEvent.NONE
-        ? told.shownBy(finding.evidence(), line)
-        : told.shownBy(FailedRun.with(finding.evidence(), step.event()), line).blaming(line);
+        ? explained.shownBy(finding.evidence(), line)
+        : explained.shownBy(FailedRun.with(finding.evidence(), step.event()), line).blaming(line);
   }
 
   private String name() {

@@ -38,7 +38,7 @@ final class MissingRequest {
             ? IntStream.of(started).filter(turn -> turn >= 0)
             : IntStream.range(latest + 1, peer.turns())
                 .map(i -> latest + peer.turns() - i)
-                .filter(this::goesOn)
+                .filter(this::mayResume)
                 .limit(WrongCondition.MOST_TURNS);
     return turns
         .mapToObj(this::lineThatStops)
@@ -87,7 +87,7 @@ final class MissingRequest {
   }
 
   /** True if a task of the peer may resume in this turn, after a reply, a timeout or a timer. */
-  private boolean goesOn(int turn) {
+  private boolean mayResume(int turn) {
     return index
         .event(peer.heard(turn).event())
         .filter(

@@ -61,7 +61,7 @@ final class MistakenOperation {
         .filter(reply -> isReused(sent(reply)) || reply.msg().equals(answer.msg()))
         .reduce((earlier, later) -> later)
         .filter(reply -> isTakenByItsNumber())
-        .map(this::told);
+        .map(this::explained);
   }
 
   private Send sent(Reply reply) {
@@ -81,18 +81,18 @@ final class MistakenOperation {
   }
 
   private boolean isTakenByItsNumber() {
-    PeerReplay server = run.play(answer.from());
+    PeerReplay server = run.replay(answer.from());
     int asked = server.turn(answer.cause());
     if (asked < 0
         || !(server.heard(asked).stimulus() instanceof Stimulus.Deliver its)
-        || !(its.request() instanceof LabRequest told)) {
+        || !(its.request() instanceof LabRequest original)) {
       return false;
     }
     List<Value.Field> fields =
-        told.body().fields().stream()
+        original.body().fields().stream()
             .map(part -> part.name().equals(NUMBER) ? new Value.Field(NUMBER, NEW) : part)
             .toList();
-    LabRequest renumbered = new LabRequest(new Value.Struct(told.body().type(), fields));
+    LabRequest renumbered = new LabRequest(new Value.Struct(original.body().type(), fields));
     return server
         .hearing(
             new Stimulus.Deliver(its.delivery(), renumbered), asked, server.turnBefore(answer.id()))
@@ -108,7 +108,7 @@ final class MistakenOperation {
     return run.index.name(send.from()) + "'s " + StoreText.request(send.msg());
   }
 
-  private Finding told(Reply before) {
+  private Finding explained(Reply before) {
     Send other = sent(before);
     boolean reused = isReused(other);
     String server = run.index.name(answer.from());

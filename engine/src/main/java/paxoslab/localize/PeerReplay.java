@@ -69,11 +69,11 @@ final class PeerReplay {
   /**
    * True if the peer gives the expected reply after running at most {@code mostLines} of a turn.
    */
-  boolean answersSo(Question question, int turn, int mostLines) {
-    return answersSo(question, upTo(turn, mostLines), heard.get(turn).nowMicros());
+  boolean repliesAsExpected(Question question, int turn, int mostLines) {
+    return repliesAsExpected(question, upTo(turn, mostLines), heard.get(turn).nowMicros());
   }
 
-  boolean answersSo(Question question, List<LonePeer.Turn> before, long now) {
+  boolean repliesAsExpected(Question question, List<LonePeer.Turn> before, long now) {
     List<LonePeer.Turn> turns = new ArrayList<>(before);
     turns.add(new LonePeer.Turn(now, new Stimulus.Deliver(ALL, question.request())));
     return last(turns).stream()
@@ -144,8 +144,8 @@ final class PeerReplay {
   /** Returns a new, mutable list of all turns up to this one. */
   List<LonePeer.Turn> upTo(int turn) {
     List<LonePeer.Turn> turns = new ArrayList<>();
-    for (RecordedStimulus told : heard.subList(0, turn + 1)) {
-      turns.add(new LonePeer.Turn(told.nowMicros(), told.stimulus()));
+    for (RecordedStimulus recorded : heard.subList(0, turn + 1)) {
+      turns.add(new LonePeer.Turn(recorded.nowMicros(), recorded.stimulus()));
     }
     return turns;
   }
@@ -265,7 +265,7 @@ final class PeerReplay {
   }
 
   /** True if a server still makes all the calls to its peer that it made before the change. */
-  static boolean goesOn(List<Effect> effects, List<Effect> before) {
+  static boolean keepsPeerCalls(List<Effect> effects, List<Effect> before) {
     return before.stream().filter(Effect.PeerCalled.class::isInstance).allMatch(effects::contains);
   }
 

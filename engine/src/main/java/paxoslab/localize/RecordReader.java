@@ -92,10 +92,10 @@ record RecordReader(FailedRun run) {
         .flatMap(effect -> effect instanceof Effect.Fault f ? f.stack().stream() : Stream.empty())
         .findFirst()
         .filter(line -> event != TraceEvent.NONE)
-        .map(line -> told(name, event, PeerReplay.placeOf(line)));
+        .map(line -> explained(name, event, PeerReplay.placeOf(line)));
   }
 
-  private Finding told(String name, int event, String line) {
+  private Finding explained(String name, int event, String line) {
     String step = "%s read %s from its disk".formatted(run.index.name(run.finding.peer()), name);
     return run.finding
         .extended(run.finding.text(), new Finding.Step(event, step).blamed(true))

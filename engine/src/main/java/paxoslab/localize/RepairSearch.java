@@ -43,13 +43,13 @@ final class RepairSearch {
 
   /** Returns the violation with that line, if there is one. */
   Optional<Finding> explain(ReplayableTest test, Trace trace, Finding finding) {
-    List<String> mistake = BugKey.of(finding);
+    List<String> bug = BugKey.of(finding);
     int events = trace.length();
-    boolean searches = !known.containsKey(mistake) && events <= LONGEST;
+    boolean searches = !known.containsKey(bug) && events <= LONGEST;
     if (searches) {
-      known.put(mistake, repairs(test, finding.rule(), events + MORE_EVENTS));
+      known.put(bug, repairs(test, finding.rule(), events + MORE_EVENTS));
     }
-    Map<Integer, String> steps = known.getOrDefault(mistake, Map.of());
+    Map<Integer, String> steps = known.getOrDefault(bug, Map.of());
     List<String> lines = steps.values().stream().distinct().toList();
     if (lines.isEmpty()) {
       return Optional.empty();
@@ -91,7 +91,7 @@ final class RepairSearch {
 
   /** True for a test that passes without a mutation, or that violates the same rule. */
   private boolean concerns(ReplayableTest test, String rule) {
-    Outcome run = play(test, 3 * MORE_EVENTS, UNCHANGED);
+    Outcome run = runWithinBudget(test, 3 * MORE_EVENTS, UNCHANGED);
     return run.violated() == null ? run.events() < 3 * MORE_EVENTS : run.violated().equals(rule);
   }
 
@@ -121,7 +121,7 @@ final class RepairSearch {
       if (left <= 0) {
         return Map.of();
       }
-      Outcome run = play(test, mostEvents, step.getKey());
+      Outcome run = runWithinBudget(test, mostEvents, step.getKey());
       if (run.violated() == null && run.events() < mostEvents) {
         helping.put(step.getKey(), step.getValue());
       }
@@ -129,7 +129,7 @@ final class RepairSearch {
     return helping;
   }
 
-  private Outcome play(ReplayableTest test, int mostEvents, int step) {
+  private Outcome runWithinBudget(ReplayableTest test, int mostEvents, int step) {
     Outcome run = test.mutated(step, mostEvents);
     left -= run.events();
     return run;

@@ -58,11 +58,11 @@ record RunState(
   }
 
   /** Points a busy node's violation to the request that it repeats without a pause, if any. */
-  Finding withLoop(Finding finding, BusiestNode crowd) {
+  Finding withLoop(Finding finding, BusiestNode busiest) {
     return world
         .loops
-        .running(crowd.node)
-        .filter(send -> crowd.sends())
+        .running(busiest.node)
+        .filter(send -> busiest.sends())
         .map(send -> repeating(finding, send))
         .orElse(finding);
   }

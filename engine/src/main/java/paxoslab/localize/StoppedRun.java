@@ -106,9 +106,9 @@ final class StoppedRun {
   // ---- causes that need the nodes
 
   /** The node that floods the run with timer events instead of messages. */
-  Optional<BusiestNode> idleCrowd() {
+  Optional<BusiestNode> timerFlood() {
     return Optional.of(BusiestNode.in(events.subList(floodedSince, events.size())))
-        .filter(crowd -> !crowd.sends());
+        .filter(busiest -> !busiest.sends());
   }
 
   /**
@@ -225,7 +225,7 @@ final class StoppedRun {
   }
 
   /** Finds an earlier warning about a request for the same instance. */
-  Optional<Finding> advised(RuleEntry rule) {
+  Optional<Finding> earlierWarning(RuleEntry rule) {
     RunIndex index = new RunIndex(events);
     return noticed(
         rule,
@@ -262,8 +262,8 @@ final class StoppedRun {
   // ---- causes that the events prove
 
   /** Applies a detector for a bug that affects each round of a proposer. */
-  Optional<Diagnosis> eachRound(Function<FailedRounds, Optional<Diagnosis>> mistake) {
-    return FailedRounds.in(log(), mistake);
+  Optional<Diagnosis> eachRound(Function<FailedRounds, Optional<Diagnosis>> detector) {
+    return FailedRounds.in(log(), detector);
   }
 
   /**
@@ -283,7 +283,7 @@ final class StoppedRun {
   }
 
   /** Explains which done number a peer still needs. */
-  Optional<Diagnosis> doneNews() {
+  Optional<Diagnosis> missingDone() {
     List<String> names = Stream.iterate(0, i -> i + 1).limit(peers()).map(this::name).toList();
     return node == TraceEvent.NONE
         ? Optional.empty()
@@ -292,7 +292,7 @@ final class StoppedRun {
   }
 
   /** Returns the violation with this diagnosis. */
-  Finding told(Diagnosis why) {
+  Finding withDiagnosis(Diagnosis why) {
     // If no line is to blame, the lines at which its handlers wait best show why a server is slow.
     List<Map.Entry<String, Integer>> lines =
         PILING_UP.contains(finding.rule()) && why.where() == null ? waiting(why) : List.of();
@@ -311,7 +311,7 @@ final class StoppedRun {
     }
     // For a flood, the test's own text already counts the messages.
     boolean counted = why.cause() == Cause.FLOOD && finding.rule().equals(Rules.RPC_BUDGET.id());
-    Finding told = finding;
+    Finding explained = finding;
     if (!counted) {
       String text =
           "%s: %s%s%s"
@@ -320,11 +320,11 @@ final class StoppedRun {
                   why.text(),
                   tasks.suspect(peer -> peer == why.peer()),
                   text(why.peer(), lines));
-      told = finding.saying(text, why.steps());
+      explained = finding.saying(text, why.steps());
     }
     int event = proof.isEmpty() ? finding.at() : proof.get(proof.size() - 1);
-    told = told.at(event, why.peer()).shownBy(proof, line).because(why.cause().id());
-    return why.headline().isEmpty() ? told : told.headed(why.headline());
+    explained = explained.at(event, why.peer()).shownBy(proof, line).because(why.cause().id());
+    return why.headline().isEmpty() ? explained : explained.headed(why.headline());
   }
 
   /** Returns the violation, mentioning a task that has waited for a long time, if there is one. */

@@ -49,14 +49,14 @@ final class StoreMistake {
     if (turn < 0) {
       return Optional.empty();
     }
-    Predicate<List<Effect>> goesOn =
+    Predicate<List<Effect>> keepsRetrying =
         effects -> effects.stream().noneMatch(StoreMistake::isCompleteOrBroken);
     IntPredicate returns =
         most ->
             client.last(client.upTo(turn, most)).stream()
                 .anyMatch(Effect.Completed.class::isInstance);
     return client
-        .search(turn, turn, here -> "", goesOn)
+        .search(turn, turn, here -> "", keepsRetrying)
         .map(run::provedAt)
         .or(() -> Optional.ofNullable(client.lineThatChanges(turn, returns)).map(run::at));
   }
@@ -81,7 +81,7 @@ final class StoreMistake {
    * because a correct duplicate check also decides wrongly if its table is wrong.
    */
   private Optional<String> lineOf(Reply reply) {
-    PeerReplay server = run.play(reply.from());
+    PeerReplay server = run.replay(reply.from());
     int asked = server.turn(reply.cause());
     if (asked < 0 || !(server.heard(asked).stimulus() instanceof Stimulus.Deliver request)) {
       return Optional.empty();
@@ -92,7 +92,7 @@ final class StoreMistake {
         turn,
         turns -> {
           List<Effect> effects = server.last(turns);
-          return PeerReplay.goesOn(effects, before)
+          return PeerReplay.keepsPeerCalls(effects, before)
               && effects.stream()
                   .noneMatch(
                       effect ->
@@ -149,7 +149,7 @@ final class StoreMistake {
         .flatMap(this::lineOf)
         .map(
             at ->
-                told(
+                explained(
                     "%s replied DONE to %s, although no reported decision contains it. Then %s"
                         .formatted(server, operation, finding.symptom()),
                     done,
@@ -166,7 +166,7 @@ final class StoreMistake {
                 StoreText.request(earlier.msg()),
                 StoreText.request(later.msg()));
     String text = headline + ". Then " + finding.symptom();
-    return told(text, later, Cause.NUMBER_REUSED, later.at(), earlier)
+    return explained(text, later, Cause.NUMBER_REUSED, later.at(), earlier)
         .headed(headline, index.name(later.from()) + " gave two operations the same opId");
   }
 
@@ -177,7 +177,7 @@ final class StoreMistake {
             .equals(OperationMatcher.parts(other.msg()).subList(0, 2));
   }
 
-  private Finding told(
+  private Finding explained(
       String text, TraceEvent shows, Cause cause, @Nullable String line, TraceEvent more) {
     List<Integer> evidence =
         Stream.concat(finding.evidence().stream(), Stream.of(shows.id(), more.id()))

@@ -67,14 +67,14 @@ final class VoteOnceDecided {
       return Optional.empty();
     }
     ChooseArgs choose = new ChooseArgs(Messages.seq(asked), decision.value());
-    List<Request<?>> told = new ArrayList<>(List.of(choose));
-    told.addAll(experiment.before());
-    if (peer.answersSo(experiment.question(), turns(experiment.before()), 0)
-        || !peer.answersSo(experiment.question(), turns(told), 0)) {
+    List<Request<?>> withChoose = new ArrayList<>(List.of(choose));
+    withChoose.addAll(experiment.before());
+    if (peer.repliesAsExpected(experiment.question(), turns(experiment.before()), 0)
+        || !peer.repliesAsExpected(experiment.question(), turns(withChoose), 0)) {
       return Optional.empty();
     }
     // A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
-    String voted = lineOfLast(told);
+    String voted = lineOfLast(withChoose);
     boolean unstored =
         rule.equals(Rules.PROMISE_HONEST.id())
             && voted != null
