@@ -235,9 +235,9 @@ public final class Debugger {
   private Recording record(int node, Replayed run) throws DebugException {
     List<Replay.Received> all = run.replay.of(node);
     List<Replay.Received> own = all.stream().takeWhile(turn -> !turn.beginsScript()).toList();
-    List<Replay.Received> played = new ArrayList<>(own);
+    List<Replay.Received> replayedTurns = new ArrayList<>(own);
     if (!own.isEmpty() && failedTwinCheck(node)) {
-      played.add(own.get(own.size() - 1).thenTwinCheck());
+      replayedTurns.add(own.get(own.size() - 1).thenTwinCheck());
     }
     NodeList nodes = nodes();
     NodeInput input =
@@ -246,9 +246,10 @@ public final class Debugger {
             node,
             PeerSeeds.of(trace.header().seed(), node),
             openPackages,
-            played.stream().map(Replay.Received::turn).toList());
+            replayedTurns.stream().map(Replay.Received::turn).toList());
     TapeReader tape =
-        new TapeReader(tape(run, input), run.code, mainClass(run.solution, nodes, node), played);
+        new TapeReader(
+            tape(run, input), run.code, mainClass(run.solution, nodes, node), replayedTurns);
     tape.read();
 
     List<Notice> notices = new ArrayList<>();

@@ -160,7 +160,8 @@ final class FailureSearch {
     Position last = null;
     for (Turn turn : debugger.record(at.node()).turns()) {
       if (first <= turn.event && turn.event <= failure.at()) {
-        List<Ran> restores = turn.lines.stream().filter(Ran::beginsRestore).toList();
+        List<RecordedLine> restores =
+            turn.lines.stream().filter(RecordedLine::beginsRestore).toList();
         if ((turn.constructs || !restores.isEmpty()) && !turn.events.contains(at.event())) {
           last =
               new Position(

@@ -19,12 +19,12 @@ final class FieldsRead {
    * change, before it, latest first. Omits constants and references to mutable objects.
    */
   static Set<String> by(Turn turn, Place place) {
-    List<Ran> all = Stream.concat(turn.earlier.stream(), turn.lines.stream()).toList();
-    int last = all.stream().map(Ran::place).toList().lastIndexOf(place);
+    List<RecordedLine> all = Stream.concat(turn.earlier.stream(), turn.lines.stream()).toList();
+    int last = all.stream().map(RecordedLine::place).toList().lastIndexOf(place);
     if (last < 0) {
       return Set.of();
     }
-    Ran line = all.get(last);
+    RecordedLine line = all.get(last);
     int end = last + 1;
     while (end < all.size()
         && all.get(end).task() == line.task()
@@ -32,10 +32,10 @@ final class FieldsRead {
       end++;
     }
     // A statement of several lines, or one that waits, returns to its first line.
-    List<Ran> backwards = new ArrayList<>();
+    List<RecordedLine> backwards = new ArrayList<>();
     int statement = 0;
     for (int i = end - 1; i >= 0; i--) {
-      Ran one = all.get(i);
+      RecordedLine one = all.get(i);
       if (one.task() == line.task()) {
         backwards.add(one);
         statement = one.place().equals(place) ? backwards.size() : statement;
@@ -45,17 +45,17 @@ final class FieldsRead {
         }
       }
     }
-    List<Ran> own = new ArrayList<>(backwards.subList(0, statement));
-    own.sort(Comparator.comparingInt(Ran::depth));
+    List<RecordedLine> own = new ArrayList<>(backwards.subList(0, statement));
+    own.sort(Comparator.comparingInt(RecordedLine::depth));
     Set<String> fields = pathsIn(own, turn, true);
     return fields.isEmpty() ? pathsIn(backwards, turn, false) : fields;
   }
 
-  private static Set<String> pathsIn(List<Ran> lines, Turn turn, boolean withChanged) {
+  private static Set<String> pathsIn(List<RecordedLine> lines, Turn turn, boolean withChanged) {
     Set<String> paths = new LinkedHashSet<>();
     Set<String> seen = new HashSet<>();
-    for (Ran line : lines) {
-      for (Ran.Held held : line.values()) {
+    for (RecordedLine line : lines) {
+      for (RecordedLine.Held held : line.values()) {
         HeapValue owner = held.value().of(held.owner());
         if (owner.has(Shape.OBJECT)
             && !held.value().has(Shape.OBJECT)

@@ -131,7 +131,7 @@ final class OperationSearch {
     Applied reading = null;
     for (Turn turn : server.turns()) {
       for (int i = 0; turn.event > requests.get(0).id() && i < turn.lines.size(); i++) {
-        Ran line = turn.lines.get(i);
+        RecordedLine line = turn.lines.get(i);
         if (line.entry() && arguments(line).anyMatch(this::hasValues)) {
           boolean exact = line.method().applies() && arguments(line).anyMatch(this::isRequest);
           Applied here = new Applied(server.node(), turn.event, line.place(), exact);
@@ -152,7 +152,7 @@ final class OperationSearch {
     return Optional.ofNullable(changing != null ? changing : reading);
   }
 
-  private static Stream<HeapValue> arguments(Ran line) {
+  private static Stream<HeapValue> arguments(RecordedLine line) {
     return line.arguments().filter(value -> value.has(Shape.RECORD));
   }
 
@@ -172,10 +172,10 @@ final class OperationSearch {
   }
 
   /** True if the call that begins at a line, or one that it makes, changes a field. */
-  private static boolean changesFields(List<Ran> lines, int entry) {
+  private static boolean changesFields(List<RecordedLine> lines, int entry) {
     int depth = lines.get(entry).depth();
     for (int i = entry; i < lines.size(); i++) {
-      Ran line = lines.get(i);
+      RecordedLine line = lines.get(i);
       if (i > entry && (line.depth() < depth || (line.depth() == depth && line.entry()))) {
         return false;
       } else if (!line.writes().isEmpty()) {

@@ -13,17 +13,18 @@ final class Polls {
    * The lines without those calls, except for one that gave the chosen event's result, changed a
    * field, or is the only code that ran the failing line.
    */
-  static List<Ran> without(List<Ran> lines, @Nullable TraceEvent chosen, @Nullable Place failing) {
-    List<Ran> kept = new ArrayList<>();
-    List<List<Ran>> calls = new ArrayList<>();
-    for (Ran line : lines) {
+  static List<RecordedLine> without(
+      List<RecordedLine> lines, @Nullable TraceEvent chosen, @Nullable Place failing) {
+    List<RecordedLine> kept = new ArrayList<>();
+    List<List<RecordedLine>> calls = new ArrayList<>();
+    for (RecordedLine line : lines) {
       if (line.asked() && (calls.isEmpty() || (line.entry() && line.depth() == 0))) {
         calls.add(new ArrayList<>());
       }
       (line.asked() ? calls.get(calls.size() - 1) : kept).add(line);
     }
     boolean isMissing = !ran(kept, failing);
-    for (List<Ran> call : calls) {
+    for (List<RecordedLine> call : calls) {
       if ((isMissing && ran(call, failing))
           || (chosen instanceof TraceEvent.Result result && gave(call.get(0), result))
           || call.stream().anyMatch(line -> !line.writes().isEmpty())) {
@@ -33,11 +34,11 @@ final class Polls {
     return kept;
   }
 
-  private static boolean ran(List<Ran> lines, @Nullable Place place) {
+  private static boolean ran(List<RecordedLine> lines, @Nullable Place place) {
     return lines.stream().anyMatch(line -> line.place().equals(place));
   }
 
-  private static boolean gave(Ran entry, TraceEvent.Result result) {
+  private static boolean gave(RecordedLine entry, TraceEvent.Result result) {
     String seq = String.valueOf(result.seq());
     return entry.method().name().equals(result.op())
         && entry.arguments().allMatch(argument -> argument.text().equals(seq));

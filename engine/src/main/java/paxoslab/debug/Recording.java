@@ -94,20 +94,21 @@ public final class Recording {
   }
 
   private Step step(Turn turn, @Nullable TraceEvent chosen) {
-    Stream<Ran> lines = turn.lines.stream();
+    Stream<RecordedLine> lines = turn.lines.stream();
     if (failed != null && turn.events.contains(failed.event)) {
       // The failed query calls min and max again.
       lines =
           Stream.concat(
-              lines.filter(line -> !line.asked()), failed.lines.stream().filter(Ran::asked));
+              lines.filter(line -> !line.asked()),
+              failed.lines.stream().filter(RecordedLine::asked));
     }
     String cut =
         "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
     return new Step(
         turn.event,
         turn.events,
-        turn.earlier.stream().map(Ran::line).toList(),
-        Polls.without(lines.toList(), chosen, failure).stream().map(Ran::line).toList(),
+        turn.earlier.stream().map(RecordedLine::line).toList(),
+        Polls.without(lines.toList(), chosen, failure).stream().map(RecordedLine::line).toList(),
         turn.writes.stream().map(Write::change).toList(),
         turn.cut ? List.of(new Notice(Notice.Kind.TRUNCATED, cut)) : List.of());
   }
@@ -156,7 +157,7 @@ public final class Recording {
           turn.writes.stream().map(write -> write.of(own)).filter(Objects::nonNull).toList();
       HeapValue first = turn.constructs ? value(turn, own) : null;
       if (first != null || (turn.constructs && !history.isEmpty())) {
-        Ran line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
+        RecordedLine line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
         history.add(
             new Change(
                 turn.event,
@@ -222,7 +223,7 @@ public final class Recording {
     return Stream.concat(turns.stream(), Stream.ofNullable(byStart.get(Step.TWIN_CHECK)))
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.place().equals(place))
-        .map(Ran::line)
+        .map(RecordedLine::line)
         .toList();
   }
 
@@ -245,7 +246,7 @@ public final class Recording {
   /** True if the twin check is recorded, with a restore. */
   boolean hasTwinCheck() {
     Turn check = covers(Step.TWIN_CHECK) ? byStart.get(Step.TWIN_CHECK) : null;
-    return check != null && check.lines.stream().anyMatch(Ran::beginsRestore);
+    return check != null && check.lines.stream().anyMatch(RecordedLine::beginsRestore);
   }
 
   List<Turn> turns() {

@@ -46,7 +46,7 @@ final class TapeReader {
     final @Nullable String request;
 
     /** The lines between its latest waits. A sleep begins a new unit of work, so it clears them. */
-    final List<List<Ran>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
+    final List<List<RecordedLine>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
 
     @Nullable Waiting waiting;
 
@@ -70,7 +70,7 @@ final class TapeReader {
   private final List<Replay.Received> input;
   private final List<Heap.Type> types = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
-  private final List<Ran> lines = new ArrayList<>();
+  private final List<RecordedLine> lines = new ArrayList<>();
   private final Map<Integer, Place> places = new HashMap<>();
   private List<Turn.Root> roots = List.of();
   private @Nullable Turn turn;
@@ -227,8 +227,8 @@ final class TapeReader {
   }
 
   private void line(int site, int caller, int depth, boolean entry) {
-    Ran line =
-        new Ran(
+    RecordedLine line =
+        new RecordedLine(
             turn(),
             method(site),
             place(site),
@@ -249,12 +249,12 @@ final class TapeReader {
     task.pieces.get(task.pieces.size() - 1).add(line);
   }
 
-  private void local(Ran line, String name, int value, Tape.Role role, int owner) {
+  private void local(RecordedLine line, String name, int value, Tape.Role role, int owner) {
     heap.check(value);
     if (owner != Tape.NONE) {
       heap.check(owner);
     }
-    line.values().add(new Ran.Held(name, heap.now(value), role, owner));
+    line.values().add(new RecordedLine.Held(name, heap.now(value), role, owner));
   }
 
   private void type(Tape.Shape shape, String name, int[] fields) {
@@ -270,7 +270,7 @@ final class TapeReader {
         now.slots().length,
         (now.hasFields() ? now.type().fields().size() : 2 * Tape.MOST_ITEMS) + 1);
     if (isChange) {
-      Ran ran = line == Tape.NONE ? null : lines.get(line);
+      RecordedLine ran = line == Tape.NONE ? null : lines.get(line);
       List<Write> writes = WriteFinder.writes(turn(), ran, old, now, head, tail);
       turn().writes.addAll(writes);
       if (ran != null) {

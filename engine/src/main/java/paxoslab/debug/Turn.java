@@ -16,8 +16,8 @@ final class Turn {
   final int event;
   final List<Integer> events;
   final boolean constructs;
-  final List<Ran> earlier = new ArrayList<>(0);
-  final List<Ran> lines = new ArrayList<>(0);
+  final List<RecordedLine> earlier = new ArrayList<>(0);
+  final List<RecordedLine> lines = new ArrayList<>(0);
   final List<Write> writes = new ArrayList<>(0);
   List<Root> roots = List.of();
 

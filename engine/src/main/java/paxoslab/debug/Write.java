@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 record Write(
     Turn turn,
-    @Nullable Ran line,
+    @Nullable RecordedLine line,
     int object,
     List<String> paths,
     @Nullable HeapValue before,

@@ -32,7 +32,7 @@ final class WriteFinder {
    * The writes of a new version, which has kept {@code head} and {@code tail} slots of the old one.
    */
   static List<Write> writes(
-      Turn turn, @Nullable Ran line, HeapValue old, HeapValue now, int head, int tail) {
+      Turn turn, @Nullable RecordedLine line, HeapValue old, HeapValue now, int head, int tail) {
     List<String> paths = paths(now, turn.roots);
     return paths.isEmpty()
         ? List.of()

@@ -16,7 +16,7 @@ import paxoslab.solution.bytecode.TracedClasses;
  * @param entry true if it begins its method
  * @param asked true if it ran in the host's own call of status, min or max
  */
-record Ran(
+record RecordedLine(
     Turn turn,
     TracedClasses.Method method,
     Place place,
