@@ -27,7 +27,7 @@ enum ArchiveFormat {
     return suffixes.stream().anyMatch(end -> name.length() > end.length() && name.endsWith(end));
   }
 
-  String inWords() {
+  String displayName() {
     return suffixes.get(0).substring(1);
   }
 }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * @param fileName the name under which it is compiled: that of its public type
  * @param library its first import of a package that neither the lab nor the JDK has
  * @param note the adjustments made while reading it; empty if there were none
- * @param stranger the reason why it may not be part of the solution; empty if it clearly is
+ * @param exclusionReason the reason why it may not be part of the solution; empty if it clearly is
  */
 record Candidate(
     String path,
@@ -18,7 +18,7 @@ record Candidate(
     JavaOutline outline,
     Optional<JavaOutline.Import> library,
     String note,
-    String stranger) {
+    String exclusionReason) {
   private static final String JAVA = ".java";
 
   /** Windows hides the last extension of {@code PaxosPeer.java.txt}. */
@@ -53,8 +53,8 @@ record Candidate(
       add(note, "has no package line; read as package " + packageName);
     }
     Optional<JavaOutline.Import> library = library(outline, wanted);
-    String stranger = stranger(path, outline, library, packageName);
-    return new Candidate(path, name, text, outline, library, note.toString(), stranger);
+    String exclusionReason = exclusionReason(path, outline, library, packageName);
+    return new Candidate(path, name, text, outline, library, note.toString(), exclusionReason);
   }
 
   private static void add(StringBuilder note, String more) {
@@ -80,7 +80,7 @@ record Candidate(
         .findFirst();
   }
 
-  private static String stranger(
+  private static String exclusionReason(
       String path, JavaOutline outline, Optional<JavaOutline.Import> library, String packageName) {
     String imported = library.map(JavaOutline.Import::name).orElse("");
     if (("/" + path).contains("/src/test/") || FOR_TESTS.matcher(imported).matches()) {

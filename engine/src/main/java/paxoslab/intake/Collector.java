@@ -63,7 +63,7 @@ final class Collector {
   void offer(String rawPath, EntryType type, Content content) throws IOException {
     if (++entries > Limits.MAX_ENTRIES) {
       throw new RefusedException(
-          "more than " + Limits.MAX_ENTRIES + " files and directories; " + wanted.alone());
+          "more than " + Limits.MAX_ENTRIES + " files and directories; " + wanted.sizeRemedy());
     }
     String path = prefix + EntryPath.of(rawPath);
     Optional<String> hiddenPart = EntryPath.hidden(path, type == EntryType.DIRECTORY);
@@ -103,7 +103,7 @@ final class Collector {
         archives.add(new Inner(path, format.get(), packed));
       }
     }
-    leaveOut(path, NoSource.reason(path));
+    leaveOut(path, NonSourceFiles.reason(path));
   }
 
   /** Counts bytes while reading, because the sizes that a submission declares can be wrong. */
@@ -112,7 +112,10 @@ final class Collector {
     read += bytes.length;
     if (read > Limits.MAX_READ) {
       throw new RefusedException(
-          "more than " + Limits.MAX_READ / 1_000_000 + " MB of Java sources; " + wanted.alone());
+          "more than "
+              + Limits.MAX_READ / 1_000_000
+              + " MB of Java sources; "
+              + wanted.sizeRemedy());
     }
     return bytes;
   }
@@ -128,15 +131,16 @@ final class Collector {
       leaveOut(path, "in package " + Printable.of(declared) + ", not " + packageName);
       return;
     }
-    boolean isPeer = wanted.isMain(candidate);
-    sourceBytes += declared.isEmpty() && !isPeer ? 0 : content.length;
+    boolean isMain = wanted.isMain(candidate);
+    sourceBytes += declared.isEmpty() && !isMain ? 0 : content.length;
     if (sourceBytes > Limits.MAX_BYTES) {
       throw new RefusedException(
-          "more than " + Limits.MAX_BYTES / 1_000_000 + " MB of sources; " + wanted.alone());
+          "more than " + Limits.MAX_BYTES / 1_000_000 + " MB of sources; " + wanted.sizeRemedy());
     }
     sources += declared.isEmpty() ? 0 : 1;
     if (sources > Limits.MAX_FILES) {
-      throw new RefusedException("more than " + Limits.MAX_FILES + " sources; " + wanted.alone());
+      throw new RefusedException(
+          "more than " + Limits.MAX_FILES + " sources; " + wanted.sizeRemedy());
     }
     if (content.length > Limits.MAX_BYTES) {
       leaveOut(path, "too big, and without a package line");
@@ -152,7 +156,7 @@ final class Collector {
     alike.put(Printable.of(path), reason);
   }
 
-  private boolean hasPeer() {
+  private boolean hasMainSource() {
     return candidates.stream().anyMatch(wanted::isMain);
   }
 
@@ -162,31 +166,31 @@ final class Collector {
    * @throws RefusedException if it can't be read, or several archives hold the main source
    */
   void openArchive() {
-    if (hasPeer() || archives.isEmpty()) {
+    if (hasMainSource() || archives.isEmpty()) {
       return;
     }
     boolean alone = archives.size() == 1;
-    List<Inner> withPeer = archives.stream().filter(each -> alone || hasPeer(each)).toList();
-    if (withPeer.size() > 1) {
+    List<Inner> withMain = archives.stream().filter(each -> alone || hasMainSource(each)).toList();
+    if (withMain.size() > 1) {
       throw new RefusedException(
           "%s and %s both hold a %s; leave one out"
               .formatted(
-                  Printable.of(withPeer.get(0).path()),
-                  Printable.of(withPeer.get(1).path()),
+                  Printable.of(withMain.get(0).path()),
+                  Printable.of(withMain.get(1).path()),
                   wanted.main()));
     }
-    for (Inner archive : withPeer) {
+    for (Inner archive : withMain) {
       othersLeftOut.remove(Printable.of(archive.path()));
       prefix = archive.path() + "/";
       open(archive, this);
     }
   }
 
-  private boolean hasPeer(Inner archive) {
+  private boolean hasMainSource(Inner archive) {
     Collector probe = new Collector(wanted, true);
     try {
       open(archive, probe);
-      return probe.hasPeer();
+      return probe.hasMainSource();
     } catch (RefusedException e) {
       // Another archive may hold the main source. If none does, this one is reported as unopened.
       return false;
@@ -211,7 +215,7 @@ final class Collector {
     if (renamed.isPresent()) {
       throw new RefusedException(renamed.get());
     }
-    if (!hasPeer()) {
+    if (!hasMainSource()) {
       String hint = near();
       throw new RefusedException(
           "no "
@@ -266,7 +270,7 @@ final class Collector {
       }
     }
     for (String path : othersLeftOut.keySet()) {
-      if (NoSource.isArchive(path)) {
+      if (NonSourceFiles.isArchive(path)) {
         return "; " + path + " was not opened: unpack it";
       }
     }

@@ -72,7 +72,7 @@ public sealed interface Intake {
 
   /** True for the name of an archive, even in an unsupported format. */
   static boolean isArchive(String path) {
-    return NoSource.isArchive(path);
+    return NonSourceFiles.isArchive(path);
   }
 
   /** Normalizes a name as file systems may. Two names with equal results may be the same file. */

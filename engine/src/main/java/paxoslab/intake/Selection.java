@@ -33,7 +33,7 @@ final class Selection {
     move(
         open,
         byName,
-        each -> each.stranger().isEmpty() || wanted.files().contains(each.fileName()));
+        each -> each.exclusionReason().isEmpty() || wanted.files().contains(each.fileName()));
     boolean more = true;
     while (more) {
       List<Candidate> in = List.copyOf(byName.values());
@@ -41,7 +41,7 @@ final class Selection {
           each -> in.stream().anyMatch(one -> one.outline().mentions(each.outline()));
       more = move(open, byName, isNeeded);
     }
-    open.forEach(each -> leftOut.put(each.path(), each.stranger()));
+    open.forEach(each -> leftOut.put(each.path(), each.exclusionReason()));
     byName.values().stream().sorted(Comparator.comparing(Candidate::fileName)).forEach(chosen::add);
     chosen.forEach(this::requireNoLibrary);
   }

@@ -29,7 +29,7 @@ public record SourceSpec(String packageName, List<String> files, String api) {
   }
 
   /** The remedy for a submission that is too big. */
-  String alone() {
+  String sizeRemedy() {
     return "hand in only " + main() + " and the files that it needs";
   }
 

@@ -34,7 +34,7 @@ final class SubmissionEntries {
     if (format.isEmpty()) {
       throw new RefusedException(
           "neither a directory nor a .zip, .tar, .tar.gz, .tgz or .java; "
-              + (NoSource.isArchive(name)
+              + (NonSourceFiles.isArchive(name)
                   ? "unpack it into a directory"
                   : "pack it with ./lab submit"));
     }
@@ -59,7 +59,9 @@ final class SubmissionEntries {
       }
     } catch (IOException e) {
       throw new RefusedException(
-          "not a " + format.inWords() + ", or damaged or cut off; pack it again with ./lab submit");
+          "not a "
+              + format.displayName()
+              + ", or damaged or cut off; pack it again with ./lab submit");
     }
   }
 

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Explains from its name why a file that isn't Java source is skipped. */
-final class NoSource {
+final class NonSourceFiles {
   private static final Pattern BUILD_FILE =
       Pattern.compile(
           "pom\\.xml|(build|settings)\\.gradle(\\.kts)?|gradle\\.properties|gradlew(\\.bat)?"
@@ -12,7 +12,7 @@ final class NoSource {
   private static final Pattern ARCHIVE =
       Pattern.compile(".*\\.(zip|jar|war|tar|tgz|gz|bz2|xz|zst|7z|rar)", Pattern.DOTALL);
 
-  private NoSource() {}
+  private NonSourceFiles() {}
 
   /** True for the name of an archive, even in an unsupported format. */
   static boolean isArchive(String path) {
