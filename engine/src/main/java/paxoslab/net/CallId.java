@@ -13,5 +13,5 @@ import paxoslab.child.Codec;
  * @param number the call's number among the caller's calls
  */
 record CallId(int node, int life, int host, int number) {
-  static final Codec<CallId> FORM = Codec.record(CallId.class, INT, INT, INT, INT);
+  static final Codec<CallId> CODEC = Codec.record(CallId.class, INT, INT, INT, INT);
 }

@@ -22,8 +22,8 @@ import java.util.List;
  */
 public final class Control implements Closeable {
   private static final String FILE = "control";
-  private static final int PATIENCE_MILLIS = 60_000;
-  private static final int LONGEST_WORDS_MILLIS = 5_000;
+  private static final int REPLY_TIMEOUT_MILLIS = 60_000;
+  private static final int COMMAND_TIMEOUT_MILLIS = 5_000;
 
   private final Launcher launcher;
   private final Path file;
@@ -80,16 +80,16 @@ public final class Control implements Closeable {
   /**
    * Injects a fault into a run that another process launched.
    *
-   * @param words the command, such as {@code kill s2}
+   * @param command the command, such as {@code kill s2}
    * @return a sentence that says what happened
    * @throws IOException if that run is over, or rejects the command; the message says why
    */
-  public static String ask(Path folder, String words) throws IOException {
+  public static String ask(Path folder, String command) throws IOException {
     String token = Files.readAllLines(folder.resolve(FILE)).get(1);
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port(folder));
         BufferedReader in = reader(socket)) {
-      socket.setSoTimeout(PATIENCE_MILLIS);
-      write(socket, token + "\n" + words + "\n");
+      socket.setSoTimeout(REPLY_TIMEOUT_MILLIS);
+      write(socket, token + "\n" + command + "\n");
       String answer = in.readLine();
       if (answer == null || !answer.startsWith("+")) {
         throw new IOException(answer == null ? "the run has just ended" : answer.substring(1));
@@ -113,7 +113,7 @@ public final class Control implements Closeable {
     while (!socket.isClosed()) {
       try (Socket caller = socket.accept();
           BufferedReader in = reader(caller)) {
-        caller.setSoTimeout(LONGEST_WORDS_MILLIS);
+        caller.setSoTimeout(COMMAND_TIMEOUT_MILLIS);
         if (launcher.token.equals(in.readLine())) {
           write(caller, answer(String.valueOf(in.readLine())) + "\n");
         }
@@ -123,26 +123,26 @@ public final class Control implements Closeable {
     }
   }
 
-  private String answer(String words) {
+  private String answer(String command) {
     try {
-      String happened = happen(words.split(" ", 2));
-      launcher.tell(happened);
+      String happened = execute(command.split(" ", 2));
+      launcher.announce(happened);
       return "+" + happened;
     } catch (IOException | RuntimeException e) {
       return "-" + e.getMessage();
     }
   }
 
-  private String happen(String[] words) throws IOException {
-    String what = words.length == 2 ? words[1] : "";
+  private String execute(String[] command) throws IOException {
+    String what = command.length == 2 ? command[1] : "";
     String[] parts = what.split(" ");
-    return switch (words[0]) {
+    return switch (command[0]) {
       case "kill" -> launcher.kill(what);
       case "cut" -> "the network is cut: " + launcher.cut(what);
       case "slow" -> launcher.slow(parts[0], Long.parseLong(parts[1]));
       case "heal" -> launcher.heal();
       case "restart" -> launcher.restart(parts[0], parts.length == 1);
-      default -> throw new IllegalArgumentException("no such fault: " + words[0]);
+      default -> throw new IllegalArgumentException("no such fault: " + command[0]);
     };
   }
 

@@ -11,8 +11,8 @@ import paxoslab.wire.Messages;
  * @param stimulus the request or reply for the receiver's host
  */
 record Envelope(CallId call, Stimulus stimulus) {
-  static final Codec<Envelope> FORM =
-      Codec.record(Envelope.class, CallId.FORM, HostCodecs.STIMULUS);
+  static final Codec<Envelope> CODEC =
+      Codec.record(Envelope.class, CallId.CODEC, HostCodecs.STIMULUS);
 
   boolean isReply() {
     return stimulus instanceof Stimulus.ReplyArrived;

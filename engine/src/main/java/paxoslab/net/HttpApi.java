@@ -33,7 +33,7 @@ import paxoslab.wire.Value;
  * client, whose result is the response. For peers without a store, POST starts an instance, and GET
  * returns its status.
  */
-record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
+record HttpApi(Reactor reactor, boolean store, int port, long timeoutMillis) {
   /** The longest value. Longer ones would exceed the RPC timeout, and be resent repeatedly. */
   static final int MOST_BYTES = 64 << 10;
 
@@ -49,14 +49,13 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
    * Starts listening, and returns the port.
    *
    * @param port 0 for any free one
-   * @param patienceMillis how long a request waits for the student's client
+   * @param timeoutMillis how long a request waits for the student's client
    * @throws java.net.BindException if the port is taken
    */
   @SuppressWarnings("resource") // open until the process ends
-  static int open(Reactor reactor, boolean store, int port, long patienceMillis)
-      throws IOException {
-    ServerSocket door = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
-    HttpApi front = new HttpApi(reactor, store, door.getLocalPort(), patienceMillis);
+  static int open(Reactor reactor, boolean store, int port, long timeoutMillis) throws IOException {
+    ServerSocket listener = new ServerSocket(port, 0, InetAddress.getLoopbackAddress());
+    HttpApi front = new HttpApi(reactor, store, listener.getLocalPort(), timeoutMillis);
     ExecutorService threads =
         Executors.newFixedThreadPool(
             MOST_THREADS,
@@ -68,16 +67,16 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
     Links.inBackground(
         "http",
         () -> {
-          while (!door.isClosed()) {
+          while (!listener.isClosed()) {
             try {
-              Socket client = door.accept();
+              Socket client = listener.accept();
               threads.execute(() -> front.handle(client));
             } catch (IOException e) {
               // That client is gone; keep accepting others.
             }
           }
         });
-    return door.getLocalPort();
+    return listener.getLocalPort();
   }
 
   private void handle(Socket client) {
@@ -187,22 +186,22 @@ record HttpApi(Reactor reactor, boolean store, int port, long patienceMillis) {
   }
 
   private Answer operate(
-      Stimulus.Op op, String key, @Nullable String value, Function<String, Answer> telling) {
+      Stimulus.Op op, String key, @Nullable String value, Function<String, Answer> toResponse) {
     String full = Reactor.MOST_CLIENTS + " requests wait here already; try again later";
     return reactor
         .operate(op, key, value)
-        .map(answer -> await(answer, telling))
+        .map(answer -> await(answer, toResponse))
         .orElseGet(() -> sentence(503, full));
   }
 
-  private <T> Answer await(CompletableFuture<T> answer, Function<T, Answer> telling) {
+  private <T> Answer await(CompletableFuture<T> answer, Function<T, Answer> toResponse) {
     try {
-      return telling.apply(answer.get(patienceMillis, TimeUnit.MILLISECONDS));
+      return toResponse.apply(answer.get(timeoutMillis, TimeUnit.MILLISECONDS));
     } catch (TimeoutException e) {
       String text =
           "no reply for %d s: is a majority alive, and connected to this"
               + " server?\nThe operation may still take effect.";
-      return sentence(504, text.formatted(patienceMillis / 1000));
+      return sentence(504, text.formatted(timeoutMillis / 1000));
     } catch (InterruptedException | ExecutionException e) {
       Thread.currentThread().interrupt();
       return sentence(503, "this server is stopping");

@@ -22,7 +22,7 @@ import paxoslab.host.Stimulus;
  * @param first the server's first stimulus: its creation, or a restart with its disk
  */
 record Incarnation(int servers, boolean store, int node, int number, long seed, Stimulus first) {
-  static final Codec<Incarnation> FORM =
+  static final Codec<Incarnation> CODEC =
       Codec.record(Incarnation.class, INT, BOOL, INT, INT, LONG, HostCodecs.STIMULUS);
 
   /** The incarnation of a new server. */
@@ -34,7 +34,7 @@ record Incarnation(int servers, boolean store, int node, int number, long seed, 
   static final int SERVER = 0;
 
   /** The nodes that a host of this incarnation knows. */
-  NodeList cast(int host) {
+  NodeList knownNodes(int host) {
     return store
         ? new NodeList(NodeList.store(servers, 1).names(), List.of(client(host)))
         : NodeList.peers(servers);

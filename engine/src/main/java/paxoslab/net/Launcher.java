@@ -39,7 +39,7 @@ public final class Launcher implements AutoCloseable {
   private final Solution solution;
   private final boolean store;
   final String token = UUID.randomUUID().toString();
-  private final Consumer<String> news;
+  private final Consumer<String> notices;
   private final long begun = System.nanoTime();
   private final List<Merger.Moment> moments = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
@@ -64,11 +64,11 @@ public final class Launcher implements AutoCloseable {
     }
   }
 
-  private Launcher(Path folder, Solution solution, boolean store, Consumer<String> news) {
+  private Launcher(Path folder, Solution solution, boolean store, Consumer<String> notices) {
     this.folder = folder;
     this.solution = solution;
     this.store = store;
-    this.news = news;
+    this.notices = notices;
   }
 
   /**
@@ -77,19 +77,20 @@ public final class Launcher implements AutoCloseable {
    * @param folder for the run's files; must not exist
    * @param store true for a store's servers, false for plain Paxos peers
    * @param port the first server's HTTP port, followed by the others'; 0 for any free ones
-   * @param news receives one-line notices, such as that a server has stopped
+   * @param notices receives one-line notices, such as that a server has stopped
    * @throws IOException if they don't come up; the message says why
    */
   public static Launcher start(
-      Path folder, Solution solution, boolean store, int count, int port, Consumer<String> news)
+      Path folder, Solution solution, boolean store, int count, int port, Consumer<String> notices)
       throws IOException {
     for (int taken = port; port != 0 && taken < port + count; taken++) {
       requireFree(taken);
     }
-    Launcher launcher = new Launcher(folder, solution, store, news);
+    Launcher launcher = new Launcher(folder, solution, store, notices);
     Files.createDirectories(folder);
     Files.write(RunFolder.solution(folder), HostCodecs.SOLUTION.bytes(solution));
-    for (String name : new Incarnation(count, store, 0, 0, 0).cast(Incarnation.SERVER).names()) {
+    for (String name :
+        new Incarnation(count, store, 0, 0, 0).knownNodes(Incarnation.SERVER).names()) {
       int node = launcher.servers.size();
       launcher.servers.add(new Server(node, name, port == 0 ? 0 : port + node));
     }
@@ -123,8 +124,8 @@ public final class Launcher implements AutoCloseable {
     link();
   }
 
-  void tell(String line) {
-    news.accept(line);
+  void announce(String line) {
+    notices.accept(line);
   }
 
   public List<String> names() {
@@ -170,7 +171,7 @@ public final class Launcher implements AutoCloseable {
   private synchronized void hasStopped(Server server, ServerProcess process, String why) {
     if (server.process == process && server.port != 0 && !over) {
       ended(server);
-      news.accept(server.name + " has stopped" + why);
+      notices.accept(server.name + " has stopped" + why);
     }
   }
 
@@ -182,7 +183,7 @@ public final class Launcher implements AutoCloseable {
     try {
       link();
     } catch (IOException e) {
-      news.accept(String.valueOf(e.getMessage()));
+      notices.accept(String.valueOf(e.getMessage()));
     }
   }
 
@@ -250,10 +251,10 @@ public final class Launcher implements AutoCloseable {
     }
     servers.forEach(server -> server.group = group[server.node]);
     link();
-    String told = all.stream().map(Launcher::names).collect(Collectors.joining(" | "));
-    happened((id, t) -> new TraceEvent.Partition(id, t, told.replaceAll("[sp]", "")));
+    String description = all.stream().map(Launcher::names).collect(Collectors.joining(" | "));
+    happened((id, t) -> new TraceEvent.Partition(id, t, description.replaceAll("[sp]", "")));
     boolean majority = all.stream().anyMatch(side -> 2 * side.size() > servers.size());
-    return majority ? told : told + "; none of these groups is a majority";
+    return majority ? description : description + "; none of these groups is a majority";
   }
 
   private static String names(List<Server> servers) {

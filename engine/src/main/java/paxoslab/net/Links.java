@@ -23,7 +23,7 @@ import paxoslab.trace.TraceEvent.Why;
  * delays to them. Each connection begins with the run's token, so that other programs' messages are
  * ignored.
  */
-final class Links implements Reactor.Post, Closeable {
+final class Links implements Reactor.Transport, Closeable {
   private static final int MOST_WAITING = 10_000;
   private static final int MOST_BYTES = 16 << 20;
 
@@ -43,7 +43,7 @@ final class Links implements Reactor.Post, Closeable {
     private int connectedTo;
   }
 
-  private record Waiting(Envelope letter, long dueNanos) {}
+  private record Waiting(Envelope envelope, long dueNanos) {}
 
   /** Opens a port on which the others can connect, if they know the run's token. */
   Links(int servers, String token) throws IOException {
@@ -82,10 +82,10 @@ final class Links implements Reactor.Post, Closeable {
   // ---- outgoing messages ----
 
   @Override
-  public void send(int to, Envelope letter) {
+  public void send(int to, Envelope envelope) {
     Link link = links[to];
     // If a server is far too slow, its queue fills and messages are lost, as in any network.
-    link.waiting.offer(new Waiting(letter, System.nanoTime() + link.delayNanos));
+    link.waiting.offer(new Waiting(envelope, System.nanoTime() + link.delayNanos));
   }
 
   private void write(Link link, Reactor here) {
@@ -97,9 +97,9 @@ final class Links implements Reactor.Post, Closeable {
           TimeUnit.NANOSECONDS.sleep(left);
         }
         if (link.cut) {
-          here.lost(next.letter, Why.PARTITION);
-        } else if (!isSent(link, Envelope.FORM.bytes(next.letter))) {
-          here.lost(next.letter, Why.DEAD);
+          here.lost(next.envelope, Why.PARTITION);
+        } else if (!isSent(link, Envelope.CODEC.bytes(next.envelope))) {
+          here.lost(next.envelope, Why.DEAD);
         }
       }
     } catch (InterruptedException e) {
@@ -108,7 +108,7 @@ final class Links implements Reactor.Post, Closeable {
   }
 
   /** Sends a message, reconnecting once if the old connection leads to a process that is gone. */
-  private boolean isSent(Link link, byte[] letter) {
+  private boolean isSent(Link link, byte[] envelope) {
     boolean fresh = false;
     while (link.port != 0 && !fresh) {
       try {
@@ -117,8 +117,8 @@ final class Links implements Reactor.Post, Closeable {
           fresh = true;
           out = connect(link);
         }
-        out.writeInt(letter.length);
-        out.write(letter);
+        out.writeInt(envelope.length);
+        out.write(envelope);
         out.flush();
         return true;
       } catch (IOException e) {
@@ -182,7 +182,7 @@ final class Links implements Reactor.Post, Closeable {
         if (length < 0 || length > MOST_BYTES) {
           return;
         }
-        here.receive(Envelope.FORM.of(in.readNBytes(length)));
+        here.receive(Envelope.CODEC.of(in.readNBytes(length)));
       }
     } catch (IOException e) {
       // The other process is gone, or truncated a message. Its server will retry.

@@ -27,7 +27,7 @@ import paxoslab.solution.Solution;
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md">The protocol</a>
  */
-public final class Maelstrom implements Reactor.Post {
+public final class Maelstrom implements Reactor.Transport {
   private static final int NOT_SUPPORTED = 10;
   private static final int UNAVAILABLE = 11;
   private static final int NO_SUCH_KEY = 20;
@@ -140,8 +140,8 @@ public final class Maelstrom implements Reactor.Post {
               done -> answer(message, "write_ok", null));
       default -> {
         if (body.has("letter")) {
-          byte[] letter = Base64.getDecoder().decode(body.get("letter").getAsString());
-          reactor.receive(Envelope.FORM.of(letter));
+          byte[] envelope = Base64.getDecoder().decode(body.get("letter").getAsString());
+          reactor.receive(Envelope.CODEC.of(envelope));
         } else {
           refuse(message, NOT_SUPPORTED, "the lab's store knows no " + type(message));
         }
@@ -163,11 +163,11 @@ public final class Maelstrom implements Reactor.Post {
   // ---- to the network ----
 
   @Override
-  public void send(int to, Envelope letter) {
+  public void send(int to, Envelope envelope) {
     JsonObject body = new JsonObject();
     // Maelstrom's diagrams show the type.
-    body.addProperty("type", letter.type());
-    body.addProperty("letter", Base64.getEncoder().encodeToString(Envelope.FORM.bytes(letter)));
+    body.addProperty("type", envelope.type());
+    body.addProperty("letter", Base64.getEncoder().encodeToString(Envelope.CODEC.bytes(envelope)));
     send(nodes.get(to), body);
   }
 

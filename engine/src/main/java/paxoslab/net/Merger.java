@@ -100,7 +100,7 @@ final class Merger {
 
   private void all() throws IOException {
     Incarnation any = sources.get(0).in.life;
-    for (String name : any.cast(Incarnation.SERVER).names()) {
+    for (String name : any.knownNodes(Incarnation.SERVER).names()) {
       nodes.add(new Node(name, any.store() ? Node.SERVER : Node.PEER));
     }
     for (Source next = earliest(); next != null || !moments.isEmpty(); next = earliest()) {
@@ -163,14 +163,14 @@ final class Merger {
   // ---- turns ----
 
   private void turn(Source source, TurnFile.Turn turn) {
-    Stimulus told = turn.stimulus();
+    Stimulus stimulus = turn.stimulus();
     Incarnation life = source.in.life;
     Actor actor = source.actors.computeIfAbsent(turn.host(), host -> actor(life, host));
-    TraceEvent event = event(actor, told, turn.call());
+    TraceEvent event = event(actor, stimulus, turn.call());
     int cause = event == null ? TraceEvent.NONE : event.id();
-    if (told instanceof Stimulus.Deliver d) {
+    if (stimulus instanceof Stimulus.Deliver d) {
       actor.deliveries.put(d.delivery(), new Delivery(Objects.requireNonNull(turn.call()), cause));
-    } else if (told instanceof Stimulus.Invoke operation) {
+    } else if (stimulus instanceof Stimulus.Invoke operation) {
       actor.operation = operation;
     }
     for (Effect effect : turn.effects()) {
@@ -186,30 +186,30 @@ final class Merger {
     return new Actor(nodes.size() - 1);
   }
 
-  private @Nullable TraceEvent event(Actor actor, Stimulus told, @Nullable CallId call) {
+  private @Nullable TraceEvent event(Actor actor, Stimulus stimulus, @Nullable CallId call) {
     int node = actor.node;
     if (call != null) {
       Sent sent = sent(call);
       TraceEvent.Send s = sent.event;
-      if (told instanceof Stimulus.Deliver) {
+      if (stimulus instanceof Stimulus.Deliver) {
         return journal.write(
             (id, t) -> new TraceEvent.Deliver(id, t, s.rpc(), s.from(), s.to(), s.id()));
-      } else if (told instanceof Stimulus.ReplyArrived) {
+      } else if (stimulus instanceof Stimulus.ReplyArrived) {
         return journal.write(
             (id, t) -> new TraceEvent.DeliverReply(id, t, s.rpc(), s.to(), s.from(), sent.reply));
       }
       return journal.write((id, t) -> new TraceEvent.Timeout(id, t, s.rpc(), s.from(), s.id()));
-    } else if (told instanceof Stimulus.TimerFired f && actor.syncs.containsKey(f.timer())) {
+    } else if (stimulus instanceof Stimulus.TimerFired f && actor.syncs.containsKey(f.timer())) {
       int sync = Objects.requireNonNull(actor.syncs.remove(f.timer()));
       return journal.write(
           (id, t) -> new TraceEvent.Disk(id, t, node, DiskOp.SYNCED, null, null, sync, null));
-    } else if (told instanceof Stimulus.TimerFired f) {
+    } else if (stimulus instanceof Stimulus.TimerFired f) {
       int setBy = Objects.requireNonNull(actor.timers.remove(f.timer()));
       return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
-    } else if (told instanceof Stimulus.Start s) {
+    } else if (stimulus instanceof Stimulus.Start s) {
       return journal.write(
           (id, t) -> new TraceEvent.Call(id, t, node, "start", s.seq(), s.value()));
-    } else if (told instanceof Stimulus.Invoke i) {
+    } else if (stimulus instanceof Stimulus.Invoke i) {
       return journal.write(
           (id, t) ->
               new TraceEvent.Call(

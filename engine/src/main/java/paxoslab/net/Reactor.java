@@ -50,9 +50,9 @@ final class Reactor implements Conductor {
   private static final long SYNC_MICROS = 2_000;
 
   /** Carries messages to the servers' processes. It may lose or delay them. */
-  interface Post {
+  interface Transport {
     /** Sends a message to a server, without blocking. */
-    void send(int to, Envelope letter);
+    void send(int to, Envelope envelope);
   }
 
   private final Stage stage = new Stage(showingOutput());
@@ -60,35 +60,35 @@ final class Reactor implements Conductor {
   private final Incarnation life;
   private final TurnFile.Sink file;
   private final LongSupplier clock;
-  private final Post post;
+  private final Transport transport;
 
   private final BlockingQueue<Step> inbox = new LinkedBlockingQueue<>();
   private final PriorityQueue<Due> agenda =
       new PriorityQueue<>(Comparator.comparingLong(Due::time).thenComparingLong(Due::order));
   private long order;
 
-  private final Map<Integer, Resident> residents = new HashMap<>();
-  private final Resident server;
+  private final Map<Integer, HostState> hostStates = new HashMap<>();
+  private final HostState server;
   private int nextClient = Incarnation.SERVER + 1;
-  private final ArrayDeque<Resident> idle = new ArrayDeque<>();
+  private final ArrayDeque<HostState> idle = new ArrayDeque<>();
   private final AtomicInteger busy = new AtomicInteger();
   private final Map<Integer, Effect.StatusIs> statuses = new HashMap<>();
 
   private long now;
-  private @Nullable Told told;
+  private @Nullable Input current;
   private Effect.@Nullable Fault fault;
 
   /** A queued action, which yields a stimulus for a host, or null. */
   private interface Step {
-    @Nullable Told happen() throws IOException;
+    @Nullable Input happen() throws IOException;
   }
 
   private record Due(long time, long order, Step step) {}
 
-  private record Told(Resident to, Stimulus stimulus, @Nullable CallId call) {}
+  private record Input(HostState to, Stimulus stimulus, @Nullable CallId call) {}
 
   /** A host in this process, with its pending calls, timers and requests. */
-  private static final class Resident {
+  private static final class HostState {
     private final int number;
     private final Host host;
     private final Set<Integer> open = new HashSet<>();
@@ -98,7 +98,7 @@ final class Reactor implements Conductor {
     private int operations;
     private @Nullable CompletableFuture<String> answer;
 
-    Resident(int number, Host host) {
+    HostState(int number, Host host) {
       this.number = number;
       this.host = host;
     }
@@ -109,22 +109,27 @@ final class Reactor implements Conductor {
    *
    * @param file receives its turns
    * @param clock microseconds since the run began; the same for all processes of the run
-   * @param post carries messages to other processes
+   * @param transport carries messages to other processes
    */
-  Reactor(Solution solution, Incarnation life, TurnFile.Sink file, LongSupplier clock, Post post) {
+  Reactor(
+      Solution solution,
+      Incarnation life,
+      TurnFile.Sink file,
+      LongSupplier clock,
+      Transport transport) {
     this.solution = solution;
     this.life = life;
     this.file = file;
     this.clock = clock;
-    this.post = post;
-    this.server = settle(Incarnation.SERVER);
+    this.transport = transport;
+    this.server = createHost(Incarnation.SERVER);
   }
 
   /** Restores the server's state by replaying the turns of an earlier process. */
-  Replay.Outcome remember(TurnFile.Reader before) throws IOException {
+  Replay.Outcome restore(TurnFile.Reader before) throws IOException {
     Replay replay = new Replay(this, before);
-    play(replay);
-    replay.underWay().forEach(this::receive);
+    drive(replay);
+    replay.inFlight().forEach(this::receive);
     return replay.outcome();
   }
 
@@ -135,14 +140,14 @@ final class Reactor implements Conductor {
    * @throws IOException if the turns can't be written
    */
   Effect.Fault run() throws IOException {
-    if (told == null) {
+    if (current == null) {
       // This runs before everything that is already in the inbox.
       after(0, () -> server(life.first()));
     }
-    return play(this).orElseThrow();
+    return drive(this).orElseThrow();
   }
 
-  private Optional<Effect.Fault> play(Conductor conductor) throws IOException {
+  private Optional<Effect.Fault> drive(Conductor conductor) throws IOException {
     try {
       stage.run(conductor);
       return Optional.ofNullable(fault);
@@ -156,14 +161,14 @@ final class Reactor implements Conductor {
   // ---- outside input ----
 
   /** Queues a message from another process. */
-  void receive(Envelope letter) {
-    inbox.add(() -> arrive(letter));
+  void receive(Envelope envelope) {
+    inbox.add(() -> arrive(envelope));
   }
 
   /** Records that a message was dropped. */
-  void lost(Envelope letter, Why why) {
+  void lost(Envelope envelope, Why why) {
     try {
-      file.write(new TurnFile.Dropped(clock.getAsLong(), letter.call(), letter.isReply(), why));
+      file.write(new TurnFile.Dropped(clock.getAsLong(), envelope.call(), envelope.isReply(), why));
     } catch (IOException e) {
       inbox.add(
           () -> {
@@ -212,7 +217,7 @@ final class Reactor implements Conductor {
   @Override
   public @Nullable Cue next() {
     try {
-      Told next = null;
+      Input next = null;
       while (next == null && fault == null) {
         next = await().happen();
       }
@@ -225,13 +230,13 @@ final class Reactor implements Conductor {
   /** Prepares a recorded turn of the server for replay. */
   Cue cue(TurnFile.Turn past) {
     now = past.t();
-    return cue(new Told(server, past.stimulus(), past.call()));
+    return cue(new Input(server, past.stimulus(), past.call()));
   }
 
   /** Prepares a stimulus for a host, and updates the host's pending calls, timers and requests. */
-  private Cue cue(Told next) {
-    told = next;
-    Resident to = next.to;
+  private Cue cue(Input next) {
+    current = next;
+    HostState to = next.to;
     if (next.stimulus instanceof Stimulus.Deliver d) {
       to.deliveries.put(d.delivery(), Objects.requireNonNull(next.call));
       to.nextDelivery = d.delivery() + 1;
@@ -269,54 +274,55 @@ final class Reactor implements Conductor {
     agenda.add(new Due(now + micros, order++, step));
   }
 
-  private Told server(Stimulus stimulus) {
-    return new Told(server, stimulus, null);
+  private Input server(Stimulus stimulus) {
+    return new Input(server, stimulus, null);
   }
 
-  private Resident settle(int number) {
+  private HostState createHost(int number) {
     Host host =
-        new LocalHost(stage, solution, life.cast(number), life.place(number), life.seed() + number);
-    Resident resident = new Resident(number, host);
-    residents.put(number, resident);
-    return resident;
+        new LocalHost(
+            stage, solution, life.knownNodes(number), life.place(number), life.seed() + number);
+    HostState state = new HostState(number, host);
+    hostStates.put(number, state);
+    return state;
   }
 
   /** Reserves the number of an earlier process's client, so that its id isn't reused. */
-  void isTaken(int client) {
+  void reserveClient(int client) {
     nextClient = Math.max(nextClient, client + 1);
   }
 
-  private Told operate(
+  private Input operate(
       Stimulus.Op op, String key, @Nullable String value, CompletableFuture<String> answer) {
-    Resident client = idle.poll();
+    HostState client = idle.poll();
     if (client == null) {
-      Resident fresh = settle(nextClient++);
+      HostState fresh = createHost(nextClient++);
       idle.add(fresh);
       after(0, () -> operate(op, key, value, answer));
-      return new Told(fresh, new Stimulus.Created(), null);
+      return new Input(fresh, new Stimulus.Created(), null);
     }
     client.answer = answer;
-    return new Told(client, Stimulus.Invoke.of(client.operations++, op, key, value), null);
+    return new Input(client, Stimulus.Invoke.of(client.operations++, op, key, value), null);
   }
 
-  private @Nullable Told arrive(Envelope letter) {
-    CallId call = letter.call();
-    if (letter.stimulus() instanceof Stimulus.Deliver d) {
-      return new Told(server, new Stimulus.Deliver(server.nextDelivery, d.request()), call);
+  private @Nullable Input arrive(Envelope envelope) {
+    CallId call = envelope.call();
+    if (envelope.stimulus() instanceof Stimulus.Deliver d) {
+      return new Input(server, new Stimulus.Deliver(server.nextDelivery, d.request()), call);
     }
-    Resident caller = call.life() == life.number() ? residents.get(call.host()) : null;
+    HostState caller = call.life() == life.number() ? hostStates.get(call.host()) : null;
     if (caller == null || !caller.open.contains(call.number())) {
-      lost(letter, caller == null ? Why.DEAD : Why.LATE);
+      lost(envelope, caller == null ? Why.DEAD : Why.LATE);
       return null;
     }
-    return new Told(caller, letter.stimulus(), call);
+    return new Input(caller, envelope.stimulus(), call);
   }
 
   // ---- a turn's effects ----
 
   @Override
   public void ended(Host host, List<Effect> effects) {
-    Told turn = Objects.requireNonNull(told, "a turn has a stimulus");
+    Input turn = Objects.requireNonNull(current, "a turn has a stimulus");
     try {
       file.write(new TurnFile.Turn(now, turn.to.number, turn.call, turn.stimulus, effects));
     } catch (IOException e) {
@@ -329,12 +335,12 @@ final class Reactor implements Conductor {
     return server == life.node();
   }
 
-  private void send(int to, Envelope letter) {
+  private void send(int to, Envelope envelope) {
     if (isHere(to)) {
       // Use the inbox, so that a chain of messages to itself can't starve other input.
-      receive(letter);
+      receive(envelope);
     } else {
-      post.send(to, letter);
+      transport.send(to, envelope);
     }
   }
 
@@ -345,18 +351,18 @@ final class Reactor implements Conductor {
   }
 
   /** Executes the effects of the latest turn, sending its messages through the given transport. */
-  void happen(List<Effect> effects, Post by) {
-    Resident from = Objects.requireNonNull(told, "a turn has a stimulus").to;
+  void happen(List<Effect> effects, Transport by) {
+    HostState from = Objects.requireNonNull(current, "a turn has a stimulus").to;
     for (Effect effect : effects) {
       happen(from, effect, by);
     }
   }
 
-  private void happen(Resident from, Effect effect, Post by) {
+  private void happen(HostState from, Effect effect, Transport by) {
     if (effect instanceof Effect.SendRequest s) {
       CallId call = new CallId(life.node(), life.number(), from.number, s.call());
       from.open.add(s.call());
-      Told noReply = new Told(from, new Stimulus.NoReply(s.call()), call);
+      Input noReply = new Input(from, new Stimulus.NoReply(s.call()), call);
       after(Header.RPC_TIMEOUT_MICROS, () -> from.open.contains(s.call()) ? noReply : null);
       by.send(s.to(), new Envelope(call, new Stimulus.Deliver(0, s.request())));
     } else if (effect instanceof Effect.SendReply r) {
@@ -379,9 +385,9 @@ final class Reactor implements Conductor {
     }
   }
 
-  private void wake(Resident sleeper, int timer, long micros) {
+  private void wake(HostState sleeper, int timer, long micros) {
     sleeper.timers.add(timer);
-    Told fired = new Told(sleeper, new Stimulus.TimerFired(timer), null);
+    Input fired = new Input(sleeper, new Stimulus.TimerFired(timer), null);
     after(micros, () -> sleeper.timers.contains(timer) ? fired : null);
   }
 }

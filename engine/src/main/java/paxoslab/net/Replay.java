@@ -27,7 +27,7 @@ public final class Replay implements Conductor {
   private boolean same = true;
 
   /** The server's messages to itself whose arrival no turn has recorded. */
-  private final Map<CallId, Envelope> underWay = new LinkedHashMap<>();
+  private final Map<CallId, Envelope> inFlight = new LinkedHashMap<>();
 
   /**
    * The result of a replay.
@@ -54,8 +54,8 @@ public final class Replay implements Conductor {
       TurnFile.Reader turns = new TurnFile.Reader(file);
       if (all.same && turns.life.node() == node) {
         Reactor server =
-            new Reactor(solution, turns.life, entry -> {}, () -> 0, (to, letter) -> {});
-        Outcome one = server.remember(turns);
+            new Reactor(solution, turns.life, entry -> {}, () -> 0, (to, envelope) -> {});
+        Outcome one = server.restore(turns);
         all = new Outcome(all.turns + one.turns, one.same);
       }
     }
@@ -67,8 +67,8 @@ public final class Replay implements Conductor {
   }
 
   /** The messages that must still be delivered to the server. */
-  Iterable<Envelope> underWay() {
-    return underWay.values();
+  Iterable<Envelope> inFlight() {
+    return inFlight.values();
   }
 
   @Override
@@ -78,10 +78,10 @@ public final class Replay implements Conductor {
         if (entry.get() instanceof TurnFile.Turn turn) {
           if (turn.host() == Incarnation.SERVER) {
             effectsThen = turn.effects();
-            underWay.remove(turn.call());
+            inFlight.remove(turn.call());
             return reactor.cue(turn);
           }
-          reactor.isTaken(turn.host());
+          reactor.reserveClient(turn.host());
         }
       }
       return null;
@@ -100,9 +100,9 @@ public final class Replay implements Conductor {
     reactor.happen(effects, this::keep);
   }
 
-  private void keep(int to, Envelope letter) {
-    if (reactor.isHere(to) && letter.call().host() == Incarnation.SERVER) {
-      underWay.put(letter.call(), letter);
+  private void keep(int to, Envelope envelope) {
+    if (reactor.isHere(to) && envelope.call().host() == Incarnation.SERVER) {
+      inFlight.put(envelope.call(), envelope);
     }
   }
 }

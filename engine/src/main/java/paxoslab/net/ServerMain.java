@@ -21,7 +21,7 @@ import paxoslab.solution.Solution;
  */
 public final class ServerMain {
   /** How long an HTTP request waits for the student's client. */
-  private static final long PATIENCE_MILLIS = 5_000;
+  private static final long REQUEST_TIMEOUT_MILLIS = 5_000;
 
   private ServerMain() {}
 
@@ -60,22 +60,22 @@ public final class ServerMain {
   }
 
   private static void serve(
-      Path turns, long begun, int port, BufferedReader words, PrintStream answers)
+      Path turns, long begun, int port, BufferedReader commands, PrintStream answers)
       throws IOException {
     Solution solution = RunFolder.readSolution(turns.resolveSibling("."));
     TurnFile file = TurnFile.resume(turns, TurnFile.MOST_BYTES);
     TurnFile.Reader before = new TurnFile.Reader(turns);
     Incarnation life = before.life;
-    Links links = new Links(life.servers(), words.readLine());
+    Links links = new Links(life.servers(), commands.readLine());
     Reactor reactor =
         new Reactor(solution, life, file::write, () -> (System.nanoTime() - begun) / 1000, links);
-    if (!reactor.remember(before).same()) {
+    if (!reactor.restore(before).same()) {
       throw new IOException("it did something else when its past was replayed");
     }
     links.open(reactor);
-    int http = HttpApi.open(reactor, life.store(), port, PATIENCE_MILLIS);
+    int http = HttpApi.open(reactor, life.store(), port, REQUEST_TIMEOUT_MILLIS);
     answers.println(ServerProcess.UP + http + " " + links.port());
-    Links.inBackground("launcher", () -> listen(words, links, answers));
+    Links.inBackground("launcher", () -> listen(commands, links, answers));
     Effect.Fault fault = reactor.run();
     String where = fault.where() == null ? "" : " (" + fault.where() + ")";
     answers.println(ServerProcess.BROKE + fault.text() + where);
@@ -85,15 +85,15 @@ public final class ServerMain {
    * Reads link commands, one per line: a server's index, its port, whether it is cut off, its
    * delay.
    */
-  private static void listen(BufferedReader words, Links links, PrintStream answers) {
+  private static void listen(BufferedReader commands, Links links, PrintStream answers) {
     try {
-      for (String line = words.readLine(); line != null; line = words.readLine()) {
-        String[] word = line.split(" ");
+      for (String line = commands.readLine(); line != null; line = commands.readLine()) {
+        String[] fields = line.split(" ");
         links.set(
-            Integer.parseInt(word[0]),
-            Integer.parseInt(word[1]),
-            Boolean.parseBoolean(word[2]),
-            Long.parseLong(word[3]));
+            Integer.parseInt(fields[0]),
+            Integer.parseInt(fields[1]),
+            Boolean.parseBoolean(fields[2]),
+            Long.parseLong(fields[3]));
         answers.println("done");
       }
     } catch (IOException e) {

@@ -19,7 +19,7 @@ final class ServerProcess {
   /** Begins the line in which a process reports why it exits. */
   static final String BROKE = "broke ";
 
-  private static final int PATIENCE_SECONDS = 30;
+  private static final int TIMEOUT_SECONDS = 30;
 
   private final String name;
   private final Process process;
@@ -60,7 +60,7 @@ final class ServerProcess {
     this.name = name;
     this.process =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    isSaid(token);
+    trySend(token);
     Links.inBackground(name, () -> ended.accept(this, listen()));
   }
 
@@ -83,10 +83,10 @@ final class ServerProcess {
   }
 
   /** Sends a line to the process; false if it is gone, which its listener notices. */
-  private boolean isSaid(String words) {
+  private boolean trySend(String command) {
     try {
       Writer out = process.outputWriter(StandardCharsets.UTF_8);
-      out.write(words + "\n");
+      out.write(command + "\n");
       out.flush();
       return true;
     } catch (IOException e) {
@@ -96,7 +96,7 @@ final class ServerProcess {
 
   private String answer() throws IOException {
     try {
-      String answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      String answer = answers.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
       if (answer != null) {
         return answer;
       }
@@ -104,16 +104,16 @@ final class ServerProcess {
       Thread.currentThread().interrupt();
     }
     throw new IOException(
-        "%s hasn't responded for %d s: is the machine busy?".formatted(name, PATIENCE_SECONDS));
+        "%s hasn't responded for %d s: is the machine busy?".formatted(name, TIMEOUT_SECONDS));
   }
 
   /** Waits until the process is up; returns its HTTP port and its message port. */
   int[] awaitPorts() throws IOException {
-    String told = answer();
-    if (!told.startsWith(UP)) {
-      throw new IOException(name + " has stopped" + told);
+    String reply = answer();
+    if (!reply.startsWith(UP)) {
+      throw new IOException(name + " has stopped" + reply);
     }
-    String[] ports = told.substring(UP.length()).split(" ");
+    String[] ports = reply.substring(UP.length()).split(" ");
     return new int[] {Integer.parseInt(ports[0]), Integer.parseInt(ports[1])};
   }
 
@@ -123,7 +123,7 @@ final class ServerProcess {
    * @param port that server's message port; 0 if it is dead
    */
   void link(int node, int port, boolean cut, long slowMicros) throws IOException {
-    if (isSaid("%d %d %b %d".formatted(node, port, cut, slowMicros))) {
+    if (trySend("%d %d %b %d".formatted(node, port, cut, slowMicros))) {
       answer();
     }
   }
@@ -131,6 +131,6 @@ final class ServerProcess {
   /** Kills the process immediately, as if its machine had lost power. */
   void kill() {
     process.destroyForcibly();
-    process.onExit().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS).join();
+    process.onExit().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
   }
 }

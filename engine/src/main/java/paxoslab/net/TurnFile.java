@@ -41,10 +41,10 @@ record TurnFile(FileChannel channel, long mostBytes) {
               Turn.class,
               LONG,
               INT,
-              Codec.optional(CallId.FORM),
+              Codec.optional(CallId.CODEC),
               HostCodecs.STIMULUS,
               HostCodecs.EFFECTS),
-          Codec.record(Dropped.class, LONG, CallId.FORM, BOOL, Codec.oneOf(Why.values())));
+          Codec.record(Dropped.class, LONG, CallId.CODEC, BOOL, Codec.oneOf(Why.values())));
 
   /** Receives a process's entries. */
   interface Sink {
@@ -73,7 +73,7 @@ record TurnFile(FileChannel channel, long mostBytes) {
   static void create(Path file, Incarnation life) throws IOException {
     try (FileChannel channel =
         FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      new TurnFile(channel, MOST_BYTES).write(Incarnation.FORM.bytes(life));
+      new TurnFile(channel, MOST_BYTES).write(Incarnation.CODEC.bytes(life));
     }
   }
 
@@ -141,7 +141,7 @@ record TurnFile(FileChannel channel, long mostBytes) {
     Reader(Path file) throws IOException {
       this.rest = ByteBuffer.wrap(Files.readAllBytes(file));
       this.life =
-          Incarnation.FORM.of(next().orElseThrow(() -> new IOException(file + " holds nothing")));
+          Incarnation.CODEC.of(next().orElseThrow(() -> new IOException(file + " holds nothing")));
     }
 
     Optional<Entry> entry() throws IOException {
