@@ -49,7 +49,7 @@ public final class JsonFile {
   private static final Pattern PLACE = Pattern.compile("line (\\d+) column (\\d+)");
 
   /** The largest edit distance at which an unknown field counts as a misspelling of a known one. */
-  private static final int SLIPS = 2;
+  private static final int MAX_EDIT_DISTANCE = 2;
 
   private final String file;
 
@@ -61,10 +61,11 @@ public final class JsonFile {
   private record Place(int line, int column) {
     /** Parses the position of the character before the one that Gson is at. */
     static Place in(@Nullable String text) {
-      Matcher told = PLACE.matcher(String.valueOf(text));
-      return told.find()
+      Matcher position = PLACE.matcher(String.valueOf(text));
+      return position.find()
           ? new Place(
-              Integer.parseInt(told.group(1)), Math.max(1, Integer.parseInt(told.group(2)) - 1))
+              Integer.parseInt(position.group(1)),
+              Math.max(1, Integer.parseInt(position.group(2)) - 1))
           : new Place(1, 1);
     }
   }
@@ -226,7 +227,7 @@ public final class JsonFile {
           String remedy =
               all.stream()
                   .min(Comparator.comparingInt(one -> Nearest.distance(one, name)))
-                  .filter(one -> Nearest.distance(one, name) <= SLIPS)
+                  .filter(one -> Nearest.distance(one, name) <= MAX_EDIT_DISTANCE)
                   .map(one -> "did you mean " + one + "?")
                   .orElse("there are " + String.join(", ", all));
           wrong(name, owner + " has no field " + name + "; " + remedy);
