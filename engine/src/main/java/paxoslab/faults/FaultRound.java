@@ -25,13 +25,14 @@ public record FaultRound(FaultTrial trial) {
    * Tries these seeded bugs.
    *
    * @param all true to execute all runs; otherwise each trial ends when the bug's rule is violated
-   * @param told receives each verdict as soon as it and all earlier ones are known
+   * @param listener receives each verdict as soon as it and all earlier ones are known
    * @return the verdicts, in the order of the bugs
    * @throws FaultFileException before any trial, if a bug doesn't apply to the sources
    * @throws paxoslab.solution.SolutionException before any trial, if a modified solution doesn't
    *     compile
    */
-  public List<FaultVerdict> play(List<FaultFile> faults, boolean all, Consumer<FaultVerdict> told)
+  public List<FaultVerdict> play(
+      List<FaultFile> faults, boolean all, Consumer<FaultVerdict> listener)
       throws InterruptedException {
     ExecutorService pool = Executors.newFixedThreadPool(AT_A_TIME, FaultRound::daemon);
     try {
@@ -46,7 +47,7 @@ public record FaultRound(FaultTrial trial) {
       for (Future<FaultVerdict> tried : trials.stream().map(pool::submit).toList()) {
         FaultVerdict verdict = result(tried);
         verdicts.add(verdict);
-        told.accept(verdict);
+        listener.accept(verdict);
       }
       return verdicts;
     } finally {
