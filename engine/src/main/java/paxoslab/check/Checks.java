@@ -27,6 +27,7 @@ import paxoslab.trace.TraceEvent;
 public final class Checks {
   private final BallotBook book;
   private final PaxosChecks paxos;
+  private final Claims claims;
   private final @Nullable StoreChecks store;
 
   /** In other labs only {@link #groups} can break a rule of Paxos. */
@@ -50,6 +51,7 @@ public final class Checks {
     isPaxos = header.lab().isEmpty();
     store = isPaxos && StoreChecks.isFor(header) ? new StoreChecks(header, book.run, sink) : null;
     paxos = new PaxosChecks(book, sink);
+    claims = new Claims(header, to);
   }
 
   public BallotBook book() {
@@ -61,6 +63,7 @@ public final class Checks {
   }
 
   public void on(TraceEvent event) {
+    claims.on(event);
     if (!isPaxos) {
       for (int i = 0; i < groups.size(); i++) {
         groups.get(i).on(event);

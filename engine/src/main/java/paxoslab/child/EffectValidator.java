@@ -117,8 +117,8 @@ final class EffectValidator {
 
   /** True if a reply is of the type that answers the request. */
   private static boolean answers(Record reply, Request<?> request) {
-    if (request instanceof LabRequest) {
-      return reply instanceof LabReply;
+    if (request instanceof LabRequest asked) {
+      return reply instanceof LabReply answer && answer.own() == asked.own();
     }
     return Messages.name(reply).equals(Messages.name(request).replace("Args", "Reply"));
   }

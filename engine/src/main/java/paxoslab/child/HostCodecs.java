@@ -103,7 +103,7 @@ public final class HostCodecs {
           record(GetArgs.class, TEXT, TEXT, LONG),
           record(PutArgs.class, TEXT, TEXT, TEXT, LONG),
           record(AppendArgs.class, TEXT, TEXT, TEXT, LONG),
-          record(LabRequest.class, struct()));
+          record(LabRequest.class, struct(), BOOL));
 
   private static final Codec<KvResult> RESULT = oneOf(KvResult.values());
 
@@ -117,7 +117,7 @@ public final class HostCodecs {
           record(GetReply.class, RESULT, TEXT),
           record(PutReply.class, RESULT),
           record(AppendReply.class, RESULT),
-          record(LabReply.class, struct()));
+          record(LabReply.class, struct(), BOOL));
 
   public static final Codec<Stimulus> STIMULUS =
       anyOf(
@@ -185,7 +185,7 @@ public final class HostCodecs {
           record(Effect.Located.class, LINES),
           record(Effect.Passed.class, INT, LINE),
           record(Effect.Holds.class, text(LONGEST_SENTENCE), LINE),
-          record(Effect.LogLine.class, TEXT, LINE),
+          record(Effect.LogLine.class, TEXT, optional(TEXT), optional(VALUE), LINE),
           record(
               Effect.Fault.class, text(LONGEST_LINE), text(LONGEST_SENTENCE), LINE, LINES, LINE));
 

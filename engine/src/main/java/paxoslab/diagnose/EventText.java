@@ -131,7 +131,7 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Disk d) {
       return who + onDisk(d);
     } else if (event instanceof TraceEvent.Log log) {
-      return who + " logs: " + Brief.oneLine(log.text());
+      return who + (log.isClaim() ? " " : " logs: ") + Brief.oneLine(log.text());
     } else if (event instanceof TraceEvent.Note note) {
       return Brief.oneLine(note.shown());
     }

@@ -14,12 +14,12 @@ public final class ShownMessage {
   /** Empty unless the event sends a lab's request, or the reply to one. */
   public static Optional<Record> of(TraceEvent event, TraceIndex index) {
     if (event instanceof Send send && send.msg() instanceof LabRequest lab) {
-      return Optional.of(new LabRequest(index.commands().request(send, lab.body())));
+      return Optional.of(lab.with(index.commands().request(send, lab.body())));
     } else if (event instanceof Reply reply && reply.msg() instanceof LabReply lab) {
       return index
           .request(reply)
           .filter(send -> !lab.isRefusal())
-          .map(send -> new LabReply(index.commands().reply(send, lab.body())));
+          .map(send -> lab.with(index.commands().reply(send, lab.body())));
     }
     return Optional.empty();
   }

@@ -97,8 +97,10 @@ public record Step(int id, String who, String what, String outcome, String line,
     if (!(send.msg() instanceof LabRequest lab)) {
       return words.request(send.msg(), " for instance ");
     }
-    LabRequest shown = new LabRequest(words.index.commands().request(send, lab.body()));
-    return Words.inReports(shown.body()).orElseGet(() -> words.request(shown));
+    LabRequest shown = lab.with(words.index.commands().request(send, lab.body()));
+    return Words.inReports(shown.body())
+        .filter(label -> !lab.own())
+        .orElseGet(() -> words.request(shown));
   }
 
   static String label(Reply reply, EventText words) {
@@ -109,8 +111,10 @@ public record Step(int id, String who, String what, String outcome, String line,
     if (!(reply.msg() instanceof LabReply lab)) {
       return ofPaxos(reply, send).orElseGet(() -> words.outcome(reply));
     }
-    LabReply shown = new LabReply(words.index.commands().reply(send, lab.body()));
-    return Words.inReports(shown.body()).orElseGet(() -> StoreText.outcome(shown));
+    LabReply shown = lab.with(words.index.commands().reply(send, lab.body()));
+    return Words.inReports(shown.body())
+        .filter(label -> !lab.own())
+        .orElseGet(() -> StoreText.outcome(shown));
   }
 
   /** Says what a reply reports, because a faulty peer's state may differ from that. */

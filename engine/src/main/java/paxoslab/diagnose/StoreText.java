@@ -16,6 +16,7 @@ import paxoslab.api.PutReply;
 import paxoslab.api.Request;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.wire.Brief;
+import paxoslab.wire.FieldLabel;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
@@ -39,7 +40,10 @@ public final class StoreText {
       return "get(%s) #%d".formatted(brief(g.key()), g.opId());
     }
     Value.Struct body = ((LabRequest) msg).body();
-    return Words.of(body).orElseGet(() -> request(body));
+    return FieldLabel.of(msg)
+        .map(FieldLabel::text)
+        .or(() -> Words.of(body))
+        .orElseGet(() -> request(body));
   }
 
   /**
@@ -95,6 +99,8 @@ public final class StoreText {
       return g.result() == KvResult.DONE ? quoted(g.value()) : word(g.result());
     } else if (msg instanceof PutReply p) {
       return word(p.result());
+    } else if (msg instanceof LabReply reply && reply.own()) {
+      return FieldLabel.of(reply).orElseThrow().text();
     } else if (msg instanceof LabReply reply) {
       List<String> parts = parts(reply.body());
       return reply.isRefusal() && !Words.tellRefusal(reply.body())

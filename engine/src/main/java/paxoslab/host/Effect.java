@@ -106,8 +106,19 @@ public sealed interface Effect {
    */
   record Holds(String what, @Nullable String at) implements Effect {}
 
-  /** The peer logs or prints a line. */
-  record LogLine(String text, @Nullable String at) implements Effect {}
+  /**
+   * The peer logs or prints a line, or makes a claim.
+   *
+   * @param name the subject of a claim; null for other output
+   * @param value what is claimed; null if it can't be compared
+   */
+  record LogLine(String text, @Nullable String name, @Nullable Value value, @Nullable String at)
+      implements Effect {
+    /** A line that is no claim. */
+    public LogLine(String text, @Nullable String at) {
+      this(text, null, null, at);
+    }
+  }
 
   /**
    * The student's code did something that ends the lesson.

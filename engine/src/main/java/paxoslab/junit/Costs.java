@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.LabRules;
@@ -17,6 +18,8 @@ import paxoslab.scenario.Supervisor;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
@@ -45,6 +48,14 @@ final class Costs {
   private static RuleEntry warning(RuleEntry rule, String sentence) {
     return new RuleEntry(
         rule.id(), rule.title(), Severity.ADVICE, sentence, rule.source(), "", rule.question());
+  }
+
+  /** The requests and replies so far from one node to another. */
+  Stream<Object> onNetwork() {
+    List<TraceEvent> run = supervisor.events();
+    return Stream.concat(
+        RunIndex.all(run, Send.class).filter(send -> send.from() != send.to()).map(Send::msg),
+        RunIndex.all(run, Reply.class).filter(reply -> reply.from() != reply.to()).map(Reply::msg));
   }
 
   void expectCalls(long since, long atMost) {

@@ -81,6 +81,9 @@ final class PlayedServers {
     world.play(
         server,
         request -> {
+          if (request instanceof LabRequest lab && lab.own()) {
+            return null; // No script knows a request that the student declared.
+          }
           Record answer = answers.apply(read.apply((Record) request));
           return answer == null ? null : written.apply(answer);
         });

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
+import paxoslab.scenario.Measurement;
 import paxoslab.scenario.TwinCheck;
 import paxoslab.sim.Completion;
 import paxoslab.trace.DiskRecords;
@@ -30,6 +31,7 @@ import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
@@ -236,6 +238,35 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   /** The number of requests so far, among servers and by clients, whether they arrived or not. */
   public long requests() {
     return supervisor.events().stream().filter(TraceEvent.Send.class::isInstance).count();
+  }
+
+  /** The requests and replies so far, of all nodes, except those of a server to itself. */
+  public long networkMessages() {
+    return costs.onNetwork().count();
+  }
+
+  /** The size of those messages: the characters of their strings, and 1 for each other part. */
+  public long networkSize() {
+    return costs.onNetwork().mapToLong(Messages::letters).sum();
+  }
+
+  /** The size of the values on a server's disk, in the units of {@link #networkSize}. */
+  public long diskSize(int server) {
+    return disks.values(server).stream().mapToLong(Value::letters).sum();
+  }
+
+  /**
+   * Adds a cost to the table at the end of the report, which shows its mean over the seeds.
+   *
+   * @param name such as {@code Latency of an operation, in ms}
+   * @param reference that mean for the reference solution, which students can't run
+   */
+  public void measure(String name, double value, double reference) {
+    if (!Double.isFinite(value) || !Double.isFinite(reference)) {
+      throw new IllegalArgumentException(
+          "%s: %s and %s must be finite".formatted(name, value, reference));
+    }
+    supervisor.measurements().add(new Measurement(name, value, reference));
   }
 
   /** The number of requests that servers have sent to other servers so far. */

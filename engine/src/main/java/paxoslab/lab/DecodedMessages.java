@@ -62,6 +62,9 @@ final class DecodedMessages {
   }
 
   boolean isWanted(Send send) {
+    if (send.msg() instanceof LabRequest lab && lab.own()) {
+      return false;
+    }
     String type = type(send);
     Boolean known = wanted.get(type);
     if (known == null) {

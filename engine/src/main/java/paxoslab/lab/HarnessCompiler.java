@@ -189,6 +189,10 @@ public final class HarnessCompiler {
      */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+      // Maven and IDEs put the student's classes there too, and a message can name any class.
+      if (name.startsWith("paxoslab.student.")) {
+        throw new ClassNotFoundException(name);
+      }
       // Javac may also have compiled sources from the harness's jar, which must stay one class.
       if (name.startsWith("paxoslab.") || !provides(name)) {
         return super.loadClass(name, resolve);

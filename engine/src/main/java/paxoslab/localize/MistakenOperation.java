@@ -92,7 +92,7 @@ final class MistakenOperation {
         told.body().fields().stream()
             .map(part -> part.name().equals(NUMBER) ? new Value.Field(NUMBER, NEW) : part)
             .toList();
-    LabRequest renumbered = new LabRequest(new Value.Struct(told.body().type(), fields));
+    LabRequest renumbered = told.with(new Value.Struct(told.body().type(), fields));
     return server
         .hearing(
             new Stimulus.Deliver(its.delivery(), renumbered), asked, server.turnBefore(answer.id()))

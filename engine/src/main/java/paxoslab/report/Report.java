@@ -70,18 +70,19 @@ public record Report(
     }
     boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
     String file = unwritten ? graded.remark(mistakes.get(0).finding().text()) : "";
-    return text(grading, mistakes, remark, file.isEmpty() ? graded.solution() : file);
+    String solution = file.isEmpty() ? graded.solution() : file;
+    return text(grading, mistakes, remark, solution + CostTable.of(grading, palette));
   }
 
-  private String text(Grading grading, List<Mistake> mistakes, String remark, String solution) {
+  private String text(Grading grading, List<Mistake> mistakes, String remark, String end) {
     if (grading.results().size() == 1 || grading.points() == 0) {
       // A user who asks for one lesson wants to know all about it. Without points there is no
       // cost to list, so the reasons are the report.
-      return inFull(grading) + total("Total", grading) + remark + solution;
+      return inFull(grading) + total("Total", grading) + remark + end;
     }
     if (mistakes.isEmpty()) {
       String passed = "All %d tests passed.\n".formatted(grading.passed());
-      return palette.good(passed) + table(grading) + advice(grading) + solution;
+      return palette.good(passed) + table(grading) + advice(grading) + end;
     }
     int advice = AdviceList.count(grading);
     String noticed =
@@ -89,7 +90,7 @@ public record Report(
             ? ""
             : "%s (no points lost): %s\n"
                 .formatted(PricedMistake.counted(advice, "warning"), again.why());
-    String rest = table(grading) + remark + noticed + solution;
+    String rest = table(grading) + remark + noticed + end;
     int all = mistakes.size();
     for (int full = Math.min(MOST_MISTAKES, all); full > 0; full--) {
       // One sentence may be cut short to make room for other mistakes, but not several.

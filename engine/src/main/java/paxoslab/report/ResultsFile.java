@@ -64,6 +64,9 @@ public record ResultsFile(Path root, Function<LessonMethod, Optional<Path>> trac
       json.add("failure", failure(Mistake.of(result)));
     }
     json.add("advice", advice(result));
+    if (!result.measurements().isEmpty()) {
+      json.add("costs", GSON.toJsonTree(result.measurements()));
+    }
     return json;
   }
 

@@ -2,8 +2,8 @@
  * Grades: known faults, scores and reports.
  *
  * <p>Imports {@code diagnose}, {@code explore}, {@code host}, {@code host.local}, {@code lab},
- * {@code localize}, {@code rules}, {@code runner}, {@code sim}, {@code solution}, {@code
- * solution.bytecode}, {@code trace}, {@code wire}.
+ * {@code localize}, {@code rules}, {@code runner}, {@code scenario}, {@code sim}, {@code solution},
+ * {@code solution.bytecode}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * Grading grading = new Grader(solution, options, hosts).grade(GradedSuite.lessons());

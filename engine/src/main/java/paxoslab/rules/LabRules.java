@@ -67,15 +67,30 @@ public final class LabRules {
           .from("the contract of StateMachine")
           .asks("Which fields does apply use? Does save return each, and restore replace each?");
 
+  /** A warning, unless the test has no points. It holds in the Paxos labs too. */
+  public static final RuleEntry CLAIMS_AGREE =
+      rule(Severity.ADVICE, "", "claims-agree", "Your claims agree")
+          .says("All claims about the same subject have the same value.")
+          .from("your own invariant, stated with env.claim")
+          .asks(
+              "Which messages led to each claim, and which step should have prevented the second?");
+
   static final List<RuleEntry> ALL =
       List.of(
-          ONCE, LINEARIZABLE, PROGRESS, UNDECIDED, MESSAGE_BUDGET, MEMORY_RELEASED, SAVE_RESTORE);
+          ONCE,
+          LINEARIZABLE,
+          PROGRESS,
+          UNDECIDED,
+          MESSAGE_BUDGET,
+          MEMORY_RELEASED,
+          SAVE_RESTORE,
+          CLAIMS_AGREE);
 
   private LabRules() {}
 
   /** True for a check that a test asks for. It measures the servers, and names its own cause. */
   public static boolean isOptIn(String id) {
-    return Stream.of(MESSAGE_BUDGET, MEMORY_RELEASED, SAVE_RESTORE)
+    return Stream.of(MESSAGE_BUDGET, MEMORY_RELEASED, SAVE_RESTORE, CLAIMS_AGREE)
         .anyMatch(rule -> rule.id().equals(id));
   }
 

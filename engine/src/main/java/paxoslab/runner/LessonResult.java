@@ -1,12 +1,16 @@
 package paxoslab.runner;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.Divergence;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.rules.Severity;
+import paxoslab.scenario.Measurement;
 import paxoslab.trace.Trace;
 
 /**
@@ -68,6 +72,22 @@ public record LessonResult(
   /** True if the runner didn't try it. A lesson that did run may also have no events. */
   public boolean wasSkipped() {
     return runs.stream().anyMatch(run -> run.trace().findings().contains(LessonRunner.UNPLAYED));
+  }
+
+  /** Each cost that its runs measured: the mean, rounded to a tenth. */
+  public List<Measurement> measurements() {
+    Map<String, List<Measurement>> byName =
+        runs.stream()
+            .flatMap(run -> run.measurements().stream())
+            .collect(
+                Collectors.groupingBy(Measurement::name, LinkedHashMap::new, Collectors.toList()));
+    return byName.values().stream().map(LessonResult::mean).toList();
+  }
+
+  private static Measurement mean(List<Measurement> alike) {
+    double mean = alike.stream().mapToDouble(Measurement::value).average().orElseThrow();
+    return new Measurement(
+        alike.get(0).name(), Math.round(mean * 10) / 10.0, alike.get(0).reference());
   }
 
   public int failedRuns() {

@@ -48,7 +48,9 @@ import paxoslab.solution.SolutionException;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
 
 /** One run of a lesson: its peers are made, play, and are let go. */
@@ -210,6 +212,9 @@ final class LessonRun implements ReplayableRun {
     }
     try (World world = new World(stage, hosts, peers, choices, supervisor, null)) {
       supervisor.watch(world);
+      if (lesson.points() == 0) {
+        supervisor.failOnClaims();
+      }
       ObjIntConsumer<RecordedStimulus> to = listener;
       if (to != null) {
         world.listen(heard -> to.accept(heard, world.nextEvent()));
@@ -231,19 +236,24 @@ final class LessonRun implements ReplayableRun {
         choices.take(Shortcut.EARLY_STOP);
       }
       Trace trace = new Trace(header, choices.made(), supervisor.events(), findings);
-      int printed = world.nextEvent() - world.length();
+      int printed = world.nextEvent() == world.length() ? 0 : printedLines(supervisor.events());
       SeedRun run =
           new SeedRun(
               Explainer.withSources(TruncatedTrace.of(trace), solution),
               world.length(),
               printed,
               world.remoteCalls(),
-              stack);
+              stack,
+              List.copyOf(supervisor.measurements()));
       meter.accept(Effort.of(lesson, run));
       return run;
     } finally {
       hosts.forEach(Host::release);
     }
+  }
+
+  private static int printedLines(List<TraceEvent> run) {
+    return (int) RunIndex.all(run, TraceEvent.Log.class).filter(log -> !log.isClaim()).count();
   }
 
   /** Runs the test to its end, and keeps the stack of whatever stops it. */

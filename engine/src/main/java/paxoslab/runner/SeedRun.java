@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.rules.Severity;
+import paxoslab.scenario.Measurement;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
@@ -15,11 +16,18 @@ import paxoslab.trace.Trace;
  * @param printed the number of lines that the nodes logged or printed
  * @param remoteCalls requests sent to other peers
  * @param stack where it failed
+ * @param measurements the costs that the test measured
  */
-public record SeedRun(Trace trace, int events, int printed, long remoteCalls, FailureStack stack) {
+public record SeedRun(
+    Trace trace,
+    int events,
+    int printed,
+    long remoteCalls,
+    FailureStack stack,
+    List<Measurement> measurements) {
   /** A run that passed, or whose stack is unknown. */
   public SeedRun(Trace trace, int events, long remoteCalls) {
-    this(trace, events, 0, remoteCalls, FailureStack.NONE);
+    this(trace, events, 0, remoteCalls, FailureStack.NONE, List.of());
   }
 
   /** The seed of the run. */
@@ -50,7 +58,7 @@ public record SeedRun(Trace trace, int events, int printed, long remoteCalls, Fa
 
   /** The same run with more, or less, of what is known about it. */
   SeedRun with(Trace told) {
-    return new SeedRun(told, events, printed, remoteCalls, stack);
+    return new SeedRun(told, events, printed, remoteCalls, stack, measurements);
   }
 
   /** The same run without its events, which take memory and are in no report. */

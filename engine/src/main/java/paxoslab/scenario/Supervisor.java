@@ -62,7 +62,9 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final int mostEvents;
   private final Set<String> noted;
   private final List<Finding> brokenLaws = new ArrayList<>();
+  private final List<Measurement> measurements = new ArrayList<>();
   private boolean faultReported;
+  private boolean failsOnClaims;
 
   /** The prepare that began one round too many, or null. */
   private TraceEvent.@Nullable Send multiplied;
@@ -107,6 +109,16 @@ public final class Supervisor implements Consumer<TraceEvent> {
   /** The violations and warnings so far. */
   public List<Finding> findings() {
     return findings;
+  }
+
+  /** The costs that the test has measured so far. */
+  public List<Measurement> measurements() {
+    return measurements;
+  }
+
+  /** From now on conflicting claims fail the run. Otherwise they are only a warning. */
+  public void failOnClaims() {
+    failsOnClaims = true;
   }
 
   /** What the test looked at last. */
@@ -175,6 +187,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
     if (noted.contains(broken.rule())) {
       finding = broken.asAdvice();
       brokenLaws.add(broken);
+    } else if (failsOnClaims && broken.rule().equals(LabRules.CLAIMS_AGREE.id())) {
+      finding = broken.as(Severity.HARD);
     }
     findings.add(finding);
     if (finding.severity() != Severity.ADVICE && world != null) {

@@ -86,7 +86,8 @@ public final class Journal {
           (id, t) ->
               new TraceEvent.Call(id, t, node, c.op(), c.seq(), c.value(), null, cause, c.at()));
     } else if (effect instanceof Effect.LogLine l) {
-      write((id, t) -> new TraceEvent.Log(id, t, node, l.text(), cause, l.at()));
+      write(
+          (id, t) -> new TraceEvent.Log(id, t, node, l.text(), l.name(), l.value(), cause, l.at()));
     } else if (effect instanceof Effect.DiskWrite w) {
       DiskOp op = w.value() == null ? DiskOp.DELETE : DiskOp.WRITE;
       write((id, t) -> new TraceEvent.Disk(id, t, node, op, w.name(), w.value(), cause, w.at()));

@@ -51,7 +51,10 @@ public final class Network {
 
   /** The message as a lesson's rules expect it: with a request of the type that was sent. */
   Message decoded(Message m) {
-    if (decoder == null || choosesNothing() || !(m.request() instanceof LabRequest lab)) {
+    if (decoder == null
+        || choosesNothing()
+        || !(m.request() instanceof LabRequest lab)
+        || lab.own()) {
       return m;
     }
     // A reply comes with the request that it answers, and a broadcast repeats one.

@@ -245,7 +245,8 @@ final class LineDecoder {
     JsonValue name = line.get("msg");
     if (!line.isString("msg")) {
       if (ValueDecoder.value(name) instanceof Value.Struct body) {
-        return request ? new LabRequest(body) : new LabReply(body);
+        boolean own = isSet(line, "own");
+        return request ? new LabRequest(body, own) : new LabReply(body, own);
       }
       throw name.error("expected a message, which is a record");
     }

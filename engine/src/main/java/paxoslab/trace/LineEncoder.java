@@ -185,8 +185,10 @@ final class LineEncoder {
           Object message = Objects.requireNonNull(value);
           if (message instanceof LabRequest request) {
             value(name, request.body());
+            flag("own", request.own());
           } else if (message instanceof LabReply reply) {
             value(name, reply.body());
+            flag("own", reply.own());
           } else {
             text(name, RecordType.of(message).name());
             components(message);

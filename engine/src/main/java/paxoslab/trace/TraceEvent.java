@@ -269,9 +269,32 @@ public sealed interface TraceEvent {
     LOST
   }
 
-  /** A line of the student's {@code env.log}, {@code System.out} or {@code System.err}. */
-  record Log(int id, long t, int peer, String text, int cause, @Nullable String at)
-      implements TraceEvent {}
+  /**
+   * A line of the student's {@code env.log}, {@code System.out} or {@code System.err}, or a call of
+   * {@code env.claim}. No limit, choice or hash counts it, so it never changes a run.
+   *
+   * @param name the subject of a claim; null for other output
+   * @param value what is claimed; null if it can't be compared
+   */
+  record Log(
+      int id,
+      long t,
+      int peer,
+      String text,
+      @Nullable String name,
+      @Nullable Value value,
+      int cause,
+      @Nullable String at)
+      implements TraceEvent {
+    /** A line that is no claim. */
+    public Log(int id, long t, int peer, String text, int cause, @Nullable String at) {
+      this(id, t, peer, text, null, null, cause, at);
+    }
+
+    public boolean isClaim() {
+      return name != null;
+    }
+  }
 
   /** The scenario speaks: shown as a caption. */
   record Note(int id, long t, String text) implements TraceEvent {

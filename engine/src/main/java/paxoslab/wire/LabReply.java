@@ -4,9 +4,20 @@ package paxoslab.wire;
  * The answer to a {@link LabRequest}, in neutral form.
  *
  * @param body the type is the binary name of the message's class
+ * @param own true if it answers a request that the student declared
  */
-public record LabReply(Value.Struct body) {
+public record LabReply(Value.Struct body, boolean own) {
   private static final Value.Field REFUSED = new Value.Field("ok", new Value.Scalar(false));
+
+  /** The reply to a request that the lab declares. */
+  public LabReply(Value.Struct body) {
+    this(body, false);
+  }
+
+  /** The same reply with other contents. */
+  public LabReply with(Value.Struct other) {
+    return new LabReply(other, own);
+  }
 
   /** True if its part {@code ok} is false. */
   public boolean isRefusal() {

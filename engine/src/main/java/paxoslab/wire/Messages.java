@@ -110,10 +110,16 @@ public final class Messages {
   /** The name of a message's type in traces, such as {@code PrepareArgs}. */
   public static String name(Object message) {
     if (message instanceof LabRequest request) {
-      return Value.shortType(request.body().type());
+      return request.own() ? simpleName(request.body()) : Value.shortType(request.body().type());
     } else if (message instanceof LabReply reply) {
-      return Value.shortType(reply.body().type());
+      return reply.own() ? simpleName(reply.body()) : Value.shortType(reply.body().type());
     }
     return Value.shortType(message.getClass().getName());
+  }
+
+  /** A record's type without the classes around it. */
+  static String simpleName(Value.Struct record) {
+    String type = Value.shortType(record.type());
+    return type.substring(type.lastIndexOf('$', type.length() - 2) + 1);
   }
 }

@@ -50,7 +50,7 @@ public final class ValueText {
    * Operation$Kind.GET} reads {@code GET}. Such a text can't be {@link #read} any more.
    */
   public static LabRequest forDisplay(LabRequest request) {
-    return new LabRequest((Value.Struct) request.body().withTexts(ValueText::withoutEnumTypes));
+    return request.with((Value.Struct) request.body().withTexts(ValueText::withoutEnumTypes));
   }
 
   /** The same for the text of one record. */

@@ -56,6 +56,7 @@ class ArchitectureTest {
           "Env",
           "Group",
           "NoReplyException",
+          "OwnMessages",
           "Replicated",
           "Request",
           "RpcFuture",

@@ -41,10 +41,24 @@ final class Marshal {
   @SuppressWarnings("unchecked")
   static <M> M encode(M message) {
     if (!message.getClass().getName().startsWith(API)) {
-      Value.Struct body = (Value.Struct) Encoder.encode(message);
-      return (M) (message instanceof Request ? new LabRequest(body) : new LabReply(body));
+      return (M) new LabRequest((Value.Struct) Encoder.encode(message), !isOfLab(message));
     }
     return copyOfStore(Messages.withValue(message, Encoder::proposal));
+  }
+
+  /**
+   * The same for a reply. Its request decides, because a student's may have any record as reply.
+   */
+  static Record encodeReply(Record reply, Request<?> request) {
+    return request instanceof LabRequest lab
+        ? new LabReply((Value.Struct) Encoder.encode(reply), lab.own())
+        : encode(reply);
+  }
+
+  /** A lab's messages are in its package {@code NAME.api}. */
+  private static boolean isOfLab(Object message) {
+    String type = message.getClass().getName();
+    return type.startsWith(".api.", type.indexOf('.'));
   }
 
   /** A message to the peer, with its value as the peer's own object. */

@@ -124,12 +124,13 @@ final class Messenger {
       audit.late(Messages.seq(d.request()), word(d.request()), at);
     }
     if (reply == null) {
-      String text = "the handler for " + Messages.name(request) + " requests returned null";
+      String text = "the handler for " + Messages.name(d.request()) + " requests returned null";
       node.effects.misuse(Cause.NULL_REPLY, text, at);
       return;
     }
     try {
-      node.effects.add(new Effect.SendReply(d.delivery(), Marshal.encode(reply), at));
+      node.effects.add(
+          new Effect.SendReply(d.delivery(), Marshal.encodeReply(reply, d.request()), at));
     } catch (Encoder.UnsendableException e) {
       node.effects.unsendable(e, at);
     }

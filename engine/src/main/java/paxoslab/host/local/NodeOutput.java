@@ -4,12 +4,18 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Limits;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Encoder;
+import paxoslab.wire.Value;
 
 /**
  * Turns what a node logs and prints into lines of the trace. Output beyond the trace's limits is
  * dropped with a notice, because printing must not fail a test.
  */
 final class NodeOutput {
+  /** A claim that something is null; in a trace, a whole value never is. */
+  private static final Value NULL = new Value.Constant("null", "null");
+
   private final NodeExecutor node;
 
   /** The printed line that has no line feed yet, as far as it is kept, and its whole length. */
@@ -30,6 +36,29 @@ final class NodeOutput {
     flush();
     node.effects.printed(Math.min(text.length(), Limits.LONGEST_LINE));
     add(text, text.length(), at);
+  }
+
+  /** A call of {@code env.claim}. It never fails, whatever the value is. */
+  void claim(String what, @Nullable Object claimed, @Nullable String at) {
+    if (full) {
+      return;
+    }
+    // A copy, because the trace must not keep a string alive that the node has to release.
+    String name = new String(what);
+    String subject = Brief.fit(name, Limits.LONGEST_LINE / 2);
+    Value value;
+    try {
+      value = claimed == null ? NULL : Encoder.encode(claimed);
+    } catch (RuntimeException e) {
+      String why = e instanceof Encoder.UnsendableException ? e.getMessage() : e.toString();
+      String text =
+          "makes a claim about %s that can't be checked, because %s".formatted(subject, why);
+      keep(new Effect.LogLine(text, name, null, at), text.length() + name.length());
+      return;
+    }
+    String text = "claims that " + subject + " is " + Brief.of(value);
+    keep(
+        new Effect.LogLine(text, name, value, at), text.length() + name.length() + value.letters());
   }
 
   /** Text of {@code System.out} or {@code System.err}: any number of lines, or a part of one. */
@@ -74,10 +103,14 @@ final class NodeOutput {
     String line = length <= Limits.LONGEST_LINE ? text : cut(text, length);
     node.stage.print(PeerPrint.console(), node.now, node.name(), line);
     if (!full) {
-      letters += line.length();
-      full = ++lines > Limits.MOST_LINES || letters > Limits.MOST_KEPT;
-      node.effects.logged(new Effect.LogLine(full ? notice() : line, at));
+      keep(new Effect.LogLine(line, at), line.length());
     }
+  }
+
+  private void keep(Effect.LogLine line, long size) {
+    letters += size;
+    full = ++lines > Limits.MOST_LINES || letters > Limits.MOST_KEPT;
+    node.effects.logged(full ? new Effect.LogLine(notice(), line.at()) : line);
   }
 
   private static String cut(String text, long length) {

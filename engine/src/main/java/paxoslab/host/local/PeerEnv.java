@@ -218,4 +218,10 @@ final class PeerEnv implements NodeEnv {
         args == null || args.length == 0 ? format : String.format(Locale.ROOT, format, args);
     node.output.log(String.valueOf(text), node.line());
   }
+
+  @Override
+  public void claim(String what, Object value) {
+    node.checkRunning();
+    node.output.claim(String.valueOf(what), value, node.line());
+  }
 }

@@ -23,7 +23,7 @@ import org.objectweb.asm.tree.MethodNode;
  * randomness and parallelism other than Env, and state that peers or runs would share.
  */
 final class ClassScan {
-  private record Found(String file, int line, String what, String advice) {}
+  record Found(String file, int line, String what, String advice) {}
 
   private final StudentClasses student;
   private final SourceLines sources;
@@ -39,6 +39,9 @@ final class ClassScan {
   /** The refusals by file and line; one for each line and advice. */
   List<Refusal> refusals() {
     student.all().forEach(this::scan);
+    if (student.allowsOwnMessages()) {
+      found.addAll(new MessageScan(student, sources).problems());
+    }
     found.sort(Comparator.comparing(Found::file).thenComparing(Found::line));
     List<Refusal> refusals = new ArrayList<>();
     Set<String> given = new LinkedHashSet<>();
@@ -72,7 +75,7 @@ final class ClassScan {
       return;
     }
     String what = "extending " + Lines.simpleName(type);
-    if (type.equals(StudentClasses.REQUEST)) {
+    if (type.equals(StudentClasses.REQUEST) && !student.allowsOwnMessages()) {
       refuse("a message type of your own", "send only the lab's: " + student.apiPackage());
     }
     if (type.equals("paxoslab/api/RpcFuture")) {

@@ -27,6 +27,14 @@ record SourceLines(Map<String, String> texts) {
     return inStatic.isPresent() ? inStatic : first(lines, from, "[^/*]*" + declared);
   }
 
+  /** The line that declares a record's component, or else the record; 0 without its source. */
+  int lineOfComponent(String file, String owner, String component) {
+    List<String> lines = texts.getOrDefault(file, "").lines().toList();
+    int from = beginOf(owner, lines);
+    String declared = ".*[\\w>\\]]\\s+" + Pattern.quote(component) + "\\s*[,)].*";
+    return first(lines, from, declared).orElse(lines.isEmpty() ? 0 : from + 1);
+  }
+
   /**
    * The index of the line in which a class begins: an inner class is searched for in its outer one.
    */

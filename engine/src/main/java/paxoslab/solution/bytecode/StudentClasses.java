@@ -24,6 +24,7 @@ import paxoslab.api.Env;
 /** The student's classes as trees, and their inheritance, including that of JDK types. */
 final class StudentClasses {
   static final String REQUEST = "paxoslab/api/Request";
+  static final String OWN_MESSAGES = "paxoslab/api/OwnMessages";
 
   /** The classes of the JDK and the student API, which are the same for every solution. */
   private static final Map<String, ClassNode> LIBRARY = new ConcurrentHashMap<>();
@@ -85,17 +86,33 @@ final class StudentClasses {
     return apiPackage;
   }
 
-  /** True for the type of a request that the lab has. */
+  /** True if the lab lets students declare messages; the lab below it doesn't count. */
+  boolean allowsOwnMessages() {
+    return api.keySet().stream()
+        .filter(type -> type.startsWith(apiPackage + "."))
+        .anyMatch(type -> isSubtype(type.replace('.', '/'), OWN_MESSAGES));
+  }
+
+  /** True if a method's only parameter is a request that the student declared. */
+  boolean takesOwnRequest(MethodNode method) {
+    Type[] parameters = Type.getArgumentTypes(method.desc);
+    return parameters.length == 1
+        && isRequest(parameters[0])
+        && contains(parameters[0].getInternalName());
+  }
+
+  /** True for the type of a request, the lab's or the student's. */
   boolean isRequest(Type type) {
     String name = type.getSort() == Type.OBJECT ? type.getInternalName() : "";
-    return isOfLab(name)
-        ? foreign(name).interfaces.contains(REQUEST)
+    return isOfLab(name) || contains(name)
+        ? isSubtype(name, REQUEST)
         : name.startsWith("paxoslab/api/") && name.endsWith("Args");
   }
 
   /** True for handlers of a lab other than Paxos, and methods of the same name and reply. */
   boolean isHandler(MethodNode method) {
-    return handlers.contains(method.name + method.desc.substring(method.desc.indexOf(')')));
+    return handlers.contains(method.name + method.desc.substring(method.desc.indexOf(')')))
+        || (takesOwnRequest(method) && Type.getReturnType(method.desc).getSort() == Type.OBJECT);
   }
 
   boolean isSubtype(String internalName, String supertype) {

@@ -140,7 +140,7 @@ record Recorder(Path root) {
     } else if (event instanceof Disk d) {
       return new Disk(d.id(), d.t(), d.peer(), d.op(), d.name(), d.value(), d.cause(), null);
     } else if (event instanceof Log l) {
-      return new Log(l.id(), l.t(), l.peer(), l.text(), l.cause(), null);
+      return new Log(l.id(), l.t(), l.peer(), l.text(), l.name(), l.value(), l.cause(), null);
     } else if (event instanceof Result r) {
       return r.answeredAt(null);
     } else if (event instanceof Call c) {

@@ -30,6 +30,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Brief;
+import paxoslab.wire.FieldLabel;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
@@ -139,7 +140,10 @@ public record MessageLabel(
   }
 
   private static MessageLabel label(Record message, Function<@Nullable Object, String> words) {
-    if (message instanceof LabRequest request) {
+    FieldLabel own = FieldLabel.of(message).orElse(null);
+    if (own != null) {
+      return own(message, own);
+    } else if (message instanceof LabRequest request) {
       return request(ValueText.forDisplay(request));
     } else if (message instanceof LabReply reply) {
       return reply(reply);
@@ -194,6 +198,17 @@ public record MessageLabel(
 
   private static MessageLabel operation(String op, String key, @Nullable String written) {
     return plain(Kind.OPERATION, Wording.operation(op, key, written, Wording.LABEL_VALUE));
+  }
+
+  /** A message that the student declared; its shorter forms have fewer fields. */
+  private static MessageLabel own(Record message, FieldLabel label) {
+    Kind kind = Kind.REQUEST;
+    if (message instanceof LabReply reply) {
+      kind = reply.isRefusal() ? Kind.REFUSAL : Kind.REPLY;
+    }
+    String name = fit(label.name(), OTHER);
+    return new MessageLabel(
+        kind, label.text(WITH_REMARK), label.text(OTHER), name, "", -1, List.of());
   }
 
   private static MessageLabel request(LabRequest request) {

@@ -1,0 +1,37 @@
+package paxoslab.report;
+
+import java.util.List;
+import java.util.Locale;
+import paxoslab.scenario.Measurement;
+import paxoslab.wire.Brief;
+
+/** The costs that the tests measured, beside the reference's. */
+final class CostTable {
+  private static final int NAME = Report.WIDTH - 24;
+
+  private CostTable() {}
+
+  /** Empty if no test measured anything. */
+  static String of(Grading grading, Palette palette) {
+    List<Measurement> costs =
+        grading.results().stream().flatMap(result -> result.measurements().stream()).toList();
+    if (costs.isEmpty()) {
+      return "";
+    }
+    StringBuilder out = new StringBuilder("\n");
+    out.append(palette.strong(row("What your design costs", "yours", "reference"))).append('\n');
+    for (Measurement cost : costs) {
+      out.append(row("  " + cost.name(), number(cost.value()), number(cost.reference())));
+      out.append('\n');
+    }
+    return out.toString();
+  }
+
+  private static String row(String name, String own, String reference) {
+    return ("%-" + NAME + "s%12s%12s").formatted(Brief.fit(name, NAME), own, reference);
+  }
+
+  private static String number(double value) {
+    return String.format(Locale.ROOT, "%,.1f", value);
+  }
+}
