@@ -20,52 +20,55 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timeout;
 
 /**
- * A whole run as one would tell it at the blackboard: a line for each request that was handled,
- * with its answer, each call of the application, each decision, each fault and each timeout of a
- * client. A reply has a line of its own where its receiver did something else between answer and
- * arrival, and a request where its receiver sent something before it replied.
+ * Turns a run into the rows of a report: one for each handled request with its reply, each
+ * application call, decision, fault and client timeout.
+ *
+ * <p>A reply's arrival gets a separate row if its receiver did something else while it was in
+ * flight. So does a request's arrival if its receiver sent something before replying.
  */
 final class Story {
   private final Finding finding;
-  private final EventText words;
+  private final EventText eventText;
   private final Set<Integer> evidence;
   private final int last;
   private final List<Step> steps = new ArrayList<>();
 
-  /** By reply: the index of its line. */
+  /** Maps a reply's id to the index of its row. */
   private final Map<Integer, Integer> lineOf = new HashMap<>();
 
   /** The arrivals of requests whose receivers sent something before they replied. */
   private final Set<Integer> busy = new HashSet<>();
 
-  /** The last line at each peer. */
+  /** The index of each peer's last row. */
   private final Map<Integer, Integer> lastAt = new HashMap<>();
 
-  /** The deaf nodes, and NONE for a partition. */
+  /** The active network faults: the deaf nodes, and NONE for a partition. */
   private final Set<Integer> faults = new HashSet<>();
 
-  private Story(Finding finding, EventText words, int last, List<Integer> evidence) {
+  private Story(Finding finding, EventText eventText, int last, List<Integer> evidence) {
     this.finding = finding;
-    this.words = words;
+    this.eventText = eventText;
     this.evidence = new HashSet<>(evidence);
     this.last = last;
   }
 
-  /** The story up to the event at which the finding shows. */
-  static List<Step> of(Finding finding, Trace trace, EventText words) {
-    return upTo(end(finding), finding, trace, words);
+  /** Returns the rows up to the violating event. */
+  static List<Step> of(Finding finding, Trace trace, EventText eventText) {
+    return upTo(end(finding), finding, trace, eventText);
   }
 
-  /** A line for each of some events. A message has its fate, as in the whole story. */
-  static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText words) {
-    // A missed deadline is also about what came after the last evidence.
+  /**
+   * Returns a row for each given event. As in the full story, a row says if its message was lost.
+   */
+  static List<Step> ofKeyEvents(Finding finding, List<TraceEvent> events, EventText eventText) {
+    // A missed deadline also concerns the events after the last evidence.
     int last = finding.facts().waited() > 0 ? Integer.MAX_VALUE : end(finding);
-    Story story = new Story(finding, words, last, events.stream().map(TraceEvent::id).toList());
+    Story story = new Story(finding, eventText, last, events.stream().map(TraceEvent::id).toList());
     for (TraceEvent event : events) {
       if (event instanceof TraceEvent.Reply reply) {
         story.lineOf.put(reply.id(), story.steps.size());
-        story.steps.add(story.told(reply));
-      } else if (!story.isToldWithItsReply(event)) {
+        story.steps.add(story.replyRow(reply));
+      } else if (!story.isShownWithItsReply(event)) {
         story.steps.add(story.withLoss(event));
       }
     }
@@ -73,14 +76,17 @@ final class Story {
     return story.steps;
   }
 
-  /** The row of a reply suggests that its receiver had it in all later rows. */
+  /**
+   * Marks a reply as in flight if later rows precede its arrival. Otherwise a reader would assume
+   * that the receiver already had it.
+   */
   private void markOvertaken(int line, List<TraceEvent> rows) {
     int id = steps.get(line).id();
-    words
+    eventText
         .index
         .event(id)
-        .flatMap(words.index::reply)
-        .flatMap(reply -> became(reply, DeliverReply.class))
+        .flatMap(eventText.index::reply)
+        .flatMap(reply -> fateOf(reply, DeliverReply.class))
         .filter(
             arrival ->
                 rows.stream()
@@ -103,26 +109,26 @@ final class Story {
     return finding.evidence().stream().reduce(finding.at(), Math::max);
   }
 
-  /** The story of the whole run. */
-  static List<Step> toTheEnd(Finding finding, Trace trace, EventText words) {
-    return upTo(Integer.MAX_VALUE, finding, trace, words);
+  /** Returns the rows of the whole run. */
+  static List<Step> toTheEnd(Finding finding, Trace trace, EventText eventText) {
+    return upTo(Integer.MAX_VALUE, finding, trace, eventText);
   }
 
-  private static List<Step> upTo(int last, Finding finding, Trace trace, EventText words) {
-    Story story = new Story(finding, words, last, finding.evidence());
-    Predicate<TraceEvent> replicates = withinGroups(words.index);
-    // The protocol below a lab's servers would fill the page, so it is told only if it matters.
+  private static List<Step> upTo(int last, Finding finding, Trace trace, EventText eventText) {
+    Story story = new Story(finding, eventText, last, finding.evidence());
+    Predicate<TraceEvent> replicates = withinGroups(eventText.index);
+    // Replication traffic would fill the page, so it is shown only if the evidence includes it.
     boolean matters =
         finding.at() == TraceEvent.NONE
             || finding.evidence().stream()
-                .flatMap(id -> words.index.event(id).stream())
+                .flatMap(id -> eventText.index.event(id).stream())
                 .anyMatch(replicates);
-    List<TraceEvent> told =
+    List<TraceEvent> shown =
         trace.events().stream()
-            .filter(event -> story.isTold(event) && (matters || !replicates.test(event)))
+            .filter(event -> story.isIncluded(event) && (matters || !replicates.test(event)))
             .toList();
-    story.findBusyHandlers(told);
-    told.forEach(story::tell);
+    story.findBusyHandlers(shown);
+    shown.forEach(story::addEvent);
     return story.steps;
   }
 
@@ -159,32 +165,32 @@ final class Story {
     }
   }
 
-  private void tell(TraceEvent event) {
+  private void addEvent(TraceEvent event) {
     boolean proves = evidence.contains(event.id());
-    boolean changes = changesTheWorld(event);
+    boolean changes = changesFaults(event);
     if (event instanceof TraceEvent.Reply reply) {
-      add(told(reply), event);
+      add(replyRow(reply), event);
       lineOf.put(reply.id(), steps.size() - 1);
     } else if (event instanceof DeliverReply arrival) {
       arrives(arrival, proves);
-    } else if (proves && isToldWithItsReply(event)) {
+    } else if (proves && isShownWithItsReply(event)) {
       int line = requireNonNull(lineOf.get(event.send()));
       steps.set(line, steps.get(line).proving());
     } else if (proves
         || busy.contains(event.id())
         || (event instanceof TraceEvent.Call call && !isIdle(call))
         || (event instanceof TraceEvent.Result r && (r.value() != null || r.isStores()))
-        || (event instanceof Timeout && event.peer() >= words.index.header.peers())
+        || (event instanceof Timeout && event.peer() >= eventText.index.header.peers())
         || changes) {
       add(withLoss(event), event);
     }
   }
 
-  /** The line of an event; it says that its request was lost, unless the loss has a line itself. */
+  /** Returns an event's row, which notes a lost request unless the loss has its own row. */
   private Step withLoss(TraceEvent event) {
-    Step step = Step.of(event, words);
+    Step step = Step.of(event, eventText);
     if (!(event instanceof Send || event instanceof Timeout)
-        || words.index.request(event).filter(this::isLostWithoutLine).isEmpty()) {
+        || eventText.index.request(event).filter(this::isLostWithoutLine).isEmpty()) {
       return step;
     }
     return step.saying(step.outcome() + (event instanceof Send ? " (lost)" : " (request lost)"));
@@ -192,31 +198,31 @@ final class Story {
 
   private boolean isLostWithoutLine(Send request) {
     List<Drop> drops =
-        words
+        eventText
             .index
             .about(request, Drop.class)
             .filter(drop -> drop.send() == request.id() && isKnown(drop))
             .toList();
-    return drops.size() > words.index.about(request, TraceEvent.Duplicate.class).count()
+    return drops.size() > eventText.index.about(request, TraceEvent.Duplicate.class).count()
         && drops.stream().noneMatch(drop -> evidence.contains(drop.id()));
   }
 
   /** True for the loss of a reply whose line already says so, unless the report cites the loss. */
-  private boolean isToldWithItsReply(TraceEvent event) {
+  private boolean isShownWithItsReply(TraceEvent event) {
     return event instanceof Drop drop
         && lineOf.containsKey(drop.send())
         && drop.send() != finding.at()
         && !isCited(drop);
   }
 
-  /** A reply, with its fate unless it arrived. */
-  private Step told(TraceEvent.Reply reply) {
-    Step step = Step.of(reply, words);
-    if (reply.id() == finding.at() || became(reply, DeliverReply.class).isPresent()) {
+  /** Returns a reply's row, which says what happened to the reply if it didn't arrive. */
+  private Step replyRow(TraceEvent.Reply reply) {
+    Step step = Step.of(reply, eventText);
+    if (reply.id() == finding.at() || fateOf(reply, DeliverReply.class).isPresent()) {
       return step;
     }
     String fate =
-        became(reply, Drop.class)
+        fateOf(reply, Drop.class)
             .map(
                 drop ->
                     switch (drop.why()) {
@@ -228,35 +234,35 @@ final class Story {
     return step.saying("%s (%s)".formatted(step.outcome(), fate));
   }
 
-  private <E extends TraceEvent> Optional<E> became(TraceEvent.Reply reply, Class<E> end) {
-    return words.index.request(reply).stream()
-        .flatMap(send -> words.index.about(send, end))
+  private <E extends TraceEvent> Optional<E> fateOf(TraceEvent.Reply reply, Class<E> end) {
+    return eventText.index.request(reply).stream()
+        .flatMap(send -> eventText.index.about(send, end))
         .filter(event -> event.send() == reply.id() && isKnown(event))
         .findFirst();
   }
 
-  /** A message that is dropped as it leaves was never in flight, even in the last row. */
+  /** A message that is dropped when it is sent was never in flight, even in the last row. */
   private boolean isKnown(TraceEvent fate) {
-    return isTold(fate) || (fate instanceof Drop && fate.id() == fate.send() + 1);
+    return isIncluded(fate) || (fate instanceof Drop && fate.id() == fate.send() + 1);
   }
 
-  /** True until the finding is proved: what comes later had no part in it. */
-  private boolean isTold(TraceEvent event) {
+  /** True for events up to the end of the evidence; later ones had no part in the violation. */
+  private boolean isIncluded(TraceEvent event) {
     return finding.at() == TraceEvent.NONE || event.id() <= last;
   }
 
   /**
-   * A reply arrives: that goes without saying, unless its receiver did something meanwhile, or the
-   * report cites the arrival.
+   * Handles a reply's arrival, which gets a row only if the receiver did something while the reply
+   * was in flight, or if the report cites the arrival.
    */
   private void arrives(DeliverReply event, boolean proves) {
     Integer line = lineOf.get(event.send());
     if (line == null) {
-      add(Step.of(event, words), event);
+      add(Step.of(event, eventText), event);
     } else if (lastAt.getOrDefault(event.to(), -1) > line
         || (isCited(event) && (line < steps.size() - 1 || LineLabel.isOfTask(finding)))) {
       markInFlight(line, event);
-      add(Step.of(event, words), event);
+      add(Step.of(event, eventText), event);
     } else {
       lastAt.put(event.to(), line);
       if (proves) {
@@ -275,13 +281,16 @@ final class Story {
     lastAt.put(event.peer(), steps.size() - 1);
   }
 
-  /** A server that starts calls done(-1), which says nothing. */
+  /** True for a call such as the done(-1) of a starting server, which has no effect. */
   private static boolean isIdle(TraceEvent.Call call) {
     return !call.isStores() && call.seq() < 0;
   }
 
-  /** Tracks the network's faults, because a shortened run may end one that never began. */
-  private boolean changesTheWorld(TraceEvent event) {
+  /**
+   * True if the event starts or ends a fault. Tracks the active network faults, because a shrunk
+   * run may end one that never began.
+   */
+  private boolean changesFaults(TraceEvent event) {
     if (event instanceof TraceEvent.Partition) {
       faults.add(TraceEvent.NONE);
       return true;

@@ -18,11 +18,11 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Tells that a lab's server took an operation for another one, which it had answered before. Proved
- * by the server alone: it answers otherwise if the operation has a new number.
+ * Detects a lab's server that mistook an operation for one that it had already answered. The proof
+ * is a replay of the server, which replies differently if the operation has a new opId.
  */
 final class MistakenOperation {
-  /** The part of a request that numbers its client's operation. */
+  /** The request field that numbers a client's operations. */
   private static final String NUMBER = "opId";
 
   /** No operation of a run has this number. */
@@ -38,7 +38,7 @@ final class MistakenOperation {
     this.request = request;
   }
 
-  /** The finding about a wrong answer, with the operation that it was meant for. */
+  /** Returns a wrong result's violation, with the operation that the reply belonged to. */
   static Optional<Finding> explain(FailedRun run) {
     List<ClientOperation> all = ClientLog.of(run.trace.events());
     return all.stream()
@@ -61,7 +61,7 @@ final class MistakenOperation {
         .filter(reply -> isReused(sent(reply)) || reply.msg().equals(answer.msg()))
         .reduce((earlier, later) -> later)
         .filter(reply -> isTakenByItsNumber())
-        .map(this::told);
+        .map(this::explained);
   }
 
   private Send sent(Reply reply) {
@@ -81,18 +81,18 @@ final class MistakenOperation {
   }
 
   private boolean isTakenByItsNumber() {
-    PeerReplay server = run.play(answer.from());
+    PeerReplay server = run.replay(answer.from());
     int asked = server.turn(answer.cause());
     if (asked < 0
         || !(server.heard(asked).stimulus() instanceof Stimulus.Deliver its)
-        || !(its.request() instanceof LabRequest told)) {
+        || !(its.request() instanceof LabRequest original)) {
       return false;
     }
     List<Value.Field> fields =
-        told.body().fields().stream()
+        original.body().fields().stream()
             .map(part -> part.name().equals(NUMBER) ? new Value.Field(NUMBER, NEW) : part)
             .toList();
-    LabRequest renumbered = new LabRequest(new Value.Struct(told.body().type(), fields));
+    LabRequest renumbered = original.with(new Value.Struct(original.body().type(), fields));
     return server
         .hearing(
             new Stimulus.Deliver(its.delivery(), renumbered), asked, server.turnBefore(answer.id()))
@@ -108,7 +108,7 @@ final class MistakenOperation {
     return run.index.name(send.from()) + "'s " + StoreText.request(send.msg());
   }
 
-  private Finding told(Reply before) {
+  private Finding explained(Reply before) {
     Send other = sent(before);
     boolean reused = isReused(other);
     String server = run.index.name(answer.from());

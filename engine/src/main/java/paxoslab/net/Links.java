@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent.Why;
 
 /**
- * The connections of one process to those of the other servers, on this machine alone, and their
- * faults. Each connection begins with the run's token, so that no other program's letters count.
+ * Manages one process's loopback connections to the other servers, and applies partitions and
+ * delays to them. Each connection begins with the run's token, so that other programs' messages are
+ * ignored.
  */
-final class Links implements Reactor.Post, Closeable {
+final class Links implements Reactor.Transport, Closeable {
   private static final int MOST_WAITING = 10_000;
   private static final int MOST_BYTES = 16 << 20;
 
@@ -30,19 +31,19 @@ final class Links implements Reactor.Post, Closeable {
   private final byte[] token;
   private final Link[] links;
 
-  /** The way to one server; a thread of its own waits for a slow one. */
+  /** The connection to one server. It has its own thread, so a slow server delays no other. */
   private static final class Link {
     private final BlockingQueue<Waiting> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
     private volatile int port;
     private volatile boolean cut;
     private volatile long delayNanos;
 
-    // For the writing thread alone.
+    // Used only by the writing thread.
     private @Nullable DataOutputStream out;
     private int connectedTo;
   }
 
-  private record Waiting(Envelope letter, long dueNanos) {}
+  private record Waiting(Envelope envelope, long dueNanos) {}
 
   /** Opens a port on which the others can connect, if they know the run's token. */
   Links(int servers, String token) throws IOException {
@@ -56,7 +57,7 @@ final class Links implements Reactor.Post, Closeable {
     return socket.getLocalPort();
   }
 
-  /** Begins to carry letters to and from a reactor. */
+  /** Starts carrying messages to and from a reactor. */
   void open(Reactor here) {
     inBackground("accept", () -> accept(here));
     for (Link link : links) {
@@ -78,13 +79,13 @@ final class Links implements Reactor.Post, Closeable {
     links[node].delayNanos = TimeUnit.MICROSECONDS.toNanos(delayMicros);
   }
 
-  // ---- letters that leave ----
+  // ---- outgoing messages ----
 
   @Override
-  public void send(int to, Envelope letter) {
+  public void send(int to, Envelope envelope) {
     Link link = links[to];
-    // If a server is far too slow, the letters to it are lost here, as in any network.
-    link.waiting.offer(new Waiting(letter, System.nanoTime() + link.delayNanos));
+    // If a server is far too slow, its queue fills and messages are lost, as in any network.
+    link.waiting.offer(new Waiting(envelope, System.nanoTime() + link.delayNanos));
   }
 
   private void write(Link link, Reactor here) {
@@ -96,9 +97,9 @@ final class Links implements Reactor.Post, Closeable {
           TimeUnit.NANOSECONDS.sleep(left);
         }
         if (link.cut) {
-          here.lost(next.letter, Why.PARTITION);
-        } else if (!isSent(link, Envelope.FORM.bytes(next.letter))) {
-          here.lost(next.letter, Why.DEAD);
+          here.lost(next.envelope, Why.PARTITION);
+        } else if (!isSent(link, Envelope.CODEC.bytes(next.envelope))) {
+          here.lost(next.envelope, Why.DEAD);
         }
       }
     } catch (InterruptedException e) {
@@ -106,8 +107,8 @@ final class Links implements Reactor.Post, Closeable {
     }
   }
 
-  /** Tries again with a new connection if the old one leads to a process that is gone. */
-  private boolean isSent(Link link, byte[] letter) {
+  /** Sends a message, reconnecting once if the old connection leads to a process that is gone. */
+  private boolean isSent(Link link, byte[] envelope) {
     boolean fresh = false;
     while (link.port != 0 && !fresh) {
       try {
@@ -116,8 +117,8 @@ final class Links implements Reactor.Post, Closeable {
           fresh = true;
           out = connect(link);
         }
-        out.writeInt(letter.length);
-        out.write(letter);
+        out.writeInt(envelope.length);
+        out.write(envelope);
         out.flush();
         return true;
       } catch (IOException e) {
@@ -145,14 +146,14 @@ final class Links implements Reactor.Post, Closeable {
         link.out.close();
       }
     } catch (IOException e) {
-      // It was broken, which is why it is closed.
+      // The connection was already broken, which is why it is being closed.
     }
     link.out = null;
   }
 
-  // ---- letters that arrive ----
+  // ---- incoming messages ----
 
-  /** From now on nobody can connect. */
+  /** Stops accepting connections. */
   @Override
   public void close() throws IOException {
     socket.close();
@@ -164,7 +165,7 @@ final class Links implements Reactor.Post, Closeable {
         Socket caller = socket.accept();
         inBackground("receive", () -> receive(caller, here));
       } catch (IOException e) {
-        // One caller more or less: it will try again.
+        // The caller will try again.
       }
     }
   }
@@ -181,10 +182,10 @@ final class Links implements Reactor.Post, Closeable {
         if (length < 0 || length > MOST_BYTES) {
           return;
         }
-        here.receive(Envelope.FORM.of(in.readNBytes(length)));
+        here.receive(Envelope.CODEC.of(in.readNBytes(length)));
       }
     } catch (IOException e) {
-      // The other process is gone, or cut a letter short: its server will call again.
+      // The other process is gone, or truncated a message. Its server will retry.
     }
   }
 }

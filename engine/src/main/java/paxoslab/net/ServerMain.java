@@ -15,24 +15,24 @@ import paxoslab.host.Effect;
 import paxoslab.solution.Solution;
 
 /**
- * The program of one server's process. Its standard input brings the launcher's words, one a line,
- * and its standard output answers them. It ends with its input, so that it can't outlive its
+ * The main class of a server's process. It reads the launcher's commands from standard input, one
+ * per line, and replies on standard output. It exits when its input ends, so it can't outlive its
  * launcher, however that ended.
  */
 public final class ServerMain {
-  /** The time for which a request waits for the student's client. */
-  private static final long PATIENCE_MILLIS = 5_000;
+  /** How long an HTTP request waits for the student's client. */
+  private static final long REQUEST_TIMEOUT_MILLIS = 5_000;
 
   private ServerMain() {}
 
   /**
-   * Serves until its input ends, or the student's code breaks.
+   * Serves until its input ends, or the student's code fails.
    *
-   * @param arguments the file for its turns, which tells what it is and may hold turns of an
-   *     earlier process; the time at which the run began; the port for HTTP
+   * @param arguments the turn file, which identifies the server and may hold turns of an earlier
+   *     process; the time at which the run began; the HTTP port
    */
   public static void main(String[] arguments) {
-    // As in the launcher, which may play the same turns again, and for clients of HTTP.
+    // The same locale as in the launcher, which may replay these turns, and for HTTP clients.
     Locale.setDefault(Locale.ROOT);
     PrintStream answers = stream(FileDescriptor.out);
     // Ctrl-C in the launcher's terminal reaches this process too, but the launcher decides.
@@ -60,37 +60,40 @@ public final class ServerMain {
   }
 
   private static void serve(
-      Path turns, long begun, int port, BufferedReader words, PrintStream answers)
+      Path turns, long begun, int port, BufferedReader commands, PrintStream answers)
       throws IOException {
     Solution solution = RunFolder.readSolution(turns.resolveSibling("."));
     TurnFile file = TurnFile.resume(turns, TurnFile.MOST_BYTES);
     TurnFile.Reader before = new TurnFile.Reader(turns);
     Incarnation life = before.life;
-    Links links = new Links(life.servers(), words.readLine());
+    Links links = new Links(life.servers(), commands.readLine());
     Reactor reactor =
         new Reactor(solution, life, file::write, () -> (System.nanoTime() - begun) / 1000, links);
-    if (!reactor.remember(before).same()) {
+    if (!reactor.restore(before).same()) {
       throw new IOException("it did something else when its past was replayed");
     }
     links.open(reactor);
-    int http = HttpApi.open(reactor, life.store(), port, PATIENCE_MILLIS);
+    int http = HttpApi.open(reactor, life.store(), port, REQUEST_TIMEOUT_MILLIS);
     answers.println(ServerProcess.UP + http + " " + links.port());
-    Links.inBackground("launcher", () -> listen(words, links, answers));
+    Links.inBackground("launcher", () -> listen(commands, links, answers));
     Effect.Fault fault = reactor.run();
     String where = fault.where() == null ? "" : " (" + fault.where() + ")";
     answers.println(ServerProcess.BROKE + fault.text() + where);
   }
 
-  /** Each line tells how to reach one server: its index, port, whether it is cut off, its delay. */
-  private static void listen(BufferedReader words, Links links, PrintStream answers) {
+  /**
+   * Reads link commands, one per line: a server's index, its port, whether it is cut off, its
+   * delay.
+   */
+  private static void listen(BufferedReader commands, Links links, PrintStream answers) {
     try {
-      for (String line = words.readLine(); line != null; line = words.readLine()) {
-        String[] word = line.split(" ");
+      for (String line = commands.readLine(); line != null; line = commands.readLine()) {
+        String[] fields = line.split(" ");
         links.set(
-            Integer.parseInt(word[0]),
-            Integer.parseInt(word[1]),
-            Boolean.parseBoolean(word[2]),
-            Long.parseLong(word[3]));
+            Integer.parseInt(fields[0]),
+            Integer.parseInt(fields[1]),
+            Boolean.parseBoolean(fields[2]),
+            Long.parseLong(fields[3]));
         answers.println("done");
       }
     } catch (IOException e) {

@@ -17,7 +17,7 @@ import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.diagnose.Names;
 import paxoslab.diagnose.Reachability;
-import paxoslab.diagnose.paxos.BallotAttempt.Asked;
+import paxoslab.diagnose.paxos.BallotAttempt.Exchange;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
@@ -25,46 +25,47 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * The peers' attempts to have one instance decided and known, as far as a trace shows them.
+ * Collects from a trace the peers' attempts to decide one instance and spread the decision.
  *
- * <p>Why nothing came of it often shows in requests that nobody answered, or that were sent again
- * and again. The checks' {@link paxoslab.check.ballots.BallotBook} would grow too large with those.
+ * <p>The reason for a lack of progress often shows in unanswered or repeated requests. The
+ * invariant checks' {@link paxoslab.check.ballots.BallotBook} would grow too large if it kept
+ * those.
  */
 public final class InstanceLog {
   final int seq;
   final int peers;
 
-  /** By peer: the first start of this instance. */
+  /** Each peer's first start call for this instance. */
   final Map<Integer, TraceEvent.Call> starts = new TreeMap<>();
 
   /** In the order of their first requests. */
   final List<BallotAttempt> attempts = new ArrayList<>();
 
-  final List<Send> tellings = new ArrayList<>();
+  final List<Send> chooseRequests = new ArrayList<>();
 
-  /** By peer: its first CHOSEN. */
+  /** Each peer's first CHOSEN status. */
   final Map<Integer, TraceEvent.Result> chosen = new LinkedHashMap<>();
 
   final RunIndex run;
   final Reachability network;
   private final Set<Integer> settled = new HashSet<>();
 
-  /** The peers that the lesson plays: they owe no decision. */
-  private final Set<Integer> played = new HashSet<>();
+  /** The peers that the test scripts, which aren't expected to decide. */
+  private final Set<Integer> scripted = new HashSet<>();
 
   private final Map<List<Integer>, BallotAttempt> byBallot = new HashMap<>();
 
-  /** By peer: the event at which it came back and knew of no start any more. */
+  /** The event at which each peer last restarted, forgetting its start calls. */
   private final Map<Integer, Integer> restarts = new HashMap<>();
 
   private final long now;
   private final IntFunction<String> names;
 
   /**
-   * The peers' attempts for an instance.
+   * Collects the attempts for one instance.
    *
    * @param now virtual time, in microseconds; the last event may be long ago
-   * @param names of the peers
+   * @param names maps a peer's index to its name
    */
   public InstanceLog(
       List<TraceEvent> events, int seq, int peers, long now, IntFunction<String> names) {
@@ -80,7 +81,7 @@ public final class InstanceLog {
   private void see(TraceEvent event) {
     network.see(event);
     if (TraceEvent.PLAYED.equals(event.at())) {
-      played.add(event.peer());
+      scripted.add(event.peer());
     }
     if (event instanceof TraceEvent.Call call) {
       if (call.op().equals("start") && call.seq() == seq && !call.isStores()) {
@@ -102,7 +103,10 @@ public final class InstanceLog {
     }
   }
 
-  /** The application starts the instance again, and the peer may have to learn the decision. */
+  /**
+   * Resets a restarted peer: the application calls start again, and the peer may have to relearn
+   * the decision.
+   */
   private void crashed(int peer, int back) {
     restarts.put(peer, back);
     byBallot.keySet().removeIf(key -> key.get(0) == peer);
@@ -114,7 +118,7 @@ public final class InstanceLog {
   private void sent(Send send) {
     int ballot = Messages.ballot(send.msg());
     if (send.msg() instanceof ChooseArgs) {
-      tellings.add(send);
+      chooseRequests.add(send);
     } else if (ballot >= 0) {
       boolean first = send.msg() instanceof PrepareArgs;
       List<Integer> key = List.of(send.from(), ballot);
@@ -124,7 +128,7 @@ public final class InstanceLog {
         attempts.add(attempt);
         byBallot.put(key, attempt);
       }
-      attempt.ask(Asked.of(send, run));
+      attempt.ask(Exchange.of(send, run));
     }
   }
 
@@ -136,7 +140,7 @@ public final class InstanceLog {
     return phase.yes().size() >= majority();
   }
 
-  /** A proposer's attempts since it last came back from a crash, which ended those before. */
+  /** A proposer's attempts since its last restart; the crash ended the earlier ones. */
   List<BallotAttempt> attemptsOf(int proposer) {
     int back = restarts.getOrDefault(proposer, TraceEvent.NONE);
     return attempts.stream()
@@ -144,7 +148,7 @@ public final class InstanceLog {
         .toList();
   }
 
-  /** Words that limit a statement to the rounds of {@link #attemptsOf}; "" if those are all. */
+  /** Returns a phrase that limits a statement to {@link #attemptsOf}, or "" without a restart. */
   String sinceRestart(int peer) {
     return restarts.containsKey(peer) ? " since it restarted" : "";
   }
@@ -152,36 +156,37 @@ public final class InstanceLog {
   /** Live peers that don't know the decision. */
   List<Integer> behind() {
     return IntStream.range(0, peers)
-        .filter(peer -> !network.isDead(peer) && !settled.contains(peer) && !played.contains(peer))
+        .filter(
+            peer -> !network.isDead(peer) && !settled.contains(peer) && !scripted.contains(peer))
         .boxed()
         .toList();
   }
 
-  /** True if a peer of the student's lives and may reach a majority. */
+  /** True if the peer runs the student's code, is alive, and can reach a majority. */
   boolean isAble(int peer) {
-    return !network.isDead(peer) && !played.contains(peer) && network.reached(peer) >= majority();
+    return !network.isDead(peer) && !scripted.contains(peer) && network.reached(peer) >= majority();
   }
 
-  /** The promises and acceptances that an acceptor gave before it refused. */
-  Stream<Asked> yesBefore(Asked refusal) {
+  /** The promises and acceptances that an acceptor gave before this rejection. */
+  Stream<Exchange> yesBefore(Exchange rejection) {
     return attempts.stream()
         .flatMap(attempt -> Stream.of(attempt.prepare, attempt.accept))
         .flatMap(phase -> phase.asked.stream())
-        .filter(one -> one.send().to() == refusal.send().to())
-        // A duplicate may get another reply than the one that its sender heard.
+        .filter(one -> one.send().to() == rejection.send().to())
+        // A duplicate may get a different reply from the one that its sender received.
         .flatMap(
             one ->
                 run.about(one.send(), TraceEvent.Reply.class)
-                    .map(reply -> new Asked(one.send(), reply, null)))
+                    .map(reply -> new Exchange(one.send(), reply, null)))
         .filter(one -> BallotAttempt.isYes(one.reply()))
-        .filter(one -> one.answeredAt() < refusal.answeredAt());
+        .filter(one -> one.answeredAt() < rejection.answeredAt());
   }
 
   String name(int peer) {
     return names.apply(peer);
   }
 
-  /** Such as {@code p0, p1 and p4}. */
+  /** Returns a list such as {@code p0, p1 and p4}. */
   String names(Collection<Integer> some) {
     return Names.listed(some.stream().map(this::name).toList());
   }

@@ -26,9 +26,9 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 
-/** The servers that keep rejecting a client's requests, or that leave them unanswered. */
+/** Looks for servers that keep rejecting a stalled operation's requests, or that don't reply. */
 final class ServerReplies {
-  /** A server may still be working on so many requests when the run ends. */
+  /** The number of requests that a correct server may still be handling when the run ends. */
   private static final int MOST_PENDING = 2;
 
   private final StalledOperation operation;
@@ -36,16 +36,16 @@ final class ServerReplies {
   private final Map<Integer, Send> requests = new HashMap<>();
   private final Set<Integer> asked = new HashSet<>();
 
-  /** By server, its latest refusal. */
-  private final Map<Integer, Reply> refusals = new TreeMap<>();
+  /** Each server's latest rejection. */
+  private final Map<Integer, Reply> rejections = new TreeMap<>();
 
-  /** By server, the calls that it has received since it last replied or crashed, by rpc. */
+  /** The requests that each server has received since it last replied or crashed, by RPC id. */
   private final Map<Integer, Map<Integer, Deliver>> pending = new TreeMap<>();
 
-  /** By id, the replies to the client that are no refusals, such as whom it should ask. */
-  private final TreeMap<Integer, Reply> otherAnswers = new TreeMap<>();
+  /** The replies to the client that are not rejections, such as redirections, by event id. */
+  private final TreeMap<Integer, Reply> otherReplies = new TreeMap<>();
 
-  /** By server, the number of its refusals. */
+  /** The number of rejections from each server. */
   private final Map<Integer, Integer> counts = new HashMap<>();
 
   private @Nullable Reply first;
@@ -56,15 +56,17 @@ final class ServerReplies {
     operation.sinceTheCall(TraceEvent.class).forEach(this::see);
   }
 
-  /** While one server keeps the client waiting, the others may be right to reject it. */
+  /**
+   * A silent server takes precedence, because the others may then be right to reject the client.
+   */
   Optional<Diagnosis> diagnosis() {
     boolean ignored = pending.values().stream().anyMatch(calls -> calls.size() > MOST_PENDING);
-    return isStillRefused() && !ignored ? rejected() : unanswered();
+    return isStillRejected() && !ignored ? rejected() : unanswered();
   }
 
   /**
-   * The server that has left the most requests unanswered, and still gets them. One that is cut off
-   * from a majority is right to wait.
+   * Diagnoses the server with the most unanswered requests that still receives them. A server that
+   * is cut off from a majority is right to wait.
    */
   private Optional<Diagnosis> unanswered() {
     return pending.values().stream()
@@ -97,8 +99,8 @@ final class ServerReplies {
   }
 
   private boolean hasReplied(int server) {
-    return refusals.containsKey(server)
-        || otherAnswers.values().stream().anyMatch(reply -> reply.from() == server);
+    return rejections.containsKey(server)
+        || otherReplies.values().stream().anyMatch(reply -> reply.from() == server);
   }
 
   private boolean isRecent(TraceEvent event) {
@@ -106,8 +108,8 @@ final class ServerReplies {
   }
 
   /** Rejections that ended in the first half of the wait don't explain it. */
-  private boolean isStillRefused() {
-    return count(refusals.keySet()) > 1 && refusals.values().stream().anyMatch(this::isRecent);
+  private boolean isStillRejected() {
+    return count(rejections.keySet()) > 1 && rejections.values().stream().anyMatch(this::isRecent);
   }
 
   private int count(Collection<Integer> servers) {
@@ -131,11 +133,11 @@ final class ServerReplies {
     } else if (event instanceof Reply reply && requests.containsKey(reply.rpc())) {
       pending.remove(reply.from());
       if (LastAttempts.rejects(reply)) {
-        refusals.put(reply.from(), reply);
+        rejections.put(reply.from(), reply);
         first = first == null ? reply : first;
         counts.merge(reply.from(), 1, Integer::sum);
       } else {
-        otherAnswers.put(reply.id(), reply);
+        otherReplies.put(reply.id(), reply);
       }
     }
   }
@@ -143,18 +145,18 @@ final class ServerReplies {
   private Optional<Diagnosis> rejected() {
     Comparator<Reply> studentsLast =
         Comparator.comparing(ServerReplies::isStudents).thenComparing(Reply::id);
-    Reply last = Collections.max(refusals.values(), studentsLast);
+    Reply last = Collections.max(rejections.values(), studentsLast);
     Send refused = Objects.requireNonNull(requests.get(last.rpc()));
-    Stream<Reply> told =
-        otherAnswers.headMap(refused.id(), false).descendingMap().values().stream().limit(1);
-    Stream<TraceEvent> proof = Stream.concat(Stream.of(call, refused, last), told);
+    Stream<Reply> lastOtherReply =
+        otherReplies.headMap(refused.id(), false).descendingMap().values().stream().limit(1);
+    Stream<TraceEvent> proof = Stream.concat(Stream.of(call, refused, last), lastOtherReply);
     boolean asksNoOther =
         !operation.isOfPartB()
-            && otherAnswers.isEmpty()
+            && otherReplies.isEmpty()
             && asked.size() < operation.header.peers()
-            && refusals.keySet().containsAll(asked);
+            && rejections.keySet().containsAll(asked);
     List<Integer> servers =
-        refusals.values().stream()
+        rejections.values().stream()
             .filter(latest -> asksNoOther || latest.equals(last) || isRecent(latest))
             .map(Reply::from)
             .toList();

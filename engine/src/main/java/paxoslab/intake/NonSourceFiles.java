@@ -3,8 +3,8 @@ package paxoslab.intake;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Explains why a file that isn't Java source doesn't count, by its name. */
-final class NoSource {
+/** Explains from its name why a file that isn't Java source is skipped. */
+final class NonSourceFiles {
   private static final Pattern BUILD_FILE =
       Pattern.compile(
           "pom\\.xml|(build|settings)\\.gradle(\\.kts)?|gradle\\.properties|gradlew(\\.bat)?"
@@ -12,9 +12,9 @@ final class NoSource {
   private static final Pattern ARCHIVE =
       Pattern.compile(".*\\.(zip|jar|war|tar|tgz|gz|bz2|xz|zst|7z|rar)", Pattern.DOTALL);
 
-  private NoSource() {}
+  private NonSourceFiles() {}
 
-  /** True for the name of an archive, even of a form that the lab can't open. */
+  /** True for the name of an archive, even in an unsupported format. */
   static boolean isArchive(String path) {
     return ARCHIVE.matcher(path.toLowerCase(Locale.ROOT)).matches();
   }
