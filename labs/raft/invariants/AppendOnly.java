@@ -1,7 +1,6 @@
 package raft.invariants;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
@@ -11,6 +10,9 @@ import raft.api.VoteArgs;
 
 /** A server whose messages of one term give an entry of its log two terms. */
 final class AppendOnly {
+  /** An index in a server's log, within one term and between two crashes. */
+  private record Slot(String server, int life, int term, int index) {}
+
   private AppendOnly() {}
 
   static Law law() {
@@ -25,10 +27,11 @@ final class AppendOnly {
                 stays(stands(now, LogLaws.end(vote)), lives, vote.term(), LogLaws.end(vote)))
         .sendsNew(
             EntriesArgs.class,
-            (now, args) ->
-                RaftLaws.piece(args)
-                    .places()
-                    .forEach(place -> stays(leads(now, place), lives, args.term(), place)))
+            (now, args) -> {
+              for (Place place : RaftLaws.piece(args).places()) {
+                stays(leads(now, place), lives, args.term(), place);
+              }
+            })
         // A candidate that crashes before it wins may have lost its last entries and its term.
         .restarts(now -> lives.merge(now.node(), 1, Integer::sum));
   }
@@ -47,7 +50,7 @@ final class AppendOnly {
 
   private static void stays(Moment now, Map<String, Integer> lives, int term, Place place) {
     now.mustStay(
-        List.of(now.node(), lives.getOrDefault(now.node(), 0), term, place.index()),
+        new Slot(now.node(), lives.getOrDefault(now.node(), 0), term, place.index()),
         place,
         "{p} reported two terms for one entry of its log: first {old}, then {new}.");
   }

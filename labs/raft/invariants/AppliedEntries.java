@@ -29,6 +29,8 @@ final class AppliedEntries {
     }
   }
 
+  private record Operation(int clientId, int opId) {}
+
   /** The first difference between a server's text and its log. */
   private sealed interface Difference {}
 
@@ -155,7 +157,8 @@ final class AppliedEntries {
 
   /** Finds the first word of a server's text that doesn't come from its log; null if all do. */
   private @Nullable Difference compare(String node, WriteArgs write, String text) {
-    Map<List<Integer>, Place> done = new HashMap<>();
+    Map<Operation, Place> done = new HashMap<>();
+    Operation answered = new Operation(write.clientId(), write.opId());
     @Nullable Difference longer = null;
     int at = 0;
     for (Place place : log(node)) {
@@ -164,7 +167,7 @@ final class AppliedEntries {
         break;
       }
       Place earlier = done.putIfAbsent(operation(entry), place);
-      Place own = done.get(RaftLaws.operation(write));
+      Place own = done.get(answered);
       if (earlier != null && !entry.word().isEmpty() && hasAt(text, entry.word(), at)) {
         return new Twice(earlier, place);
       } else if (earlier == null && !hasAt(text, entry.word(), at)) {
@@ -187,7 +190,7 @@ final class AppliedEntries {
   }
 
   /** Another entry that the server had at this index, and with which the text goes on. */
-  private Optional<Place> other(String node, Place place, String text, Set<List<Integer>> done) {
+  private Optional<Place> other(String node, Place place, String text, Set<Operation> done) {
     return entries.at(place.index()).stream()
         .filter(its -> !its.equals(place) && logs.hasSeen(node, its))
         .filter(
@@ -197,8 +200,8 @@ final class AppliedEntries {
         .findFirst();
   }
 
-  private static List<Integer> operation(Entry entry) {
-    return List.of(entry.clientId(), entry.opId());
+  private static Operation operation(Entry entry) {
+    return new Operation(entry.clientId(), entry.opId());
   }
 
   private void countedTwice(Moment now, Twice its) {
@@ -255,7 +258,7 @@ final class AppliedEntries {
 
   /** A server answers for an entry that no majority has: has it applied that entry itself? */
   private void answeredAlone(Moment now, Place own, String text) {
-    Set<List<Integer>> done = new HashSet<>();
+    Set<Operation> done = new HashSet<>();
     String its =
         logs.upTo(own).stream()
             .map(entries::find)

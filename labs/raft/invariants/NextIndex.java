@@ -14,10 +14,12 @@ final class NextIndex {
   /** A refusal, and the index of the entry that the follower lacked. */
   private record Refusal(int previous, Moment since) {}
 
+  private record Follower(String leader, int term, String name) {}
+
   private NextIndex() {}
 
   static Law law() {
-    Map<List<Object>, List<Refusal>> refusals = new HashMap<>();
+    Map<Follower, List<Refusal>> refusals = new HashMap<>();
     // By follower: why the latest request to it can't succeed.
     Map<String, Runnable> negative = new TreeMap<>();
     return Law.of(
@@ -36,7 +38,7 @@ final class NextIndex {
         .receivesAnswer(
             EntriesArgs.class,
             (now, args, reply) -> {
-              List<Object> follower = List.of(now.node(), args.term(), now.other());
+              Follower follower = new Follower(now.node(), args.term(), now.other());
               if (reply.ok() || reply.term() != args.term()) {
                 refusals.remove(follower);
                 return;

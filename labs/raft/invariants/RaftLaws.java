@@ -83,8 +83,8 @@ public final class RaftLaws {
 
   /** The part of the leader's log that a message shows. */
   public static Piece<List<Integer>> piece(EntriesArgs args) {
-    List<Integer> terms = new ArrayList<>();
-    List<List<Integer>> operations = new ArrayList<>();
+    List<Integer> terms = new ArrayList<>(args.entries().size());
+    List<List<Integer>> operations = new ArrayList<>(args.entries().size());
     for (Entry entry : args.entries()) {
       terms.add(entry.term());
       operations.add(List.of(entry.clientId(), entry.opId()));

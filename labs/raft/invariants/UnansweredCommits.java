@@ -38,10 +38,12 @@ final class UnansweredCommits {
     }
   }
 
+  private record Operation(String server, int clientId, int opId) {}
+
   private record Missed(Open request, Moment announced, Moment retry) {}
 
   /** By server and operation, the latest request: a client may ask all servers at once. */
-  private final Map<List<Object>, Open> open = new LinkedHashMap<>();
+  private final Map<Operation, Open> open = new LinkedHashMap<>();
 
   private int inARow;
   private @Nullable Missed latest;
@@ -58,24 +60,23 @@ final class UnansweredCommits {
   }
 
   private void receives(Moment now, WriteArgs write) {
-    List<Integer> operation = RaftLaws.operation(write);
     for (Open before : List.copyOf(open.values())) {
       if (before.announced != null
           && now.millisSince(before.announced) > LONG
-          && RaftLaws.operation(before.write).equals(operation)) {
+          && RaftLaws.operation(before.write).equals(RaftLaws.operation(write))) {
         inARow++;
         latest = new Missed(before, before.announced, now);
         open.values().remove(before);
       }
     }
-    open.put(List.of(now.node(), operation), new Open(write, now));
+    open.put(new Operation(now.node(), write.clientId(), write.opId()), new Open(write, now));
   }
 
   private void sends(Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
       index++;
-      Open its = open.get(List.of(now.node(), List.of(entry.clientId(), entry.opId())));
+      Open its = open.get(new Operation(now.node(), entry.clientId(), entry.opId()));
       if (its != null && its.index == 0) {
         its.index = index;
         its.term = args.term();
@@ -91,7 +92,7 @@ final class UnansweredCommits {
   }
 
   private void answers(Moment now, WriteArgs write) {
-    Open its = open.remove(List.of(now.node(), RaftLaws.operation(write)));
+    Open its = open.remove(new Operation(now.node(), write.clientId(), write.opId()));
     if (its != null && its.index > 0) {
       inARow = 0;
     }

@@ -2,7 +2,6 @@ package raft.invariants;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -20,13 +19,19 @@ final class WaitingWords {
   /** So many words in a row are a habit. */
   private static final int HABIT = 15;
 
-  private record Wait(String command, Moment got, Moment sent) {}
+  private record Wait(String word, Moment got, Moment sent) {
+    String command() {
+      return Commands.write(word);
+    }
+  }
+
+  private record Operation(String server, int clientId, int opId) {}
 
   /** By server and operation: when its request arrived, until the server sends its entry. */
-  private final Map<List<Object>, Moment> unsent = new HashMap<>();
+  private final Map<Operation, Moment> unsent = new HashMap<>();
 
   /** The same keys, for the entries that were sent. A retry of those makes no new entry wait. */
-  private final Set<List<Object>> sent = new HashSet<>();
+  private final Set<Operation> sent = new HashSet<>();
 
   private int inARow;
   private @Nullable Wait latest;
@@ -39,17 +44,23 @@ final class WaitingWords {
     return law.receives(
             WriteArgs.class,
             (now, write) ->
-                all.unsent.put(List.of(now.node(), write.clientId(), write.opId()), now))
-        .sends(EntriesArgs.class, (now, args) -> args.entries().forEach(its -> all.sends(now, its)))
+                all.unsent.put(new Operation(now.node(), write.clientId(), write.opId()), now))
+        .sends(EntriesArgs.class, all::sends)
         .stalls(all::stalled);
   }
 
+  private void sends(Moment now, EntriesArgs args) {
+    for (Entry entry : args.entries()) {
+      sends(now, entry);
+    }
+  }
+
   private void sends(Moment now, Entry entry) {
-    List<Object> operation = List.of(now.node(), entry.clientId(), entry.opId());
+    Operation operation = new Operation(now.node(), entry.clientId(), entry.opId());
     Moment got = unsent.remove(operation);
     if (sent.add(operation) && got != null) {
       inARow = now.millisSince(got) > LONG ? inARow + 1 : 0;
-      latest = new Wait(Commands.write(entry.word()), got, now);
+      latest = new Wait(entry.word(), got, now);
     }
   }
 

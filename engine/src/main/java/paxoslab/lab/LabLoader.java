@@ -25,6 +25,7 @@ import paxoslab.solution.CompileCache;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionRole;
+import paxoslab.solution.bytecode.RecordMethods;
 import paxoslab.wire.Words;
 
 /** Compiles the folder of a lab, and refuses a declaration that the engine can't play. */
@@ -137,9 +138,13 @@ final class LabLoader {
     return CompileCache.classes(
         kept.resolve("compiled-lab-" + folder.getFileName()),
         CompileCache.harness() + " " + digest,
-        () ->
-            CompileCache.shared(
-                () -> digest, () -> HarnessCompiler.compile(shown, folders, sources)));
+        () -> CompileCache.shared(() -> digest, () -> build(shown, folders, sources)));
+  }
+
+  private static Map<String, byte[]> build(String shown, List<Path> folders, List<Path> sources) {
+    Map<String, byte[]> classes = HarnessCompiler.compile(shown, folders, sources);
+    classes.replaceAll((name, bytes) -> RecordMethods.writtenOut(bytes));
+    return classes;
   }
 
   static List<Path> sources(Path folder) {

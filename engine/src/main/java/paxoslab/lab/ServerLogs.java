@@ -202,7 +202,8 @@ public final class ServerLogs<O> {
         && !its.equals(counted.get(now.node()))) {
       held.remove(now.node()); // From now on it may delete entries that aren't committed.
     }
-    for (Place place : piece.places().subList(1, piece.terms().size() + 1)) {
+    for (int i = 0; i < piece.terms().size(); i++) {
+      Place place = new Place(piece.previous().index() + i + 1, piece.terms().get(i));
       sees(now, place);
       // A client may be answered before the message that brought these entries is.
       got(now.node()).putIfAbsent(place, now);
@@ -253,12 +254,17 @@ public final class ServerLogs<O> {
     Held its = held.get(now.node());
     if (its != null && its.how().equals(SENT)) {
       int term = its.leaderTerm();
-      entriesOf(operation).keySet().stream()
-          .filter(place -> place.index() <= onMajority(now, term))
-          .filter(place -> at(term, place.index()).filter(place::equals).isPresent())
-          .min(Comparator.comparingInt(Place::index))
-          .filter(place -> place.index() > acknowledged.upTo(term, now.majority()))
-          .ifPresent(place -> counted.put(now.node(), new Held(term, place, COUNTED, now)));
+      Place first = null;
+      for (Place place : entriesOf(operation).keySet()) {
+        if (place.index() <= onMajority(now, term)
+            && place.equals(at(term, place.index()).orElse(null))
+            && (first == null || place.index() < first.index())) {
+          first = place;
+        }
+      }
+      if (first != null && first.index() > acknowledged.upTo(term, now.majority())) {
+        counted.put(now.node(), new Held(term, first, COUNTED, now));
+      }
     }
   }
 
@@ -324,9 +330,13 @@ public final class ServerLogs<O> {
 
   /** True if a majority has acknowledged this entry, or may have done so. */
   public boolean isOnMajority(Moment now, Place place) {
-    return ends.keySet().stream()
-        .filter(term -> onMajority(now, term) >= place.index())
-        .anyMatch(term -> at(term, place.index()).orElse(place).equals(place));
+    for (int term : ends.keySet()) {
+      if (onMajority(now, term) >= place.index()
+          && at(term, place.index()).orElse(place).equals(place)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** The entries of a client's operation, which may be in several logs, and when each was sent. */
@@ -369,10 +379,14 @@ public final class ServerLogs<O> {
 
   /** The last entry that is committed, as {@link #committed} counts them. */
   public Place lastCommitted(Moment now) {
-    return ends.keySet().stream()
-        .flatMap(term -> ownOnMajority(now, term).stream())
-        .max(Comparator.comparingInt(Place::index))
-        .orElse(new Place(0, 0));
+    Place last = null;
+    for (int term : ends.keySet()) {
+      Place own = ownOnMajority(now, term).orElse(null);
+      if (own != null && (last == null || own.index() > last.index())) {
+        last = own;
+      }
+    }
+    return last == null ? new Place(0, 0) : last;
   }
 
   /** A leader's log up to the last entry that it has sent; empty if messages show only a part. */

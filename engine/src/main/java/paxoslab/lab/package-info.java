@@ -5,7 +5,7 @@
  * messages reach the engine in neutral form, so that no other package needs a class of it.
  *
  * <p>Imports {@code check}, {@code check.restart}, {@code config}, {@code history}, {@code intake},
- * {@code rules}, {@code solution}, {@code trace}, {@code wire}.
+ * {@code rules}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * InstalledLab counter = Labs.find("counter", root);

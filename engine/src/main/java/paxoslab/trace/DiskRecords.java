@@ -119,7 +119,10 @@ public final class DiskRecords {
         found.add(its);
       } else {
         for (int i = 0; i < its.fields().size(); i++) {
-          collect(its.fields().get(i).value(), type, found);
+          Value part = its.fields().get(i).value();
+          if (part instanceof Value.Struct || part instanceof Value.Sequence) {
+            collect(part, type, found);
+          }
         }
       }
     }

@@ -25,7 +25,11 @@ public record Trace(
 
   /** The number of events without log lines, which must not influence any limit or search. */
   public int length() {
-    return (int) events.stream().filter(event -> !(event instanceof TraceEvent.Log)).count();
+    int length = 0;
+    for (int i = 0; i < events.size(); i++) {
+      length += events.get(i) instanceof TraceEvent.Log ? 0 : 1;
+    }
+    return length;
   }
 
   /** The first finding that is not advice: it made the run fail. Empty if the run passed. */

@@ -23,6 +23,9 @@ public final class Encoder {
   private static final AtomicReferenceArray<@Nullable WeakReference<String>> COPIES =
       new AtomicReferenceArray<>(64);
 
+  /** As {@link Value#letters}, of the parts that are encoded so far. */
+  private long letters;
+
   private Encoder() {}
 
   /** A value that cannot cross the network; the message says which, and what to use. */
@@ -76,8 +79,9 @@ public final class Encoder {
 
   /** Encodes any value; null becomes {@link Value.Nil}. */
   public static Value encode(Object object) {
-    Value value = encode(object, 0);
-    requireShort(value.letters(), "a value");
+    Encoder encoder = new Encoder();
+    Value value = encoder.encode(object, 0);
+    requireShort(encoder.letters, "a value");
     return value;
   }
 
@@ -133,11 +137,12 @@ public final class Encoder {
     return copy;
   }
 
-  private static Value encode(@Nullable Object object, int nesting) {
+  private Value encode(@Nullable Object object, int nesting) {
     if (nesting > MOST_NESTING) {
       throw new UnencodableException(
           "a value nested more than " + MOST_NESTING + " levels deep", "");
     }
+    letters += object instanceof String text ? Math.max(1, text.length()) : 1;
     if (object == null) {
       return new Value.Nil();
     } else if (object instanceof String s) {
@@ -150,7 +155,9 @@ public final class Encoder {
       return struct(r, nesting);
     } else if (object instanceof List<?> list) {
       List<Value> items = new ArrayList<>(list.size());
-      list.forEach(item -> items.add(encode(item, nesting + 1)));
+      for (Object item : list) {
+        items.add(encode(item, nesting + 1));
+      }
       return new Value.Sequence(items);
     }
     throw new UnencodableException(
@@ -173,22 +180,11 @@ public final class Encoder {
         || o instanceof Byte;
   }
 
-  private static Value struct(Record record, int nesting) {
+  private Value struct(Record record, int nesting) {
     RecordClass type = RecordClass.of(record.getClass());
     Value.Field[] fields = new Value.Field[type.names.length];
     for (int i = 0; i < fields.length; i++) {
-      String name = type.names[i];
-      Object part;
-      try {
-        part = type.get(record, i);
-      } catch (ReflectiveOperationException e) {
-        if (e.getCause() instanceof Error stopped) {
-          throw stopped; // The host ends a peer's code by an error, wherever it is.
-        }
-        throw new UnsendableException(
-            "component " + name + " of " + record.getClass().getName() + " can't be read: " + e);
-      }
-      fields[i] = new Value.Field(name, encode(part, nesting + 1));
+      fields[i] = new Value.Field(type.names[i], encode(type.part(record, i), nesting + 1));
     }
     return new Value.Struct(record.getClass().getName(), List.of(fields));
   }

@@ -2,13 +2,16 @@ package paxoslab.wire;
 
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Takes records of any class apart, and makes them: reflection finds the way once a class. */
+/**
+ * Takes records of any class apart, and makes them. It reads the fields, as a record's {@code
+ * equals} does: to call accessors, the JVM would generate a class for each one, in each peer.
+ */
 public final class RecordClass {
   private static final ClassValue<RecordClass> ALL =
       new ClassValue<>() {
@@ -19,7 +22,7 @@ public final class RecordClass {
       };
 
   final String[] names;
-  private final Method[] accessors;
+  private final Field[] fields;
   private final Constructor<?> constructor;
   private final boolean fixed;
 
@@ -27,23 +30,34 @@ public final class RecordClass {
     List<RecordComponent> components = List.of(type.getRecordComponents());
     Class<?>[] types = components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
     names = components.stream().map(RecordComponent::getName).toArray(String[]::new);
-    accessors = components.stream().map(RecordComponent::getAccessor).toArray(Method[]::new);
+    fields = new Field[names.length];
     fixed = Stream.of(types).allMatch(RecordClass::isFixed);
     try {
       constructor = type.getDeclaredConstructor(types);
-    } catch (NoSuchMethodException e) {
-      throw new IllegalStateException("every record has this constructor", e);
+      for (int i = 0; i < fields.length; i++) {
+        fields[i] = type.getDeclaredField(names[i]);
+        fields[i].setAccessible(true);
+      }
+    } catch (NoSuchMethodException | NoSuchFieldException e) {
+      throw new IllegalStateException("every record has this constructor and these fields", e);
     }
     constructor.setAccessible(true);
-    Stream.of(accessors).forEach(accessor -> accessor.setAccessible(true));
   }
 
   public static RecordClass of(Class<?> type) {
     return ALL.get(type);
   }
 
-  public @Nullable Object get(Object record, int component) throws ReflectiveOperationException {
-    return accessors[component].invoke(record);
+  public @Nullable Object get(Object record, int component) throws IllegalAccessException {
+    return fields[component].get(record);
+  }
+
+  @Nullable Object part(Object record, int component) {
+    try {
+      return get(record, component);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("the field was made accessible", e);
+    }
   }
 
   public Object make(@Nullable Object... components) throws ReflectiveOperationException {
@@ -52,16 +66,12 @@ public final class RecordClass {
 
   /** True if no component of a record can change. */
   boolean isFixed(Record record) {
-    try {
-      for (int i = 0; i < accessors.length && !fixed; i++) {
-        if (!Encoder.isFixed(get(record, i))) {
-          return false;
-        }
+    for (int i = 0; i < fields.length && !fixed; i++) {
+      if (!Encoder.isFixed(part(record, i))) {
+        return false;
       }
-      return true;
-    } catch (ReflectiveOperationException e) {
-      return false; // A student's accessor threw; the encoder reports that.
     }
+    return true;
   }
 
   /** True for texts, numbers and the like. */

@@ -124,7 +124,7 @@ public sealed interface Value {
     public long letters() {
       long letters = 1;
       for (int i = 0; i < fields.size(); i++) {
-        letters += fields.get(i).value().letters();
+        letters += lettersOf(fields.get(i).value());
       }
       return letters;
     }
@@ -182,7 +182,7 @@ public sealed interface Value {
     public long letters() {
       long letters = 1;
       for (int i = 0; i < items.size(); i++) {
-        letters += items.get(i).letters();
+        letters += lettersOf(items.get(i));
       }
       return letters;
     }
@@ -219,6 +219,11 @@ public sealed interface Value {
     public String toString() {
       return "null";
     }
+  }
+
+  /** Most parts are numbers, and a call through the interface costs more than this test. */
+  private static long lettersOf(Value part) {
+    return part instanceof Scalar ? 1 : part.letters();
   }
 
   private static boolean same(List<?> one, List<?> other) {

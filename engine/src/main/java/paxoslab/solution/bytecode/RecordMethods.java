@@ -1,0 +1,145 @@
+package paxoslab.solution.bytecode;
+
+import java.util.Objects;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.GeneratorAdapter;
+import org.objectweb.asm.commons.Method;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.RecordComponentNode;
+
+/**
+ * Replaces a record's implicit {@code equals} and {@code hashCode} by ordinary code with the same
+ * results. Javac implements them with method handles, which are slow to link and, without the
+ * optimizing JIT, slow to run. Invariants compare messages and look up keys at every event.
+ */
+public final class RecordMethods {
+  private static final String BOOTSTRAP = "java/lang/runtime/ObjectMethods";
+  private static final Type OBJECTS = Type.getType(Objects.class);
+
+  private final ClassNode record;
+  private final Type type;
+
+  private RecordMethods(ClassNode record) {
+    this.record = record;
+    this.type = Type.getObjectType(record.name);
+  }
+
+  /** The class file with those methods written out; the same array for any other class. */
+  public static byte[] writtenOut(byte[] classFile) {
+    ClassReader reader = new ClassReader(classFile);
+    if (!"java/lang/Record".equals(reader.getSuperName())) {
+      return classFile;
+    }
+    ClassNode node = new ClassNode();
+    reader.accept(node, 0);
+    if (node.recordComponents == null) {
+      return classFile;
+    }
+    node.methods.replaceAll(new RecordMethods(node)::writtenOut);
+    ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+    node.accept(writer);
+    return writer.toByteArray();
+  }
+
+  private MethodNode writtenOut(MethodNode method) {
+    if (!isImplicit(method) || method.name.equals("toString")) {
+      return method;
+    }
+    MethodNode plain = new MethodNode(method.access, method.name, method.desc, null, null);
+    GeneratorAdapter code = new GeneratorAdapter(plain, plain.access, plain.name, plain.desc);
+    if (method.name.equals("equals")) {
+      writeEquals(code);
+    } else {
+      writeHashCode(code);
+    }
+    return plain;
+  }
+
+  private static boolean isImplicit(MethodNode method) {
+    for (AbstractInsnNode insn : method.instructions) {
+      if (insn instanceof InvokeDynamicInsnNode call && call.bsm.getOwner().equals(BOOTSTRAP)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private void writeEquals(GeneratorAdapter code) {
+    Label differs = new Label();
+    code.loadArg(0);
+    code.instanceOf(type);
+    code.ifZCmp(GeneratorAdapter.EQ, differs);
+    for (RecordComponentNode component : record.recordComponents) {
+      Type its = Type.getType(component.descriptor);
+      code.loadThis();
+      code.getField(type, component.name, its);
+      code.loadArg(0);
+      code.checkCast(type);
+      code.getField(type, component.name, its);
+      jumpIfDifferent(code, its, differs);
+    }
+    code.push(true);
+    code.returnValue();
+    code.mark(differs);
+    Object[] locals = {record.name, Type.getInternalName(Object.class)};
+    code.visitFrame(Opcodes.F_NEW, locals.length, locals, 0, new Object[0]);
+    code.push(false);
+    code.returnValue();
+  }
+
+  private static void jumpIfDifferent(GeneratorAdapter code, Type compared, Label target) {
+    switch (compared.getSort()) {
+      case Type.OBJECT, Type.ARRAY -> {
+        code.invokeStatic(OBJECTS, Method.getMethod("boolean equals(Object, Object)"));
+        code.ifZCmp(GeneratorAdapter.EQ, target);
+      }
+      case Type.FLOAT, Type.DOUBLE -> {
+        // As in a record, NaN equals itself, and the two zeros differ.
+        Type[] both = {compared, compared};
+        code.invokeStatic(owner(compared), new Method("compare", Type.INT_TYPE, both));
+        code.ifZCmp(GeneratorAdapter.NE, target);
+      }
+      default -> code.ifCmp(compared, GeneratorAdapter.NE, target);
+    }
+  }
+
+  /** The JDK's formula, so that hash tables keep their order. */
+  private void writeHashCode(GeneratorAdapter code) {
+    code.push(0);
+    for (RecordComponentNode component : record.recordComponents) {
+      Type its = Type.getType(component.descriptor);
+      Type owner = owner(its);
+      Type[] argument = {owner.equals(OBJECTS) ? Type.getType(Object.class) : its};
+      code.push(31);
+      code.math(GeneratorAdapter.MUL, Type.INT_TYPE);
+      code.loadThis();
+      code.getField(type, component.name, its);
+      code.invokeStatic(owner, new Method("hashCode", Type.INT_TYPE, argument));
+      code.math(GeneratorAdapter.ADD, Type.INT_TYPE);
+    }
+    code.returnValue();
+  }
+
+  /** The class whose static methods hash and compare values of a type. */
+  private static Type owner(Type value) {
+    return Type.getType(
+        switch (value.getSort()) {
+          case Type.BOOLEAN -> Boolean.class;
+          case Type.CHAR -> Character.class;
+          case Type.BYTE -> Byte.class;
+          case Type.SHORT -> Short.class;
+          case Type.INT -> Integer.class;
+          case Type.LONG -> Long.class;
+          case Type.FLOAT -> Float.class;
+          case Type.DOUBLE -> Double.class;
+          default -> Objects.class;
+        });
+  }
+}
