@@ -33,6 +33,7 @@ final class KvLaws {
             "Each put and append has its own opId, which stays the same in every retry.")
         .from("kv handout §3")
         .asks("When must {p} use a new opId, and when the same one?")
+        .shows("opId")
         .sends(
             Operation.class,
             (now, asked) -> {

@@ -21,6 +21,7 @@ final class AppendOnly {
         .from("Raft, figure 3, Leader Append-Only")
         .asks(
             "Does an entry's term change when {p} becomes the leader, and how does {p} find the prevLogTerm of a prevLogIndex?")
+        .shows("prevLogIndex", "prevLogTerm")
         .sends(
             VoteArgs.class,
             (now, vote) ->

@@ -254,6 +254,7 @@ final class ElectionLaws {
         .from("Raft, figure 2, AppendEntries step 2 and Candidates rule 3")
         .asks(
             "Which conditions make {p} reject AppendEntries, and can one of them hold for its leader and prevLogIndex 0?")
+        .shows("prevLogIndex")
         .sends(
             VoteArgs.class, (now, own) -> stood.putIfAbsent(List.of(now.node(), own.term()), now))
         .answers(

@@ -73,7 +73,8 @@ final class MajorityFirst {
       Place place = logs.at(args.term(), index).orElse(new Place(index, args.term()));
       Moment early =
           now.asks(
-              "What made {p} raise leaderCommit, and which entries had each server acknowledged by then?");
+                  "What made {p} raise leaderCommit, and which entries had each server acknowledged by then?")
+              .shows("leaderCommit");
       Moment sent =
           logs.at(args.term(), index).isPresent()
               ? logs.evidence(args.term(), index).get(0)

@@ -39,6 +39,7 @@ final class UnseenEntries {
             "has-previous", "A server rejects AppendEntries if its log lacks the previous entry.")
         .from("Raft, figure 2, AppendEntries step 2")
         .asks("Does {p} compare prevLogIndex and prevLogTerm with its log in every case?")
+        .shows("prevLogIndex", "prevLogTerm")
         .sends(
             VoteArgs.class, (now, vote) -> stood.putIfAbsent(List.of(now.node(), vote.term()), now))
         .sendsNew(EntriesArgs.class, this::shows)
@@ -125,6 +126,7 @@ final class UnseenEntries {
             "A candidate's vote request carries the index and the term of its last log entry.")
         .from("Raft, figure 2, RequestVote")
         .asks("Where does {p} take lastLogIndex and lastLogTerm from, and what is in its log?")
+        .shows("lastLogIndex", "lastLogTerm")
         // A leader may have entries that it has sent nobody; one vote is as much as that needs
         // here.
         .receivesAnswer(
@@ -179,6 +181,7 @@ final class UnseenEntries {
       claim
           .asks(
               "At which indexes does {p} store the entries of a request, and how does it compute lastLogIndex from its log?")
+          .shows("lastLogIndex")
           .breaks(sentence + (copies(now).isEmpty() ? saved.sentence() : ""), proof);
     } else if (proof.isEmpty()) {
       culprit(now).breaksByItself(sentence);

@@ -82,6 +82,7 @@ public final class Law {
   final List<Consumer<Moment>> restarts = new ArrayList<>();
   final List<Consumer<Moment>> stalls = new ArrayList<>();
   final List<Function<String, Optional<RejectionContext>>> contexts = new ArrayList<>();
+  final List<String> shown = new ArrayList<>();
   private RuleEntry rule;
 
   /** The name of a lab that continues this one; "" for this one. */
@@ -114,6 +115,12 @@ public final class Law {
   /** Adds a question that leads a student on; {@code {p}} is the node that broke the law. */
   public Law asks(String question) {
     return with(rule.severity(), rule.source(), question);
+  }
+
+  /** Names the message fields whose values the diagram of a violation should show. */
+  public Law shows(String... fields) {
+    shown.addAll(List.of(fields));
+    return this;
   }
 
   private Law with(Severity severity, String source, String question) {

@@ -45,11 +45,17 @@ record LawViolations(Header header, RunIndex index) {
             .map(event -> event instanceof DeliverReply ? request(event) : event)
             .orElse(shows);
     String line = line(cause);
-    return () -> adapted(told.shownBy(evidence, line).marking(evidence), deed, others);
+    return () -> adapted(told.shownBy(evidence, line).marking(evidence), law, deed, others);
   }
 
-  private Finding adapted(Finding finding, Moment deed, List<Moment> others) {
-    Finding adapted = TextOnlyFindings.adapt(finding, header, index);
+  private Finding adapted(Finding finding, Law law, Moment deed, List<Moment> others) {
+    Finding parsed = TextOnlyFindings.adapt(finding, header, index);
+    List<String> fields =
+        Stream.of(parsed.facts().fields(), law.shown, deed.shown)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    Finding adapted = parsed.with(parsed.facts().withFields(fields));
     return Stream.concat(Stream.of(deed), others.stream())
         .flatMap(moment -> Stream.ofNullable(moment.bug))
         .findFirst()

@@ -44,6 +44,9 @@ public final class Moment {
   /** Replaces the law's id as the key for grouping, if this moment is part of a proof. */
   @Nullable String bug;
 
+  /** Added to the fields that the law shows, if this moment violates it. */
+  List<String> shown = List.of();
+
   Moment(Law law, At at) {
     this.law = law;
     this.at = at;
@@ -143,6 +146,13 @@ public final class Moment {
     return named;
   }
 
+  /** This moment with further fields for the diagram, as in {@link Law#shows}. */
+  public Moment shows(String... fields) {
+    Moment showing = copy();
+    showing.shown = List.of(fields);
+    return showing;
+  }
+
   private Moment copy() {
     Moment same = new Moment(law, at);
     same.step = step;
@@ -151,6 +161,7 @@ public final class Moment {
     same.clue = clue;
     same.question = question;
     same.bug = bug;
+    same.shown = shown;
     return same;
   }
 

@@ -44,6 +44,10 @@ public record Facts(
     return new Facts(key, nodes, named, right, fields, logIndex, waited, countsVotes, duplicate);
   }
 
+  public Facts withFields(List<String> names) {
+    return new Facts(key, nodes, values, expected, names, logIndex, waited, countsVotes, duplicate);
+  }
+
   public Facts withWaited(long micros) {
     return new Facts(
         key, nodes, values, expected, fields, logIndex, micros, countsVotes, duplicate);

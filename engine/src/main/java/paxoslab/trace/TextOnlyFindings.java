@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding.Kind;
@@ -74,8 +73,6 @@ public final class TextOnlyFindings {
     String text = finding.text();
     String steps = finding.steps().stream().map(Step::text).collect(Collectors.joining(". "));
     String proof = headline + ". " + steps;
-    String question = Cause.question(finding.ruleInWords(), finding.cause());
-    Stream<String> asked = all(FIELD, 1, question).stream().filter(it -> !it.matches("[a-z]+"));
     return new Facts(
         key(finding),
         IntStream.range(0, header.nodes().size())
@@ -86,7 +83,7 @@ public final class TextOnlyFindings {
         all(EXPECTED, 1, text).stream()
             .flatMap(right -> Stream.of(right.split(" or " + OUTSIDE)))
             .toList(),
-        Stream.concat(all(FIELD, 1, proof).stream(), asked).distinct().toList(),
+        all(FIELD, 1, proof).stream().distinct().toList(),
         finding.blamed().flatMap(step -> last(ENTRY, step.text())).orElse(0),
         waited(text),
         VOTES.matcher(headline).find(),
