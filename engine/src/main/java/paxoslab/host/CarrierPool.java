@@ -29,6 +29,7 @@ public final class CarrierPool implements AutoCloseable {
   /** One for all pools, because they share the heap. */
   private static volatile byte @Nullable [] reserve;
 
+  private final int jobs;
   private final Console console = new Console();
   private volatile @Nullable TurnBreakpoint breakpoint;
   private volatile boolean filled;
@@ -46,6 +47,26 @@ public final class CarrierPool implements AutoCloseable {
   private int abandoned;
   private int named;
   private boolean closed;
+
+  public CarrierPool() {
+    this(1);
+  }
+
+  private CarrierPool(int jobs) {
+    this.jobs = jobs;
+  }
+
+  /**
+   * The pool of one of several parallel jobs. Its runs have lower limits on threads, memory and CPU
+   * time, so one that fails must be repeated alone.
+   */
+  public static CarrierPool oneOf(int jobs) {
+    return new CarrierPool(jobs);
+  }
+
+  int jobs() {
+    return jobs;
+  }
 
   /** Work for an idle carrier. */
   interface Job {
@@ -133,6 +154,11 @@ public final class CarrierPool implements AutoCloseable {
    */
   long mostBytes() {
     return runsThatFilled < RUNS_WITH_ALL_MEMORY ? HeapWatch.MOST_BYTES : HeapWatch.MOST_BYTES / 5;
+  }
+
+  /** True once a run has filled the memory, or has left a stuck task behind. */
+  public boolean wasOverloaded() {
+    return filled || runsThatFilled > 0 || abandoned() > 0;
   }
 
   /** If peers have filled the memory, frees the reserve for the lab. */
@@ -225,6 +251,9 @@ public final class CarrierPool implements AutoCloseable {
         Thread.currentThread().interrupt();
         return;
       }
+    }
+    if (filled && jobs > 1) {
+      FullCollection.run(); // The next run is another pool's; see setMemoryAside.
     }
   }
 }

@@ -17,7 +17,7 @@ final class HeapWatch {
 
   private final long mostBytes;
   private final String tooMuch;
-  private final long usedBefore = used();
+  private final long usedBefore;
   private long turn = -1;
   private long usedBeforeTurn;
   private volatile @Nullable String excess;
@@ -27,8 +27,11 @@ final class HeapWatch {
    *
    * @param mostBytes what the peers may keep; a fifth of it while no time passes, so that a loop
    *     that keeps on taking memory ends early
+   * @param alone false if other runs share the heap. Then the limit applies to all together, so
+   *     that the memory which they release can't hide what this one takes
    */
-  HeapWatch(long mostBytes) {
+  HeapWatch(long mostBytes, boolean alone) {
+    this.usedBefore = alone ? used() : 0;
     this.mostBytes = mostBytes;
     this.tooMuch = Limits.tooMuchMemory(mostBytes);
   }

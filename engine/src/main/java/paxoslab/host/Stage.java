@@ -29,6 +29,9 @@ public final class Stage {
    */
   private static final int MOST_CARRIERS = 10_000;
 
+  /** The same for all parallel runs together; a run that needs more is repeated alone. */
+  private static final int MOST_PARALLEL_CARRIERS = 4_000;
+
   /**
    * The limit for a run that has just begun, and how much it rises with each turn: to start a
    * thousand instances takes a thousand turns. A thread costs a millisecond, so a run whose first
@@ -74,7 +77,12 @@ public final class Stage {
   private volatile boolean lost;
 
   public Stage(CarrierPool pool) {
-    this(pool, new Watchdog(), LOOK_EVERY_NANOS, MOST_CARRIERS, pool.mostBytes());
+    this(
+        pool,
+        pool.jobs() == 1 ? new Watchdog() : Watchdog.ofParallelRun(),
+        LOOK_EVERY_NANOS,
+        pool.jobs() == 1 ? MOST_CARRIERS : MOST_PARALLEL_CARRIERS / pool.jobs(),
+        pool.mostBytes());
   }
 
   Stage(
@@ -82,7 +90,7 @@ public final class Stage {
     this.pool = pool;
     pool.endUnused();
     pool.setMemoryAside();
-    this.heap = new HeapWatch(mostBytes);
+    this.heap = new HeapWatch(mostBytes, pool.jobs() == 1);
     this.watchdog = watchdog;
     this.lookEveryNanos = lookEveryNanos;
     this.mostCarriers = mostCarriers;

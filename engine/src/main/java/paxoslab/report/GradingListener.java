@@ -9,6 +9,9 @@ public interface GradingListener {
 
   default void begins(LessonMethod lesson, int index, int of) {}
 
+  /** Parallel jobs have reached a test that has not begun yet. Called on their threads. */
+  default void reaches(LessonMethod lesson, int index, int of) {}
+
   /** A lesson was played; those events of its runs that were kept are still there. */
   default void ended(LessonResult result) {}
 }

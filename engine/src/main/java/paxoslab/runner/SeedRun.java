@@ -63,7 +63,7 @@ public record SeedRun(
 
   /** The same run without its events, which take memory and are in no report. */
   public SeedRun withoutEvents() {
-    return trace.events().isEmpty()
+    return trace.events().isEmpty() && trace.choices().isEmpty()
         ? this
         : with(new Trace(trace.header(), List.of(), List.of(), trace.findings()));
   }

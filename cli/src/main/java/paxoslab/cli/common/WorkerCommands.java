@@ -5,12 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.course.Submission;
 import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
+import paxoslab.host.Processors;
 import paxoslab.trace.OutputFolder;
 
 /** Starts workers as the launcher starts the lab: with the same Java, class path and options. */
@@ -32,8 +31,6 @@ public final class WorkerCommands implements WorkerLauncher {
           "java.base/java.util=ALL-UNNAMED",
           "--add-opens",
           "java.base/java.util.concurrent=ALL-UNNAMED");
-
-  private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
 
   private final Surroundings surroundings;
   private final WorkerHeaps memory;
@@ -88,31 +85,9 @@ public final class WorkerCommands implements WorkerLauncher {
    */
   private static List<Integer> processors(Surroundings surroundings) throws IOException {
     String wanted = surroundings.environment().getOrDefault("LAB_CPU", "");
-    Path status = Path.of("/proc/self/status");
     boolean tool =
         Stream.of(surroundings.environment().getOrDefault("PATH", "").split(":"))
             .anyMatch(folder -> Files.isExecutable(Path.of(folder, "taskset")));
-    if (wanted.equals("any") || !tool || !Files.isReadable(status)) {
-      return List.of();
-    }
-    return Files.readAllLines(status).stream()
-        .filter(line -> line.startsWith("Cpus_allowed_list:"))
-        .findFirst()
-        .map(line -> numbers(line.substring(line.indexOf(':') + 1).strip()))
-        .orElse(List.of());
-  }
-
-  /** All numbers of a list such as {@code 0-3,8}. */
-  public static List<Integer> numbers(String list) {
-    List<Integer> numbers = new ArrayList<>();
-    Matcher range = RANGE.matcher(list);
-    while (range.find()) {
-      int first = Integer.parseInt(range.group(1));
-      int last = range.group(2) == null ? first : Integer.parseInt(range.group(2));
-      for (int number = first; number <= last; number++) {
-        numbers.add(number);
-      }
-    }
-    return numbers;
+    return wanted.equals("any") || !tool ? List.of() : Processors.allowed();
   }
 }

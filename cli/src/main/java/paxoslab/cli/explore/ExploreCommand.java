@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
+import paxoslab.cli.common.JobsOption;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.LabVersion;
@@ -34,6 +35,7 @@ import paxoslab.explore.Search;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.Processors;
 import paxoslab.lab.InstalledLab;
 import paxoslab.report.CodeLines;
 import paxoslab.report.Grading;
@@ -48,6 +50,7 @@ import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 
@@ -100,7 +103,7 @@ public final class ExploreCommand extends LabCommand {
       names = "--lab",
       paramLabel = "LAB",
       description =
-          "Search this lab instead of part A, with random operations and faults. Combines only with --solution, --budget, --seed, --crashes and --hints.")
+          "Search this lab instead of part A, with random operations and faults. Combines only with --solution, --budget, --seed, --crashes, --jobs and --hints.")
   private @Nullable String lab;
 
   @Option(
@@ -154,13 +157,7 @@ public final class ExploreCommand extends LabCommand {
               + " a lab's tests never restart don't crash.")
   private boolean crashes;
 
-  @Option(
-      names = "--jobs",
-      paramLabel = "N",
-      converter = Numbers.Count.class,
-      description =
-          "How many random schedules to run in parallel; default: one for each processor.")
-  private int jobs = Runtime.getRuntime().availableProcessors();
+  @Mixin private JobsOption jobs = new JobsOption();
 
   @Option(names = "--hints", paramLabel = "LEVEL", description = LabCommand.HINTS)
   private @Nullable Hints hints;
@@ -254,8 +251,10 @@ public final class ExploreCommand extends LabCommand {
           "--exhaustive, --shard and --json are for Paxos; leave them out with --lab "
               + its.name());
     }
-    warnIfGiven("lab " + its.name(), "--peers", "--proposers", "--ballots", "--jobs");
+    warnIfGiven("lab " + its.name(), "--peers", "--proposers", "--ballots");
     Solution found = assignment.solution(solution, root());
+    int count = jobs.count();
+    Processors.pin(0);
     try (CarrierPool pool = new CarrierPool();
         Progress progress = progress()) {
       LessonRunner runner = new LessonRunner(found, pool);
@@ -263,7 +262,7 @@ public final class ExploreCommand extends LabCommand {
       SeedSearch search = new SeedSearch(runner, any);
       SearchBudget most = budget == null ? USUAL_OF_LAB : budget;
       Optional<LessonResult> failure =
-          search.firstFailure(seed, most.of(search::runs, Shard.WHOLE), progress);
+          search.firstFailure(seed, most.runs(), most.hasTimeLeft(), count, progress);
       progress.clear();
       if (failure.isEmpty()) {
         print(
@@ -335,7 +334,7 @@ public final class ExploreCommand extends LabCommand {
   private ExploreText some(Solution found, CarrierPool pool, Scope scope, Shard part)
       throws IOException {
     Schedules schedules = new Schedules(found, pool, scope);
-    Search search = new Search(schedules, jobs);
+    Search search = new Search(schedules, jobs.countOrAll());
     Coverage coverage = search.coverage();
     BooleanSupplier goesOn = (budget == null ? USUAL : budget).of(coverage::runs, part);
     PlayedRun failing;

@@ -89,7 +89,7 @@ public record ExtraSearch(
             ? AnyOperations.of(lab)
             : AnyOperations.withCrashes(lab.crashing(crashing));
     SeedSearch search = new SeedSearch(runner, any);
-    Optional<LessonResult> failure = search.firstFailure(1, goesOn, progress);
+    Optional<LessonResult> failure = search.firstFailure(1, Integer.MAX_VALUE, goesOn, 1, progress);
     if (failure.isEmpty()) {
       return passed(search::runs);
     }

@@ -14,9 +14,15 @@ record SearchBudget(int runs, Duration time) {
 
   /** True until a search that begins now, and counts its runs, has reached a limit. */
   BooleanSupplier of(LongSupplier played, Shard part) {
-    long begin = System.nanoTime();
+    BooleanSupplier hasTime = hasTimeLeft();
     int most = part.share(runs);
-    return () -> played.getAsLong() < most && System.nanoTime() - begin < time.toNanos();
+    return () -> played.getAsLong() < most && hasTime.getAsBoolean();
+  }
+
+  /** True until the time of a search that begins now is over. */
+  BooleanSupplier hasTimeLeft() {
+    long begin = System.nanoTime();
+    return () -> System.nanoTime() - begin < time.toNanos();
   }
 
   /** Reads {@code 5000}, {@code 30s}, {@code 2m} or {@code 1h}. */

@@ -12,6 +12,13 @@ final class SearchStatistics {
   private int stopped;
   private int back;
 
+  /** False if {@link #see} ignores this kind of event. */
+  static boolean counts(TraceEvent event) {
+    return event instanceof TraceEvent.Call
+        || event instanceof TraceEvent.Kill
+        || event instanceof TraceEvent.Restart;
+  }
+
   void see(TraceEvent event) {
     if (event instanceof TraceEvent.Call call && call.isStores()) {
       operations.merge(call.op(), 1, Integer::sum);

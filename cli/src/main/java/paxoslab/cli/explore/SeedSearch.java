@@ -3,12 +3,16 @@ package paxoslab.cli.explore;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import paxoslab.cli.common.Progress;
 import paxoslab.rules.LabRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
+import paxoslab.runner.RunPlan;
 import paxoslab.runner.SeedRun;
+import paxoslab.trace.TraceEvent;
 
 /** Plays a lesson with one seed after the other, until a run breaks a rule. */
 final class SeedSearch {
@@ -32,10 +36,17 @@ final class SeedSearch {
     return reached;
   }
 
-  /** The first run that breaks a rule, and the shortest that breaks it in the same way. */
-  Optional<LessonResult> firstFailure(long seed, BooleanSupplier goesOn, Progress progress) {
-    while (goesOn.getAsBoolean()) {
-      progress.now("%,d runs, no rule is violated".formatted(runs));
+  /**
+   * The first run that violates a rule, and the shortest that violates it in the same way.
+   *
+   * @param most the limit on the number of runs
+   * @param hasTime asked before each run, by one thread at a time
+   */
+  Optional<LessonResult> firstFailure(
+      long seed, int most, BooleanSupplier hasTime, int jobs, Progress progress) {
+    runner.useJobs(jobs, new Seeds(seed, most, hasTime, progress));
+    while (runs < most && (hasTime.getAsBoolean() || runner.hasRunAhead(lesson, seed + runs))) {
+      show(runs, progress);
       SeedRun run = runner.run(lesson, seed + runs++);
       run.trace().events().forEach(reached::see);
       // A history that is too concurrent to check says nothing about the solution.
@@ -47,5 +58,29 @@ final class SeedSearch {
       }
     }
     return Optional.empty();
+  }
+
+  private static void show(long runs, Progress progress) {
+    progress.now(() -> "%,d runs, no rule is violated".formatted(runs));
+  }
+
+  private record Seeds(long first, int most, BooleanSupplier hasTime, Progress progress)
+      implements RunPlan {
+    @Override
+    public Stream<Run> from(LessonMethod test, long seed) {
+      return LongStream.range(seed - first, most)
+          .takeWhile(any -> hasTime.getAsBoolean())
+          .mapToObj(index -> new Run(test, first + index, false));
+    }
+
+    @Override
+    public void begins(Run run) {
+      show(run.seed() - first, progress);
+    }
+
+    @Override
+    public boolean keeps(TraceEvent event) {
+      return SearchStatistics.counts(event);
+    }
   }
 }

@@ -72,7 +72,7 @@ class ExploreOptionsTest {
     course("{\"labs\": \"lock\", \"hints\": \"none\"}");
 
     assertThat(explore(ExitStatus.FAILED, search + " --peers 3 --jobs 2")).isEqualTo(none);
-    assertThat(lab.err()).contains("warning", "--peers, --jobs", "lab lock");
+    assertThat(lab.err()).contains("warning", "--peers", "lab lock").doesNotContain("--jobs");
   }
 
   @Test

@@ -23,6 +23,7 @@ import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.cli.common.WorkerCommands;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.host.Processors;
 import paxoslab.junit.Nightly;
 
 /** Whole gradings of small courses; only the one that is killed plays lessons. */
@@ -591,8 +592,8 @@ class GradeCommandTest {
 
   @Test
   void processorsAreCountedFromTheSystemsList() {
-    assertThat(WorkerCommands.numbers("0-2,5")).containsExactly(0, 1, 2, 5);
-    assertThat(WorkerCommands.numbers("7")).containsExactly(7);
+    assertThat(Processors.numbers("0-2,5")).containsExactly(0, 1, 2, 5);
+    assertThat(Processors.numbers("7")).containsExactly(7);
   }
 
   /** What is wrapped a second time by the terminal can't be read. */

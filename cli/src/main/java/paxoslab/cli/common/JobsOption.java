@@ -1,0 +1,30 @@
+package paxoslab.cli.common;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The option {@code --jobs} of the commands that simulate many runs. */
+public final class JobsOption {
+  /** Jobs share the garbage collector and the JIT, so more of them gain little. */
+  private static final int USUAL_MOST = 8;
+
+  @Option(
+      names = "--jobs",
+      paramLabel = "N",
+      converter = Numbers.Count.class,
+      defaultValue = "${sys:lab.jobs:-_NULL_}",
+      description =
+          "Use N processors; the results are the same for any N. Default: all, but at most "
+              + USUAL_MOST
+              + " for tests and labs.")
+  private @Nullable Integer jobs;
+
+  /** The number of jobs for tests, each of which loads its own copy of the solution. */
+  public int count() {
+    return jobs != null ? jobs : Math.min(USUAL_MOST, countOrAll());
+  }
+
+  public int countOrAll() {
+    return jobs != null ? jobs : Runtime.getRuntime().availableProcessors();
+  }
+}

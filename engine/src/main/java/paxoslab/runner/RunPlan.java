@@ -1,0 +1,57 @@
+package paxoslab.runner;
+
+import java.util.List;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.trace.TraceEvent;
+
+/** The runs that a {@link LessonRunner} will be asked for if all pass, so that jobs can do them. */
+public interface RunPlan {
+  /**
+   * One seed of one test.
+   *
+   * @param twice true if a short run must also be repeated, to see whether it is deterministic
+   */
+  record Run(LessonMethod test, long seed, boolean twice) {}
+
+  /** This run and all later ones, in order; empty if it is not in the plan. */
+  Stream<Run> from(LessonMethod test, long seed);
+
+  /** Called by a job when it begins a run; never by two at the same time. */
+  void begins(Run run);
+
+  /** True for the events of a passing run that the caller reads. Jobs drop the others. */
+  default boolean keeps(TraceEvent event) {
+    return false;
+  }
+
+  /**
+   * The plan of a grading.
+   *
+   * @param progress gets the index of the test that the jobs have reached
+   */
+  static RunPlan of(List<LessonMethod> tests, RunOptions options, IntConsumer progress) {
+    List<String> ids = tests.stream().map(LessonMethod::id).toList();
+    return new RunPlan() {
+      @Override
+      public Stream<Run> from(LessonMethod test, long seed) {
+        int index = ids.indexOf(test.id());
+        if (index < 0 || !options.seedsOf(test).contains(seed)) {
+          return Stream.empty();
+        }
+        return tests.stream().skip(index).flatMap(this::runs).dropWhile(run -> run.seed != seed);
+      }
+
+      private Stream<Run> runs(LessonMethod test) {
+        List<Long> seeds = options.seedsOf(test);
+        return IntStream.range(0, seeds.size()).mapToObj(i -> new Run(test, seeds.get(i), i == 0));
+      }
+
+      @Override
+      public void begins(Run run) {
+        progress.accept(ids.indexOf(run.test.id()));
+      }
+    };
+  }
+}
