@@ -5,6 +5,7 @@ import static paxoslab.graded.Durations.millis;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
+import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 import shards.api.ShardedStore;
 
@@ -47,5 +48,15 @@ class CrashLessons {
       store.client(1).ask(c -> c.get("a"));
       store.await();
     }
+  }
+
+  @Lesson(
+      id = "W19",
+      splitFrom = "W12",
+      points = 3,
+      seeds = 8,
+      title = "A majority recovers from random faults")
+  void swarm(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
+    Swarm.of(store).withCrashes().play();
   }
 }

@@ -133,7 +133,7 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Log log) {
       return who + " logs: " + Brief.oneLine(log.text());
     } else if (event instanceof TraceEvent.Note note) {
-      return Brief.oneLine(note.shown());
+      return (note.peer() == TraceEvent.NONE ? "" : who + " ") + Brief.oneLine(note.shown());
     }
     throw new IllegalArgumentException("no words for " + event);
   }

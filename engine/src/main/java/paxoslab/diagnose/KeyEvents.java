@@ -18,6 +18,7 @@ import paxoslab.trace.TraceEvent.Call;
 final class KeyEvents {
   static final int MOST_EVIDENCE = 12;
   private static final int MOST_CRASHES = 4;
+  private static final int MOST_DELAYS = 2;
 
   private KeyEvents() {}
 
@@ -26,7 +27,11 @@ final class KeyEvents {
    * meanwhile, in order.
    */
   static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
-    return Stream.concat(fitting(finding, evidence, most), crashes(finding, evidence, trace))
+    return Stream.of(
+            fitting(finding, evidence, most),
+            crashes(finding, evidence, trace),
+            delays(finding, evidence, trace))
+        .flatMap(events -> events)
         .flatMap(event -> Stream.concat(call(event, trace).stream(), Stream.of(event)))
         .distinct()
         .sorted(Comparator.comparingInt(TraceEvent::id))
@@ -86,6 +91,21 @@ final class KeyEvents {
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent> all = allCrashes(finding, evidence, trace);
     return all.stream().skip(Math.max(0, all.size() - (isOneStep(finding) ? 1 : MOST_CRASHES)));
+  }
+
+  /** The latest pauses and slow syncs amid the evidence, at its nodes. */
+  private static Stream<TraceEvent> delays(
+      Finding finding, List<TraceEvent> evidence, Trace trace) {
+    List<TraceEvent.Note> all =
+        RunIndex.all(trace.events(), TraceEvent.Note.class)
+            .filter(note -> note.peer() != TraceEvent.NONE && note.id() < finding.at())
+            .filter(note -> evidence.stream().anyMatch(one -> isLaterAtSameNode(note, one)))
+            .toList();
+    return all.stream().skip(Math.max(0, all.size() - MOST_DELAYS)).map(note -> note);
+  }
+
+  private static boolean isLaterAtSameNode(TraceEvent event, TraceEvent other) {
+    return event.peer() == other.peer() && event.id() > other.id();
   }
 
   private static List<TraceEvent> allCrashes(

@@ -289,6 +289,8 @@ final class Story {
       return faults.removeIf(any -> true);
     } else if (event instanceof TraceEvent.Deaf deaf) {
       return deaf.deaf() ? faults.add(deaf.peer()) : faults.remove(deaf.peer());
+    } else if (event instanceof TraceEvent.Note) {
+      return event.peer() != TraceEvent.NONE; // A pause or a slow sync.
     }
     return event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart;
   }

@@ -188,7 +188,7 @@ public final class Cluster extends LessonNetwork {
   }
 
   private void awaitDecided(int from, int to, int peers, Duration bound) {
-    for (int seq = from; seq < to; seq++) {
+    for (int seq = from; seq < to && !player.isSkipping(); seq++) {
       world().watch(seq);
     }
     supervisor.check();

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -102,6 +103,18 @@ public sealed class ServiceClient<C> permits Client {
     }
     if (arguments.size() == 1 && arguments.get(0) instanceof Value.Text text) {
       arguments.set(0, new Value.Text(soleText.apply(text.text())));
+    }
+    add(Invoke.of(0, method.getName(), arguments), answer -> {});
+  }
+
+  /** Will call a method with any arguments, whose texts a function makes from their positions. */
+  void askWithTexts(Method method, Random random, IntFunction<String> texts) {
+    List<Value> arguments = new ArrayList<>();
+    for (Class<?> wanted : method.getParameterTypes()) {
+      arguments.add(
+          wanted == String.class
+              ? new Value.Text(texts.apply(arguments.size()))
+              : anything(wanted, random));
     }
     add(Invoke.of(0, method.getName(), arguments), answer -> {});
   }

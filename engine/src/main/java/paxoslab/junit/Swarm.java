@@ -1,8 +1,11 @@
 package paxoslab.junit;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import paxoslab.junit.swarm.SwarmNetwork;
+import paxoslab.junit.swarm.SwarmRandom;
+import paxoslab.junit.swarm.SwarmRun;
+import paxoslab.junit.swarm.SwarmWorkload;
 
 /**
  * A randomized test that knows no protocol: {@code Swarm.of(service).withCrashes().play()}.
@@ -14,16 +17,6 @@ import java.util.stream.IntStream;
  * check the run.
  */
 public final class Swarm {
-  private static final int CYCLES = 3;
-  private static final int MOST_FAULTS_PER_CYCLE = 2;
-  private static final int LONGEST_FAULT_MILLIS = 2_000;
-
-  /** One fault in four is over before anybody's timeout. */
-  private static final int LONGEST_BRIEF_FAULT_MILLIS = 100;
-
-  /** The time in which servers that were away meet the others again. */
-  private static final Duration TO_REJOIN = Duration.ofMillis(700);
-
   private final LessonNetwork network;
   private final SwarmRandom random;
   private final SwarmWorkload workload;
@@ -82,33 +75,8 @@ public final class Swarm {
 
   /** Runs the test. Afterwards all servers are up, and the network is whole and reliable. */
   public void play() {
-    network.player.randomized();
-    SwarmFaults faults =
-        new SwarmFaults(network, groups, workload.clients(), crashing, random.fork());
-    workload.warmUp(random.fork());
-    for (int cycle = 1; cycle <= CYCLES; cycle++) {
-      faults.begin();
-      for (int left = random.from(0, MOST_FAULTS_PER_CYCLE); left > 0; left--) {
-        if (random.onceIn(2)) {
-          faults.healAll();
-        }
-        faults.inject(workload, random.fork());
-        workload.burst(random.fork());
-        int longest = random.onceIn(4) ? LONGEST_BRIEF_FAULT_MILLIS : LONGEST_FAULT_MILLIS;
-        network.run(Duration.ofMillis(random.from(0, longest)));
-      }
-      if (cycle == CYCLES || random.onceIn(3)) {
-        faults.reconnectClients();
-      }
-      List<Integer> healed = faults.healMajorities(random.fork());
-      List<String> names = healed.stream().map(network.supervisor::name).toList();
-      network.note("the faults end for " + String.join(" ", names) + ", which must make progress");
-      workload.demandProgress(healed, faults.connectedClients(), random.fork());
-      if (cycle == CYCLES || random.onceIn(3)) {
-        faults.healAll();
-        network.run(TO_REJOIN);
-      }
-    }
+    SwarmNetwork steps = new SwarmNetwork(network.world, network.supervisor, network.player);
+    new SwarmRun(steps, workload, groups, crashing, random).play();
   }
 
   private static List<Integer> servers(LessonNetwork network) {

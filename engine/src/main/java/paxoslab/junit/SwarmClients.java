@@ -1,8 +1,13 @@
 package paxoslab.junit;
 
 import java.lang.reflect.Method;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import paxoslab.junit.swarm.SwarmRandom;
+import paxoslab.junit.swarm.SwarmWorkload;
+import paxoslab.scenario.ScriptPlayer.Part;
 
 /** The clients of a {@link Swarm}: each seed draws which of them issue which operations. */
 final class SwarmClients implements SwarmWorkload {
@@ -10,6 +15,12 @@ final class SwarmClients implements SwarmWorkload {
   private static final int LONG_BURST = 30;
 
   private static final int SHORT_BURST = 4;
+
+  private static final int MOST_RIVALS = 4;
+  private static final int MOST_OPERATIONS_PER_RIVAL = 3;
+
+  /** The key for which clients compete. Random operations use it too. */
+  private static final String HOT_KEY = "a";
 
   private final Service<?> service;
   private final List<Integer> clients;
@@ -26,10 +37,11 @@ final class SwarmClients implements SwarmWorkload {
         random.allOrSubset(IntStream.range(first, first + service.clients()).boxed().toList());
     this.operations = random.allOrSubset(service.operations());
     this.longestBurst = random.onceIn(4) ? SHORT_BURST : LONG_BURST;
-    this.hasKeys =
-        service.operations().stream()
-            .map(Method::getParameterTypes)
-            .anyMatch(types -> types.length > 1 && types[0] == String.class);
+    this.hasKeys = service.operations().stream().anyMatch(SwarmClients::hasKeyAndValue);
+  }
+
+  private static boolean hasKeyAndValue(Method operation) {
+    return operation.getParameterCount() > 1 && operation.getParameterTypes()[0] == String.class;
   }
 
   @Override
@@ -64,10 +76,69 @@ final class SwarmClients implements SwarmWorkload {
   /** A key must recur, so that operations meet. Another text is new, or empty as an edge case. */
   private void request(int node, List<Method> some, SwarmRandom random) {
     ServiceClient<?> client = client(service, node);
-    client.askAnything(
-        some,
-        random.source(),
-        text -> hasKeys ? text : random.onceIn(6) ? "" : client.unique(text));
+    operation(
+        node,
+        () ->
+            client.askAnything(
+                some, random.source(), text -> hasKeys ? text : newText(client, text, random)));
+  }
+
+  private static String newText(ServiceClient<?> client, String prefix, SwarmRandom random) {
+    return random.onceIn(6) ? "" : client.unique(prefix);
+  }
+
+  /** Requests an operation on this key, if the lab has keys. Its other texts are new. */
+  private void request(int node, Method method, String key, SwarmRandom random) {
+    ServiceClient<?> client = client(service, node);
+    IntFunction<String> texts =
+        position -> hasKeys && position == 0 ? key : newText(client, "v", random);
+    operation(node, () -> client.askWithTexts(method, random.source(), texts));
+  }
+
+  private void operation(int node, Runnable request) {
+    service.player.part(Part.CLIENT, node, () -> service.player.part(Part.OPERATION, request));
+  }
+
+  @Override
+  public void compete(SwarmRandom random) {
+    int each = random.from(1, MOST_OPERATIONS_PER_RIVAL);
+    for (int node : random.some(clients, Math.min(MOST_RIVALS, clients.size()))) {
+      for (int asked = 0; asked < each; asked++) {
+        request(node, random.one(service.operations()), HOT_KEY, random);
+      }
+    }
+  }
+
+  @Override
+  public boolean isIdle() {
+    return service.clients.stream().allMatch(ServiceClient::isFree);
+  }
+
+  /** One client does it all, so the others' latest requests become old. */
+  @Override
+  public void fill(int count, List<Integer> servers, List<Integer> served, SwarmRandom random) {
+    int node = random.one(served);
+    List<Method> writes =
+        service.operations().stream().filter(one -> !hasKeys || hasKeyAndValue(one)).toList();
+    for (int asked = 0; asked < count; asked++) {
+      request(node, random.one(writes), "k" + asked, random);
+    }
+    await(service, served);
+  }
+
+  /** Operations with fewer arguments come first, so a read precedes the writes. */
+  @Override
+  public void revisit(List<Integer> servers, SwarmRandom random) {
+    service.await();
+    List<Method> all =
+        service.operations().stream()
+            .sorted(Comparator.comparingInt(Method::getParameterCount))
+            .toList();
+    for (String key : List.of(HOT_KEY, "k0")) {
+      int node = random.one(clients);
+      all.forEach(method -> request(node, method, key, random));
+    }
+    service.await();
   }
 
   @Override

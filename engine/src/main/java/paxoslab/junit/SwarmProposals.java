@@ -2,10 +2,16 @@ package paxoslab.junit;
 
 import java.util.List;
 import java.util.stream.IntStream;
+import paxoslab.junit.swarm.SwarmRandom;
+import paxoslab.junit.swarm.SwarmWorkload;
+import paxoslab.scenario.ScriptPlayer.Part;
 
 /** The applications of Paxos peers in a {@link Swarm}: each seed draws who proposes how much. */
 final class SwarmProposals implements SwarmWorkload {
   private static final int MOST_INSTANCES_PER_BURST = 3;
+
+  /** Few enough that a peer with one task for all instances decides them within the limit. */
+  private static final int INSTANCES_PER_BATCH = 20;
 
   private final Cluster cluster;
   private final List<Integer> peers;
@@ -17,6 +23,9 @@ final class SwarmProposals implements SwarmWorkload {
 
   private int end;
   private int values;
+
+  /** The instance at which the latest {@link #fill} began. */
+  private int filledFrom;
 
   SwarmProposals(Cluster cluster, SwarmRandom random) {
     this.cluster = cluster;
@@ -42,28 +51,70 @@ final class SwarmProposals implements SwarmWorkload {
     }
     for (int seq = first; seq < end; seq++) {
       for (int peer : random.subset(proposers)) {
-        start(peer, seq);
+        mayStart(peer, seq);
       }
     }
   }
 
   @Override
+  public void compete(SwarmRandom random) {
+    int seq = end++;
+    for (int peer : random.some(peers, random.from(Math.min(2, peers.size()), peers.size()))) {
+      mayStart(peer, seq);
+    }
+  }
+
+  @Override
+  public boolean isIdle() {
+    return first == end || cluster.world.knowledge().chosenCount(end - 1) == peers.size();
+  }
+
+  @Override
+  public void fill(int count, List<Integer> healed, List<Integer> clients, SwarmRandom random) {
+    int proposer = random.one(healed);
+    filledFrom = end;
+    while (end < filledFrom + count) {
+      end = Math.min(end + INSTANCES_PER_BATCH, filledFrom + count);
+      decideOpenInstances(List.of(proposer));
+    }
+  }
+
+  @Override
+  public void revisit(List<Integer> healed, SwarmRandom random) {
+    for (int seq : List.of(0, filledFrom - 1, random.from(filledFrom, end - 1))) {
+      healed.forEach(peer -> start(peer, seq));
+      awaitDecided(seq, healed);
+    }
+  }
+
+  @Override
   public void request(int node, SwarmRandom random) {
-    start(node, end++);
+    mayStart(node, end++);
   }
 
   /** A peer that missed a decision need not learn it until it starts the instance itself. */
   @Override
   public void demandProgress(List<Integer> healed, List<Integer> clients, SwarmRandom random) {
     end++;
+    decideOpenInstances(healed);
+  }
+
+  private void decideOpenInstances(List<Integer> healed) {
     for (int seq = first; seq < end; seq++) {
       for (int peer : healed) {
         start(peer, seq);
       }
     }
     for (; first < end; first++) {
-      cluster.awaitDecided(first, healed.size() + othersWhoKnow(first, healed));
+      awaitDecided(first, healed);
     }
+  }
+
+  private void awaitDecided(int seq, List<Integer> healed) {
+    cluster.player.part(
+        Part.INSTANCE,
+        seq,
+        () -> cluster.awaitDecided(seq, healed.size() + othersWhoKnow(seq, healed)));
   }
 
   private int othersWhoKnow(int seq, List<Integer> healed) {
@@ -75,7 +126,16 @@ final class SwarmProposals implements SwarmWorkload {
             .count();
   }
 
+  /** A proposal on which no wait depends, so a shrunk run may skip it alone. */
+  private void mayStart(int peer, int seq) {
+    cluster.player.part(Part.OPERATION, () -> start(peer, seq));
+  }
+
   private void start(int peer, int seq) {
-    cluster.peer(peer).start(seq, "v" + values++);
+    String value = "v" + values++;
+    // An application is paused with its peer.
+    if (!cluster.world.isPaused(peer)) {
+      cluster.player.part(Part.INSTANCE, seq, () -> cluster.peer(peer).start(seq, value));
+    }
   }
 }

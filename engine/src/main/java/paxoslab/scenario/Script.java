@@ -1,9 +1,13 @@
 package paxoslab.scenario;
 
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import paxoslab.scenario.ScriptPlayer.Part;
 import paxoslab.sim.Choices;
 
 /**
@@ -15,6 +19,11 @@ final class Script {
   private final Map<String, Integer> counts = new HashMap<>();
   private final List<String> taken = new ArrayList<>();
 
+  /** By kind: the keys of the parts so far, and whether each is skipped. */
+  private final Map<Part, Map<String, Boolean>> parts = new EnumMap<>(Part.class);
+
+  private boolean skipping;
+
   Script(Choices choices) {
     this.choices = choices;
   }
@@ -25,12 +34,45 @@ final class Script {
    * @param what the step, such as {@code start/0/1}; equal steps are numbered
    */
   boolean takes(String what) {
-    String step = what + '/' + (counts.merge(what, 1, Integer::sum) - 1);
-    if (choices.omits(step)) {
+    String step = what + '/' + next(what);
+    if (skipping || choices.omits(step)) {
       return false;
     }
     taken.add(Choices.OMIT + '/' + step);
     return true;
+  }
+
+  /** The number of earlier calls with this name. */
+  int next(String name) {
+    return counts.merge(name, 1, Integer::sum) - 1;
+  }
+
+  /** See {@link ScriptPlayer#part(Part, Object, Runnable)}. */
+  void part(Part kind, Object name, Runnable body) {
+    boolean outer = skipping;
+    if (!outer) {
+      String key = Choices.SKIP + '/' + kind.name().toLowerCase(Locale.ROOT) + '/' + name;
+      skipping =
+          parts
+              .computeIfAbsent(kind, any -> new LinkedHashMap<>())
+              .computeIfAbsent(key, choices::skips);
+    }
+    try {
+      body.run();
+    } finally {
+      skipping = outer;
+    }
+  }
+
+  boolean isSkipping() {
+    return skipping;
+  }
+
+  /** See {@link ScriptPlayer#parts}. */
+  List<List<String>> parts() {
+    return parts.values().stream()
+        .map(ofKind -> ofKind.keySet().stream().filter(key -> !ofKind.get(key)).toList())
+        .toList();
   }
 
   /** True if something is left out: then the lesson expects nothing but that no rule breaks. */

@@ -13,6 +13,15 @@ import paxoslab.wire.Encoder;
  * changes something catches up first.
  */
 public final class ScriptPlayer {
+  /** The kinds of part that a shrunk run may skip as a whole, the largest first. */
+  public enum Part {
+    CYCLE,
+    FAULT,
+    CLIENT,
+    INSTANCE,
+    OPERATION
+  }
+
   private final World world;
   private final Supervisor supervisor;
   private final Script script;
@@ -70,6 +79,31 @@ public final class ScriptPlayer {
   /** The choices that would have left out the steps taken so far. */
   public List<String> taken() {
     return script.taken();
+  }
+
+  /**
+   * Runs a part of a randomized test. If this run skips the part, the body still runs but takes no
+   * steps, so later random draws and the numbers of later steps don't change.
+   *
+   * @param name bodies with the same kind and name are skipped together
+   */
+  public void part(Part kind, Object name, Runnable body) {
+    script.part(kind, name, body);
+  }
+
+  /** Runs a part that is named by its number. */
+  public void part(Part kind, Runnable body) {
+    part(kind, script.next(kind.name()), body);
+  }
+
+  /** True within a part that this run skips. */
+  public boolean isSkipping() {
+    return script.isSkipping();
+  }
+
+  /** The choices that would have skipped the parts run so far: one list for each kind. */
+  public List<List<String>> parts() {
+    return script.parts();
   }
 
   /** Sets the network's channel; a wait that reaches its limit replaces a lossy one. */

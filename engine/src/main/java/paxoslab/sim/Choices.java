@@ -20,6 +20,12 @@ public final class Choices {
   public static final String OMIT = "omit";
 
   /**
+   * A part of a randomized test that a recorded run skips: {@code skip/client/4}. The rest is still
+   * a whole test, so the run is not {@linkplain #isPartial partial}.
+   */
+  public static final String SKIP = "skip";
+
+  /**
    * A message that a recorded run loses: {@code lost/0-1/PrepareArgs/1/5/0}. The value is the
    * virtual time that it was on its way, in microseconds plus one.
    */
@@ -101,6 +107,11 @@ public final class Choices {
     return new Choices(0, false, Map.copyOf(values), true);
   }
 
+  /** The choices that a recorded run was given, whether or not it has made them yet. */
+  public Map<String, Long> given() {
+    return Collections.unmodifiableMap(recorded);
+  }
+
   /** The choices so far that are not the default, in their order. */
   public List<Choice> made() {
     return Collections.unmodifiableList(made);
@@ -121,7 +132,7 @@ public final class Choices {
 
   /** True for a choice that another seed may make otherwise. */
   public static boolean isRandom(String key) {
-    return !leavesOut(key) && Shortcut.withKey(key).isEmpty();
+    return !leavesOut(key) && !key.startsWith(SKIP + '/') && Shortcut.withKey(key).isEmpty();
   }
 
   /**
@@ -135,6 +146,11 @@ public final class Choices {
   /** True if this step is left out. */
   public boolean omits(String step) {
     return partial && fromRecord(OMIT + '/' + step) != 0;
+  }
+
+  /** True if the part with this key, which begins with {@link #SKIP}, is skipped. */
+  public boolean skips(String key) {
+    return !draws && fromRecord(key) != 0;
   }
 
   /** The fate of this message that overrides the network's rules, if any. */
@@ -178,6 +194,11 @@ public final class Choices {
   /** True with this probability. */
   public boolean happens(String kind, Message about, double probability) {
     return probability > 0 && drawn(kind, about, u -> u < probability ? 1 : 0) != 0;
+  }
+
+  /** True if the condition holds; a recorded run takes the recorded answer instead. */
+  public boolean happensIf(String kind, Message about, boolean condition) {
+    return (condition || !draws) && happens(kind, about, 1);
   }
 
   /** A number of the range, both ends included, each as likely; or zero by default. */

@@ -10,6 +10,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.sim.Traffic.PendingStimulus;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
 /** The nodes' disks. Knows no protocol. */
@@ -21,6 +22,13 @@ final class Disks {
   private final List<DiskImage> disks;
   private final int[] crashes;
   private final int[] writes;
+  private final int[] slowSyncs;
+
+  /** By node: the time at which its latest sync ends. */
+  private final long[] busyUntil;
+
+  /** Zero while all syncs are fast. */
+  private long longestSyncMicros;
 
   /** The nodes that may crash soon after a write, how often, and for how long at most. */
   private IntPredicate crashing = nobody -> false;
@@ -34,6 +42,8 @@ final class Disks {
     this.disks = Stream.generate(DiskImage::new).limit(nodes).toList();
     this.crashes = new int[nodes];
     this.writes = new int[nodes];
+    this.slowSyncs = new int[nodes];
+    this.busyUntil = new long[nodes];
   }
 
   void write(int node, Effect.DiskWrite w, int cause) {
@@ -69,7 +79,33 @@ final class Disks {
     int event = world.journal.next();
     world.journal.write(node, s, cause);
     long upTo = disks.get(node).written();
-    world.traffic.schedule(SYNC_MICROS, new Agenda.DiskSynced(node, s.timer(), upTo, event));
+    long own = SYNC_MICROS + delay(node);
+    busyUntil[node] = Math.max(busyUntil[node], world.now() + own);
+    long micros = busyUntil[node] - world.now();
+    if (own > SYNC_MICROS) {
+      world.note(node, "has a slow disk: its sync takes " + VirtualTime.of(micros));
+    }
+    world.traffic.schedule(micros, new Agenda.DiskSynced(node, s.timer(), upTo, event));
+  }
+
+  /** See {@link World#slowSyncs}. */
+  void slowSyncs(long longestMicros) {
+    longestSyncMicros = longestMicros;
+  }
+
+  /** Half of the syncs are slow, and most of these take much less than the longest time. */
+  private long delay(int node) {
+    if (longestSyncMicros <= SYNC_MICROS) {
+      return 0;
+    }
+    long most = longestSyncMicros - SYNC_MICROS;
+    return world.choices.drawn(
+        "slow-sync/" + node + '/' + slowSyncs[node]++,
+        u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (2 * u - 1) * most));
+  }
+
+  boolean hasUnsyncedWrites(int node) {
+    return disks.get(node).atRisk() > 0;
   }
 
   /** A sync ends; null if its peer has crashed meanwhile. */
@@ -95,6 +131,7 @@ final class Disks {
   /** Loses the writes at risk, except for the first so many. */
   void crash(int node, int kept) {
     DiskImage disk = disks.get(node);
+    busyUntil[node] = 0;
     for (DiskImage.Write lost : disk.crash(Math.min(kept, disk.atRisk()))) {
       event(node, DiskOp.LOST, lost.name(), lost.value(), lost.event());
     }

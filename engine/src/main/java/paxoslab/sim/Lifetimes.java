@@ -28,6 +28,7 @@ final class Lifetimes {
       TraceEvent kill = world.journal.write((id, t) -> new TraceEvent.Kill(id, t, peer));
       world.loop.tell(peer, new Stimulus.Kill(), kill.id());
       world.dead[peer] = true;
+      world.pauses.crashed(peer);
     }
   }
 
@@ -38,6 +39,7 @@ final class Lifetimes {
       TraceEvent crash = world.journal.write((id, t) -> new TraceEvent.Kill(id, t, peer));
       world.loop.tell(peer, new Stimulus.Crash(), crash.id());
       world.dead[peer] = true;
+      world.pauses.crashed(peer);
       world.disks.crash(peer, kept);
       world.knowledge.lost(peer);
     }

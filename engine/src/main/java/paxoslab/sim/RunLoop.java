@@ -242,7 +242,9 @@ final class RunLoop implements Conductor {
   }
 
   private @Nullable PendingStimulus happen(Agenda.Item item) {
-    if (item instanceof Agenda.Arrival a) {
+    if (world.pauses.postpones(item)) {
+      return null;
+    } else if (item instanceof Agenda.Arrival a) {
       return world.traffic.arrive(a);
     } else if (item instanceof Agenda.CallExpires c) {
       return world.traffic.expire(c.rpc());

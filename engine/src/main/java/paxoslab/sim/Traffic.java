@@ -218,8 +218,11 @@ final class Traffic {
     return new PendingStimulus(m.to(), new Stimulus.Deliver(delivery, rpc.sent.msg()), event.id());
   }
 
-  /** A caller stops waiting; null if it is dead. */
+  /** A caller stops waiting; null if it is dead, or got the reply when it resumed from a pause. */
   @Nullable PendingStimulus expire(Agenda.Rpc rpc) {
+    if (!rpc.open) {
+      return null;
+    }
     rpc.open = false;
     TraceEvent.Send sent = rpc.sent;
     if (world.dead[sent.from()] || world.lifetimes.isOfEarlierLife(sent.from(), sent.id())) {

@@ -41,6 +41,7 @@ public final class World implements AutoCloseable {
   final Disks disks;
   final IdleTasks idle;
   final Lifetimes lifetimes;
+  final Pauses pauses;
   final RunLoop loop;
   public final RequestLoops loops = new RequestLoops(this);
 
@@ -83,6 +84,7 @@ public final class World implements AutoCloseable {
     this.traffic = new Traffic(this);
     this.disks = new Disks(this);
     this.lifetimes = new Lifetimes(this);
+    this.pauses = new Pauses(this);
     this.idle = new IdleTasks(this);
     this.loop = new RunLoop(this);
   }
@@ -223,6 +225,11 @@ public final class World implements AutoCloseable {
     lifetimes.restart(peer);
   }
 
+  /** Pauses a live node: its messages, timers and syncs wait for this long, or until it crashes. */
+  public void pause(int node, long micros) {
+    pauses.pause(node, micros);
+  }
+
   /** Cuts the links between groups, such as {@code "0 2 | 1 3 | 4"}, in place of earlier cuts. */
   public void partition(String groups) {
     network.partition(groups);
@@ -270,10 +277,16 @@ public final class World implements AutoCloseable {
     network.add(rule);
   }
 
-  /** Removes these rules, and ends crashes after writes. */
+  /** Removes these rules, and ends crashes after writes and slow syncs. */
   public void clearRules() {
     network.clearRules();
     disks.crashAfterWrites(nobody -> false, 0, 0);
+    disks.slowSyncs(0);
+  }
+
+  /** From now on some syncs take longer, up to this time. A disk still finishes them in order. */
+  public void slowSyncs(long longestMicros) {
+    disks.slowSyncs(longestMicros);
   }
 
   /**
@@ -291,6 +304,11 @@ public final class World implements AutoCloseable {
   /** Adds a note of the scenario, shown as a caption. */
   public void note(String text) {
     journal.write((id, t) -> new TraceEvent.Note(id, t, text));
+  }
+
+  /** Notes a fault of one node; the text follows the node's name. */
+  void note(int node, String text) {
+    journal.write((id, t) -> new TraceEvent.Note(id, t, node, text));
   }
 
   /** Runs an action at a later time, while the world runs. */
@@ -354,6 +372,15 @@ public final class World implements AutoCloseable {
     return dead[peer];
   }
 
+  public boolean isPaused(int node) {
+    return pauses.isPaused(node);
+  }
+
+  /** True if a crash could now undo some of this node's writes. */
+  public boolean hasUnsyncedWrites(int node) {
+    return disks.hasUnsyncedWrites(node);
+  }
+
   /** What a peer's disk would hold after a crash. */
   public Map<String, Value> disk(int peer) {
     return disks.content(peer);
@@ -363,7 +390,7 @@ public final class World implements AutoCloseable {
   public boolean reachesMajority(int peer) {
     int reached = 0;
     for (int other = 0; other < peers; other++) {
-      reached += !dead[other] && network.joins(peer, other) ? 1 : 0;
+      reached += !dead[other] && !isPaused(other) && network.joins(peer, other) ? 1 : 0;
     }
     return !dead[peer] && 2 * reached > peers;
   }

@@ -184,6 +184,8 @@ final class LineDecoder {
       return call(line, id, t);
     } else if (kind.type() == Result.class) {
       return result(line, id, t);
+    } else if (kind.type() == TraceEvent.Note.class && !line.has("peer")) {
+      return new TraceEvent.Note(id, t, line.string("text"));
     }
     List<@Nullable Object> values = new ArrayList<>();
     for (RecordComponent component : kind.components()) {

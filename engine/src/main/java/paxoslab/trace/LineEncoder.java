@@ -145,6 +145,8 @@ final class LineEncoder {
       call(call);
     } else if (event instanceof TraceEvent.Result result) {
       result(result);
+    } else if (event instanceof TraceEvent.Note note && note.peer() == TraceEvent.NONE) {
+      text("text", note.text());
     } else {
       components(event);
     }

@@ -273,8 +273,17 @@ public sealed interface TraceEvent {
   record Log(int id, long t, int peer, String text, int cause, @Nullable String at)
       implements TraceEvent {}
 
-  /** The scenario speaks: shown as a caption. */
-  record Note(int id, long t, String text) implements TraceEvent {
+  /**
+   * The scenario speaks: shown as a caption.
+   *
+   * @param peer the node that has a fault, such as a pause, or NONE; the text continues its name
+   */
+  record Note(int id, long t, int peer, String text) implements TraceEvent {
+    /** A note about the whole run. */
+    public Note(int id, long t, String text) {
+      this(id, t, NONE, text);
+    }
+
     /** The servers that this note declares to be scripted by the test; none for other notes. */
     public List<String> scripted() {
       return text.startsWith(Trace.PLAYS)

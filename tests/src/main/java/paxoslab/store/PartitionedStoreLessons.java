@@ -11,6 +11,7 @@ import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
+import paxoslab.junit.Swarm;
 import paxoslab.sim.Channel;
 
 /** The network falls apart and heals again; servers stop for good. */
@@ -209,5 +210,15 @@ class PartitionedStoreLessons {
     store.kill(order.get(0));
     store.await();
     ClientGroup.readAtEach(store, 0, order.subList(1, 5), "k1");
+  }
+
+  @Lesson(id = "N13", splitFrom = "N12")
+  void bareMajority(
+      @Servers(
+              value = 3,
+              or = {4, 5},
+              clients = 3)
+          Store store) {
+    Swarm.of(store).play();
   }
 }

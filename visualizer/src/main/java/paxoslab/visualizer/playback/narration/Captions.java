@@ -18,7 +18,7 @@ public record Captions(Timeline timeline) {
       return "Nothing has happened yet.";
     }
     TraceEvent event = timeline.event(index);
-    if (event instanceof TraceEvent.Note note) {
+    if (event instanceof TraceEvent.Note note && note.peer() == TraceEvent.NONE) {
       return note.shown();
     }
     return clause(index) + ".";

@@ -1,6 +1,5 @@
-package paxoslab.junit;
+package paxoslab.junit.swarm;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -10,8 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
@@ -21,7 +18,7 @@ import paxoslab.sim.Verdict;
 import paxoslab.sim.World;
 import paxoslab.trace.TraceEvent;
 
-/** The faults of a {@link Swarm}: each seed uses a subset of the kinds. Times are microseconds. */
+/** The random faults of a swarm: each seed uses a subset of the kinds. Times are microseconds. */
 final class SwarmFaults {
   private enum Kind {
     ISOLATE_BUSIEST,
@@ -60,12 +57,12 @@ final class SwarmFaults {
   private static final double CRASH_RATE = 0.1;
 
   /** The crashes that earlier messages and writes have triggered happen within this time. */
-  private static final Duration CRASHES_DUE = Duration.ofMillis(10);
+  private static final long CRASHES_DUE = 10_000;
 
   /** The number of replies, for each group, that tell which servers are active. */
   private static final int RECENT = 12;
 
-  private final LessonNetwork network;
+  private final SwarmNetwork network;
   private final World world;
   private final List<Integer> servers;
 
@@ -87,14 +84,14 @@ final class SwarmFaults {
   private final Set<Integer> disconnected = new TreeSet<>();
 
   SwarmFaults(
-      LessonNetwork network,
+      SwarmNetwork network,
       List<List<Integer>> groups,
       List<Integer> clients,
       List<Integer> crashing,
       SwarmRandom random) {
     this.network = network;
-    this.world = network.world;
-    this.servers = IntStream.range(0, world.peers()).boxed().toList();
+    this.world = network.world();
+    this.servers = network.servers();
     this.groups = groups;
     List<Integer> rest = new ArrayList<>(servers);
     groups.forEach(rest::removeAll);
@@ -124,7 +121,7 @@ final class SwarmFaults {
 
   /** Adds a fault to those that are in force. */
   void inject(SwarmWorkload workload, SwarmRandom random) {
-    List<Integer> group = random.one(targets);
+    List<Integer> group = target(random);
     Predicate<Message> picked = someMessages(random);
     double share = random.onceIn(2) ? 1 : 0.5;
     long delay = random.onceIn(2) ? SHORT_DELAY : LONG_DELAY;
@@ -137,23 +134,27 @@ final class SwarmFaults {
       case DUPLICATE -> add(picked, Rule.duplicate(share, delay));
       case DISCONNECT_CLIENT -> disconnect(random.one(clients), workload, random);
       case CRASH_ONE -> crash(random.onceIn(2) ? busiest(group) : random.one(group));
-      case CRASH_GROUP -> {
-        group.forEach(this::crash);
-        restart(group);
-      }
+      case CRASH_GROUP -> crashAndRestart(group);
       case CRASH_AFTER_MESSAGES ->
           add(
               picked.and(m -> group.contains(m.from()) && crashing.contains(m.from())),
               Rule.crash(CRASH_RATE, LONGEST_DOWNTIME));
       case CRASH_AFTER_WRITES ->
-          network.player.step(
-              "rule",
-              () ->
-                  world.crashAfterWrites(
-                      node -> group.contains(node) && crashing.contains(node),
-                      CRASH_RATE,
-                      LONGEST_DOWNTIME));
+          network
+              .player()
+              .step(
+                  "rule",
+                  () ->
+                      world.crashAfterWrites(
+                          node -> group.contains(node) && crashing.contains(node),
+                          CRASH_RATE,
+                          LONGEST_DOWNTIME));
     }
+  }
+
+  /** The servers at which a fault aims. */
+  List<Integer> target(SwarmRandom random) {
+    return random.one(targets);
   }
 
   /** A third of all message types, of all links, or of all pairs of a type and a link. */
@@ -173,14 +174,13 @@ final class SwarmFaults {
   }
 
   /** The server that received the most replies lately: the leader, if the protocol has one. */
-  private int busiest(List<Integer> group) {
+  int busiest(List<Integer> group) {
     return Collections.max(group, byRecentReplies(TraceEvent.DeliverReply::to));
   }
 
   /** Orders servers by how often they were at this end of the latest replies between servers. */
   private Comparator<Integer> byRecentReplies(ToIntFunction<TraceEvent.DeliverReply> end) {
-    network.player.catchUp();
-    List<TraceEvent> events = network.supervisor.events();
+    List<TraceEvent> events = network.events();
     int[] replies = new int[world.peers()];
     for (int i = events.size() - 1, seen = 0; i >= 0 && seen < RECENT * targets.size(); i--) {
       if (events.get(i) instanceof TraceEvent.DeliverReply reply
@@ -194,7 +194,7 @@ final class SwarmFaults {
   }
 
   /** Cuts off a server with up to half of its group. Some clients may reach only that side. */
-  private void isolate(int server, List<Integer> group, SwarmRandom random) {
+  void isolate(int server, List<Integer> group, SwarmRandom random) {
     List<Integer> others = group.stream().filter(other -> other != server).toList();
     List<Integer> side = new ArrayList<>(List.of(server));
     side.addAll(random.some(others, random.from(1, Math.max(1, group.size() / 2)) - 1));
@@ -203,7 +203,7 @@ final class SwarmFaults {
     if (!clients.isEmpty() && random.onceIn(2)) {
       side.addAll(random.some(clients, random.from(0, clients.size() - 1)));
     }
-    partition(List.of(side, rest));
+    network.partition(List.of(side, rest));
   }
 
   /**
@@ -236,7 +236,7 @@ final class SwarmFaults {
       // Among several groups, a client may take an isolated replica's rejection for its group's.
       List<Integer> side = new ArrayList<>(healed);
       side.addAll(groups.size() > 1 ? clients : List.of());
-      partition(Stream.concat(Stream.of(side), away.stream().map(List::of)).toList());
+      network.partition(Stream.concat(Stream.of(side), away.stream().map(List::of)).toList());
     }
     down.forEach(this::crash);
     return healed;
@@ -248,31 +248,26 @@ final class SwarmFaults {
     network.heal();
   }
 
-  private void partition(List<List<Integer>> sides) {
-    String text =
-        sides.stream()
-            .filter(side -> !side.isEmpty())
-            .map(side -> side.stream().sorted().map(String::valueOf))
-            .map(side -> side.collect(Collectors.joining(" ")))
-            .collect(Collectors.joining(" | "));
-    network.player.step("partition", () -> world.partition(text));
+  void crashAndRestart(List<Integer> some) {
+    some.forEach(this::crash);
+    restart(some);
   }
 
-  private void crash(int server) {
+  void crash(int server) {
     if (crashing.contains(server)) {
-      network.player.step("crash/" + server, () -> world.crash(server, 0));
+      network.player().step("crash/" + server, () -> world.crash(server, 0));
     }
   }
 
   private void restart(List<Integer> some) {
     for (int server : some) {
       if (crashing.contains(server)) {
-        network.player.step("restart/" + server, () -> world.restart(server));
+        network.player().step("restart/" + server, () -> world.restart(server));
       }
     }
   }
 
-  private void disconnect(int client, SwarmWorkload workload, SwarmRandom random) {
+  void disconnect(int client, SwarmWorkload workload, SwarmRandom random) {
     if (doomed.size() + 1 < clients.size() && doomed.add(client)) {
       network.rule((m, choices) -> judgeConnection(m));
       workload.request(client, random);
@@ -296,12 +291,22 @@ final class SwarmFaults {
     return clients.stream().filter(client -> !doomed.contains(client)).toList();
   }
 
-  /** Ends all faults except partitions and disconnected clients, and restarts these servers. */
-  private void repair(List<Integer> restarted) {
+  /** Ends the faults of messages and disks, and waits for the crashes that they have triggered. */
+  void endRules() {
+    clearRules();
+    network.run(CRASHES_DUE);
+  }
+
+  private void clearRules() {
     network.clearRules();
     if (!doomed.isEmpty()) {
       network.rule((m, choices) -> judgeConnection(m));
     }
+  }
+
+  /** Ends all faults except partitions and disconnected clients, and restarts these servers. */
+  private void repair(List<Integer> restarted) {
+    clearRules();
     if (kinds.stream().anyMatch(Kind::crashes)) {
       network.run(CRASHES_DUE);
     }

@@ -1,47 +1,53 @@
-package paxoslab.junit;
+package paxoslab.junit.swarm;
 
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
 
-/** The random draws of a {@link Swarm}. */
-record SwarmRandom(Random source) {
-  SwarmRandom(long seed) {
+/** The random draws of a swarm test. */
+public record SwarmRandom(Random source) {
+  public SwarmRandom(long seed) {
     this(new Random(seed));
   }
 
+  /** The draws of one named part of a run, which don't depend on any other draws. */
+  static SwarmRandom of(long seed, String name) {
+    return new SwarmRandom(new SplittableRandom(seed ^ ((long) name.hashCode() << 32)).nextLong());
+  }
+
   /** Separate draws for one step, so that a shrunk run without it leaves the others unchanged. */
-  SwarmRandom fork() {
+  public SwarmRandom fork() {
     return new SwarmRandom(source.nextLong());
   }
 
-  boolean onceIn(int times) {
+  public boolean onceIn(int times) {
     return source.nextInt(times) == 0;
   }
 
   /** A number in a range that includes both ends. */
-  int from(int least, int most) {
+  public int from(int least, int most) {
     return least + source.nextInt(most - least + 1);
   }
 
-  <T> T one(List<T> all) {
+  public <T> T one(List<T> all) {
     return all.get(source.nextInt(all.size()));
   }
 
-  <T> List<T> some(List<T> all, int count) {
+  public <T> List<T> some(List<T> all, int count) {
     List<T> shuffled = new ArrayList<>(all);
     Collections.shuffle(shuffled, source);
     return shuffled.subList(0, count);
   }
 
   /** At least one element; each size is as likely as any other. */
-  <T> List<T> subset(List<T> all) {
+  public <T> List<T> subset(List<T> all) {
     return some(all, from(1, all.size()));
   }
 
   /** All elements in half of the draws, else a {@link #subset}. */
-  <T> List<T> allOrSubset(List<T> all) {
+  public <T> List<T> allOrSubset(List<T> all) {
     return onceIn(2) ? all : subset(all);
   }
 }

@@ -1,0 +1,16 @@
+/**
+ * The cycles and faults of a {@link paxoslab.junit.Swarm}. Knows no protocol, and is not for test
+ * authors.
+ *
+ * <p>A replay repeats the draws of {@link paxoslab.junit.swarm.SwarmRandom} from the trace's seed,
+ * so changing their order breaks stored traces. Add a fault as a new kind of {@code AimedCycles}
+ * instead: it is switched on by a keyed choice, which older traces don't have.
+ *
+ * <p>Imports {@code scenario}, {@code sim}, {@code trace}, {@code wire}.
+ *
+ * <pre>{@code
+ * SwarmNetwork network = new SwarmNetwork(world, supervisor, player);
+ * new SwarmRun(network, workload, groups, crashing, random).play();
+ * }</pre>
+ */
+package paxoslab.junit.swarm;

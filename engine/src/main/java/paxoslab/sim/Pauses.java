@@ -1,0 +1,73 @@
+package paxoslab.sim;
+
+import java.util.Arrays;
+import paxoslab.trace.VirtualTime;
+
+/**
+ * Pauses nodes, as a long garbage collection or a suspended machine does. The clock keeps running,
+ * and a node's messages, timers and syncs wait until it resumes.
+ */
+final class Pauses {
+  /** A resumed process reads its connections in any order, within this time. */
+  private static final long LONGEST_LAG_MICROS = 5_000;
+
+  private final World world;
+
+  /** By node: the time at which it resumes. */
+  private final long[] until;
+
+  /** By node and sender: how long after resuming it reads that sender's messages. */
+  private final long[][] lag;
+
+  private final int[] pauses;
+
+  Pauses(World world) {
+    this.world = world;
+    this.until = new long[world.nodes()];
+    this.lag = new long[world.nodes()][world.nodes()];
+    this.pauses = new int[world.nodes()];
+  }
+
+  /** See {@link World#pause}. */
+  void pause(int node, long micros) {
+    if (world.dead[node] || isPaused(node)) {
+      return;
+    }
+    long end = world.now() + micros;
+    until[node] = end;
+    String key = "resume/" + node + '/' + pauses[node]++ + '/';
+    Arrays.setAll(lag[node], from -> from == node ? 0 : drawLag(key + from));
+    world.note(node, "is paused for " + VirtualTime.of(micros));
+    world.at(
+        end,
+        () -> {
+          if (until[node] == end) {
+            world.note(node, "resumes");
+          }
+        });
+  }
+
+  private long drawLag(String key) {
+    return world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * LONGEST_LAG_MICROS));
+  }
+
+  boolean isPaused(int node) {
+    return world.now() < until[node];
+  }
+
+  /** The node's next life is not paused. */
+  void crashed(int node) {
+    until[node] = 0;
+  }
+
+  /** True if the item is for a paused node; it is then due again when the node resumes. */
+  boolean postpones(Agenda.Item item) {
+    int node = item.peer();
+    if (!isPaused(node) || item instanceof Agenda.Act) {
+      return false;
+    }
+    long later = item instanceof Agenda.Arrival a ? lag[node][a.message().from()] : 0;
+    world.traffic.schedule(until[node] - world.now() + later, item);
+    return true;
+  }
+}
