@@ -11,12 +11,21 @@ import paxoslab.trace.Trace;
  *
  * @param trace its events and choices
  * @param steps the choices that would have left out its scenario's steps, in order
+ * @param parts the choices that would have skipped the parts of a randomized test, such as its
+ *     fault cycles: one list for each kind, the largest kind first
  * @param coverage what it shows to a search, or null
  */
-public record PlayedRun(Trace trace, List<String> steps, @Nullable RunCoverage coverage) {
-  /** Copies the steps. */
+public record PlayedRun(
+    Trace trace, List<String> steps, List<List<String>> parts, @Nullable RunCoverage coverage) {
+  /** Copies the lists. */
   public PlayedRun {
     steps = List.copyOf(steps);
+    parts = List.copyOf(parts);
+  }
+
+  /** A run without parts. */
+  public PlayedRun(Trace trace, List<String> steps, @Nullable RunCoverage coverage) {
+    this(trace, steps, List.of(), coverage);
   }
 
   /** A run that is no part of a search. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
@@ -23,6 +22,9 @@ import paxoslab.wire.Value;
  * Shortens a failing run: takes back its choices, leaves out its scenario's steps, silences peers
  * and loses messages, as long as the same rule breaks. Halves first, then smaller and smaller
  * parts, as in delta debugging (Zeller and Hildebrandt 2002), to a fixed point.
+ *
+ * <p>A swarm's run has thousands of choices, and the budget pays for only a few runs of that
+ * length. So whole fault cycles, faults, clients and operations go first.
  */
 public final class Shrinker {
   /** This many are played in about three seconds. */
@@ -37,6 +39,12 @@ public final class Shrinker {
   /** The cost of starting a run, in events. */
   private static final int COST_OF_A_RUN = 100;
 
+  /** Into how many chunks a kind of part is divided at most while choices are redrawn. */
+  private static final int MOST_CHUNKS_REDRAWN = 4;
+
+  /** The same afterwards, before the search goes through single choices. */
+  private static final int MOST_CHUNKS = 16;
+
   /** Hard rules by which a lesson judges what it expected: void once a step is left out. */
   private static final Set<String> OF_THE_LESSON =
       Set.of(Rules.LESSON.id(), HostRules.TASK_LEAK.id(), HostRules.DETERMINISTIC.id());
@@ -50,6 +58,16 @@ public final class Shrinker {
      * @param mostEvents a run that has more is abandoned, without a failure
      */
     PlayedRun play(Map<String, Long> choices, int mostEvents);
+
+    /** The same, but a scenario that has a seed draws its random choices from it again. */
+    default PlayedRun redraw(Map<String, Long> choices, int mostEvents) {
+      return play(choices, mostEvents);
+    }
+  }
+
+  /** Gives the choices of a run that lacks the things with these keys. */
+  private interface Removal {
+    Map<String, Long> of(PlayedRun run, Collection<String> keys);
   }
 
   private final Experiment experiment;
@@ -79,6 +97,9 @@ public final class Shrinker {
     Finding finding =
         failing.failure().orElseThrow(() -> new IllegalArgumentException("this run passed"));
     Shrinker shrinker = new Shrinker(experiment, failing, finding, budget);
+    if (!failing.parts().isEmpty()) {
+      shrinker.removeLargeChunks();
+    }
     shrinker.toFixedPoint();
     return new ShrinkResult(shrinker.best.trace(), shrinker.runs, !budget.isSpent());
   }
@@ -103,6 +124,47 @@ public final class Shrinker {
     return finding.severity() == Severity.HARD && !OF_THE_LESSON.contains(finding.rule());
   }
 
+  /** Tries every kind of change in large chunks before any kind in small ones. */
+  private void removeLargeChunks() {
+    // Choices are keyed by a message's number on its link. Without an early part, the recorded ones
+    // would miss the later faults' messages, so those faults draw new ones.
+    for (int chunks = 1; chunks <= MOST_CHUNKS_REDRAWN; chunks *= 2) {
+      removeParts(chunks, experiment::redraw);
+    }
+    for (int chunks = 1; chunks <= MOST_CHUNKS; chunks *= 2) {
+      removeChunks(Shrinker::randomChoices, chunks, Shrinker::without, experiment);
+      removeParts(chunks, experiment);
+    }
+  }
+
+  private void removeParts(int chunks, Experiment how) {
+    for (int kind = 0; kind < best.parts().size(); kind++) {
+      int its = kind;
+      removeChunks(run -> earlierParts(run, its), chunks, Shrinker::with, how);
+    }
+    if (leavesOutSteps(finding)) {
+      removeChunks(run -> allButLast(run.steps()), chunks, Shrinker::with, how);
+    }
+  }
+
+  private static List<String> earlierParts(PlayedRun run, int kind) {
+    return kind < run.parts().size() ? allButLast(run.parts().get(kind)) : List.of();
+  }
+
+  /** A run ends at its violation, which nearly always needs the last part. */
+  private static List<String> allButLast(List<String> keys) {
+    return keys.subList(0, Math.max(0, keys.size() - 1));
+  }
+
+  private void removeChunks(
+      Function<PlayedRun, List<String>> parts, int chunks, Removal removal, Experiment how) {
+    int size = parts.apply(best).size();
+    // With fewer, the round before has tried each of them alone.
+    if (size > chunks / 2) {
+      leaveOut(parts, (size + chunks - 1) / chunks, removal, how);
+    }
+  }
+
   private void toFixedPoint() {
     Trace before;
     do {
@@ -119,10 +181,11 @@ public final class Shrinker {
 
   /** Faults, delays and all other choices of the network. */
   private void takeBackChoices() {
-    Function<PlayedRun, List<String>> free =
-        attempt ->
-            attempt.trace().choices().stream().map(Choice::key).filter(Choices::isRandom).toList();
-    leaveOut(free, Shrinker::without);
+    leaveOut(Shrinker::randomChoices, Shrinker::without);
+  }
+
+  private static List<String> randomChoices(PlayedRun run) {
+    return run.trace().choices().stream().map(Choice::key).filter(Choices::isRandom).toList();
   }
 
   private void leaveOutSteps() {
@@ -170,21 +233,25 @@ public final class Shrinker {
     return events.isEmpty() ? 0 : events.get(events.size() - 1).t();
   }
 
+  private void leaveOut(Function<PlayedRun, List<String>> parts, Removal removal) {
+    int size = parts.apply(best).size();
+    for (int chunk = size; chunk >= 1; chunk = chunk == 1 ? 0 : (chunk + 1) / 2) {
+      leaveOut(parts, chunk, removal, experiment);
+    }
+  }
+
   /** From the end to the beginning: late parts are needed least. */
   private void leaveOut(
-      Function<PlayedRun, List<String>> parts,
-      BiFunction<PlayedRun, Collection<String>, Map<String, Long>> without) {
+      Function<PlayedRun, List<String>> parts, int chunk, Removal removal, Experiment how) {
     List<String> left = parts.apply(best);
-    for (int chunk = left.size(); chunk >= 1; chunk = chunk == 1 ? 0 : (chunk + 1) / 2) {
-      int end = left.size();
-      while (end > 0 && !budget.isSpent()) {
-        int begin = Math.max(0, end - chunk);
-        if (tried(without.apply(best, left.subList(begin, end)))) {
-          left = parts.apply(best);
-          end = Math.min(begin, left.size());
-        } else {
-          end = begin;
-        }
+    int end = left.size();
+    while (end > 0 && !budget.isSpent()) {
+      int begin = Math.max(0, end - chunk);
+      if (tried(removal.of(best, left.subList(begin, end)), how)) {
+        left = parts.apply(best);
+        end = Math.min(begin, left.size());
+      } else {
+        end = begin;
       }
     }
   }
@@ -217,12 +284,16 @@ public final class Shrinker {
                 .isPresent());
   }
 
-  /** Plays the run with these choices; keeps it if it breaks the same rule and is smaller. */
   private boolean tried(Map<String, Long> choices) {
+    return tried(choices, experiment);
+  }
+
+  /** Plays the run with these choices; keeps it if it breaks the same rule and is smaller. */
+  private boolean tried(Map<String, Long> choices, Experiment how) {
     if (budget.isSpent()) {
       return false;
     }
-    PlayedRun attempt = experiment.play(choices, best.trace().length() + 1);
+    PlayedRun attempt = how.play(choices, best.trace().length() + 1);
     runs++;
     budget.spend(COST_OF_A_RUN + choices.size() + price(attempt.trace()));
     boolean better =

@@ -17,6 +17,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.sim.Choices;
 import paxoslab.sim.Losses;
+import paxoslab.trace.Choice;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -117,7 +118,10 @@ record FailureBlock(RunAgain again, Hints hints) {
     if (forced > 0) {
       changes.add("dropped " + PricedMistake.counted(forced, "message"));
     }
-    if (shortened.choices().stream().anyMatch(one -> one.key().startsWith(Choices.OMIT + '/'))) {
+    if (shortened.choices().stream()
+        .map(Choice::key)
+        .anyMatch(
+            key -> key.startsWith(Choices.OMIT + '/') || key.startsWith(Choices.SKIP + '/'))) {
       changes.add("skipped part of the test");
     }
     return changes.isEmpty() ? "" : "; the simulator " + Names.listed(changes) + " to shorten it";

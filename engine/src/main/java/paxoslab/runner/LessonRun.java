@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.explore.PlayedRun;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
 import paxoslab.host.Effect;
@@ -68,6 +69,7 @@ final class LessonRun implements ReplayableRun {
   private final List<Stimulus> changes = new ArrayList<>();
   private @Nullable LessonInvocation invocation;
   private List<String> steps = List.of();
+  private List<List<String>> parts = List.of();
   private boolean randomized;
   private boolean longSleepNoticed;
   private FailureStack stack = FailureStack.NONE;
@@ -108,9 +110,10 @@ final class LessonRun implements ReplayableRun {
     return invocation != null && invocation.hasWorked();
   }
 
-  /** As {@link ScriptPlayer#taken}. */
-  List<String> steps() {
-    return steps;
+  /** Plays the run for the shrinker, which needs its steps and parts. */
+  PlayedRun playToShrink() {
+    Trace trace = play().trace();
+    return new PlayedRun(trace, steps, parts, null);
   }
 
   /** As {@link ScriptPlayer#isRandomized}. */
@@ -277,6 +280,7 @@ final class LessonRun implements ReplayableRun {
       throw e;
     } finally {
       steps = player.taken();
+      parts = player.parts();
       randomized = player.isRandomized();
     }
   }

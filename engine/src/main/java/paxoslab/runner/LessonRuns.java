@@ -2,6 +2,8 @@ package paxoslab.runner;
 
 import java.util.Map;
 import java.util.function.Supplier;
+import paxoslab.explore.PlayedRun;
+import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
@@ -23,6 +25,22 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
 
   LessonRun of(LessonMethod lesson, long seed, Choices choices, int mostEvents, ClassCopy copy) {
     return new LessonRun(solution, pool, factory, lesson, seed, choices, mostEvents, copy);
+  }
+
+  /** The runs of one seed with other choices. */
+  Experiment experiment(LessonMethod lesson, long seed) {
+    return new Experiment() {
+      @Override
+      public PlayedRun play(Map<String, Long> choices, int mostEvents) {
+        return recorded(lesson, seed, choices, mostEvents).playToShrink();
+      }
+
+      @Override
+      public PlayedRun redraw(Map<String, Long> choices, int mostEvents) {
+        Choices redrawn = Choices.redrawn(seed, choices);
+        return of(lesson, seed, redrawn, mostEvents, ClassCopy.ANY).playToShrink();
+      }
+    };
   }
 
   /** Plays a run that repeats another one, whose peers have printed the same lines already. */

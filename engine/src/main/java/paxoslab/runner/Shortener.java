@@ -34,6 +34,9 @@ public final class Shortener {
    */
   private static final int EVENTS_OF_LAB = 40;
 
+  /** The same if a randomized test missed a bound, which can lose only its earlier parts. */
+  private static final int EVENTS_OF_LATE_SWARM = 6;
+
   /** The most for one failure there. */
   private static final int MOST_OF_LAB = 100_000;
 
@@ -87,7 +90,7 @@ public final class Shortener {
 
   private LessonResult withShortest(LessonRunner runner, LessonResult result, SeedRun failing) {
     Finding found = failing.failure().orElseThrow();
-    long share = share(result.lesson(), failing, found);
+    long share = share(runner, result.lesson(), failing, found);
     if (failing.events()
         > (found.severity() == Severity.HARD ? share : Math.min(share, LONGEST_LATE))) {
       return result; // A few tries would take it all.
@@ -111,10 +114,11 @@ public final class Shortener {
    * The events that may be played to shorten a run. Something is left for the mistakes that follow,
    * and a missed bound gets hardly shorter.
    */
-  private long share(LessonMethod lesson, SeedRun failing, Finding found) {
+  private long share(LessonRunner runner, LessonMethod lesson, SeedRun failing, Finding found) {
     boolean isHard = found.severity() == Severity.HARD;
     long ofAll = left / (isHard ? 2 : 8) / Effort.ofEvent(lesson);
-    long ofLab = Math.min(MOST_OF_LAB, (isHard ? EVENTS_OF_LAB : 2) * (long) failing.events());
+    int ifLate = runner.isRandomized(lesson) ? EVENTS_OF_LATE_SWARM : 2;
+    long ofLab = Math.min(MOST_OF_LAB, (isHard ? EVENTS_OF_LAB : ifLate) * (long) failing.events());
     return lesson.lab() == null ? ofAll : Math.min(ofAll, ofLab);
   }
 }
