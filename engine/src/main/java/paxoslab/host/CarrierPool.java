@@ -57,8 +57,8 @@ public final class CarrierPool implements AutoCloseable {
   }
 
   /**
-   * The pool of one of several parallel jobs. Its runs have lower limits on threads, memory and CPU
-   * time, so one that fails must be repeated alone.
+   * The pool of one of several parallel jobs. Their runs share the limits on threads and memory, so
+   * one that fails must be repeated alone.
    */
   public static CarrierPool oneOf(int jobs) {
     return new CarrierPool(jobs);

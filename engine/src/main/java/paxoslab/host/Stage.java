@@ -79,7 +79,7 @@ public final class Stage {
   public Stage(CarrierPool pool) {
     this(
         pool,
-        pool.jobs() == 1 ? new Watchdog() : Watchdog.ofParallelRun(),
+        new Watchdog(),
         LOOK_EVERY_NANOS,
         pool.jobs() == 1 ? MOST_CARRIERS : MOST_PARALLEL_CARRIERS / pool.jobs(),
         pool.mostBytes());

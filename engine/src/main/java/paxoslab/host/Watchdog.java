@@ -14,10 +14,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Watchdog {
   private static final long CPU_LIMIT_NANOS = 20_000_000_000L;
-
-  /** For a parallel run, which is repeated alone if it exceeds this. */
-  private static final long PARALLEL_CPU_LIMIT_NANOS = 2_000_000_000L;
-
   private static final int BLOCKED_LIMIT_LOOKS = 200;
 
   /** A thread that runs may wait for the machine; one that a JDK lock blocks can't. */
@@ -52,10 +48,6 @@ final class Watchdog {
 
   Watchdog() {
     this(CPU_LIMIT_NANOS, BLOCKED_LIMIT_LOOKS);
-  }
-
-  static Watchdog ofParallelRun() {
-    return new Watchdog(PARALLEL_CPU_LIMIT_NANOS, BLOCKED_LIMIT_LOOKS / 10);
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.rules.Severity;
@@ -63,6 +64,56 @@ class ShrinkerTest {
 
   private static List<String> told(ShrinkResult shrunk) {
     return shrunk.trace().events().stream().map(e -> ((TraceEvent.Note) e).text()).toList();
+  }
+
+  /**
+   * Five cycles of 200 numbered messages. The run fails if cycle 4 loses its last message, and the
+   * seed loses all. As in a swarm, skipping a cycle changes the numbers of later messages.
+   */
+  private record Cycles(String rule) implements Experiment {
+    @Override
+    public PlayedRun play(Map<String, Long> choices, int mostEvents) {
+      return run(choices, choices::containsKey);
+    }
+
+    @Override
+    public PlayedRun redraw(Map<String, Long> choices, int mostEvents) {
+      return run(choices, key -> true);
+    }
+
+    private PlayedRun run(Map<String, Long> choices, Predicate<String> loses) {
+      List<Choice> made = new ArrayList<>();
+      List<String> parts = new ArrayList<>();
+      List<TraceEvent> events = new ArrayList<>();
+      for (int cycle = 0; cycle < 5; cycle++) {
+        String part = "skip/cycle/" + cycle;
+        if (choices.containsKey(part)) {
+          made.add(new Choice(part, 1));
+          continue;
+        }
+        parts.add(part);
+        for (int i = 0; i < 200; i++) {
+          if (loses.test("drop/" + events.size())) {
+            made.add(new Choice("drop/" + events.size(), 1));
+          }
+          events.add(new TraceEvent.Note(events.size(), events.size(), part));
+        }
+      }
+      boolean fails = parts.contains("skip/cycle/4") && loses.test("drop/" + (events.size() - 1));
+      Trace trace = new Trace(HEADER, made, events, fails ? List.of(finding(rule)) : List.of());
+      return new PlayedRun(trace, List.of(), List.of(parts), null);
+    }
+  }
+
+  @Test
+  void wholeCyclesGoBeforeSingleChoicesUseUpTheBudget() {
+    for (String rule : List.of("promise-kept", "rpc-budget")) {
+      Experiment cycles = new Cycles(rule);
+      Trace shrunk = Shrinker.shrink(cycles, cycles.redraw(Map.of(), 0), new Budget(3_000)).trace();
+
+      assertThat(shrunk.length()).as(rule).isEqualTo(200);
+      assertThat(cycles.play(shrunk.choiceValues(), 0).trace()).isEqualTo(shrunk);
+    }
   }
 
   @Test

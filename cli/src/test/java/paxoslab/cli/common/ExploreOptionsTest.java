@@ -76,6 +76,16 @@ class ExploreOptionsTest {
   }
 
   @Test
+  void searchOfALabReportsTheSameRunsForAnyNumberOfJobs() throws IOException {
+    writeLock();
+    String search = "--lab lock --solution reference --budget 25 --jobs ";
+
+    assertThat(explore(ExitStatus.PASSED, search + 3))
+        .contains("25 runs")
+        .isEqualTo(explore(ExitStatus.PASSED, search + 1));
+  }
+
+  @Test
   void optionWithoutEffectIsNamedAndChangesNoExitStatus() throws IOException {
     String ada = "--solution " + HandedIn.correct(root, "ada") + " --budget 1";
 
