@@ -79,8 +79,16 @@ public final class Encoder {
 
   /** Encodes any value; null becomes {@link Value.Nil}. */
   public static Value encode(Object object) {
+    return encode(object, null);
+  }
+
+  /**
+   * The same value, which shares its unchanged parts with an earlier one. A trace keeps each disk
+   * write, and a server may write its whole log for each new entry.
+   */
+  public static Value encode(Object object, @Nullable Value before) {
     Encoder encoder = new Encoder();
-    Value value = encoder.encode(object, 0);
+    Value value = encoder.encode(object, 0, before);
     requireShort(encoder.letters, "a value");
     return value;
   }
@@ -137,7 +145,7 @@ public final class Encoder {
     return copy;
   }
 
-  private Value encode(@Nullable Object object, int nesting) {
+  private Value encode(@Nullable Object object, int nesting, @Nullable Value before) {
     if (nesting > MOST_NESTING) {
       throw new UnencodableException(
           "a value nested more than " + MOST_NESTING + " levels deep", "");
@@ -146,19 +154,19 @@ public final class Encoder {
     if (object == null) {
       return new Value.Nil();
     } else if (object instanceof String s) {
-      return new Value.Text(copy(s));
+      return before instanceof Value.Text old && old.text().equals(s)
+          ? old
+          : new Value.Text(copy(s));
     } else if (isBoxed(object)) {
-      return new Value.Scalar(object);
+      return before instanceof Value.Scalar old && old.boxed().equals(object)
+          ? old
+          : new Value.Scalar(object);
     } else if (object instanceof Enum<?> e) {
       return new Value.Constant(e.getDeclaringClass().getName(), e.name());
     } else if (object instanceof Record r) {
-      return struct(r, nesting);
+      return struct(r, nesting, before);
     } else if (object instanceof List<?> list) {
-      List<Value> items = new ArrayList<>(list.size());
-      for (Object item : list) {
-        items.add(encode(item, nesting + 1));
-      }
-      return new Value.Sequence(items);
+      return sequence(list, nesting, before);
     }
     throw new UnencodableException(
         "a " + nameOf(object), ": use String, boxed primitives, enums, records, and lists of such");
@@ -180,12 +188,28 @@ public final class Encoder {
         || o instanceof Byte;
   }
 
-  private Value struct(Record record, int nesting) {
+  private Value struct(Record record, int nesting, @Nullable Value before) {
     RecordClass type = RecordClass.of(record.getClass());
+    String name = record.getClass().getName();
+    Value.Struct old = before instanceof Value.Struct its && its.type().equals(name) ? its : null;
+    boolean same = old != null;
     Value.Field[] fields = new Value.Field[type.names.length];
     for (int i = 0; i < fields.length; i++) {
-      fields[i] = new Value.Field(type.names[i], encode(type.part(record, i), nesting + 1));
+      Value was = old == null ? null : old.fields().get(i).value();
+      Value part = encode(type.part(record, i), nesting + 1, was);
+      same &= part == was;
+      fields[i] = new Value.Field(type.names[i], part);
     }
-    return new Value.Struct(record.getClass().getName(), List.of(fields));
+    return old != null && same ? old : new Value.Struct(name, List.of(fields));
+  }
+
+  private Value sequence(List<?> list, int nesting, @Nullable Value before) {
+    List<Value> old = before instanceof Value.Sequence its ? its.items() : List.of();
+    List<Value> items = new ArrayList<>(list.size());
+    for (Object item : list) {
+      items.add(
+          encode(item, nesting + 1, items.size() < old.size() ? old.get(items.size()) : null));
+    }
+    return new Value.Sequence(items);
   }
 }

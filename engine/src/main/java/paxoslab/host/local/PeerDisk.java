@@ -49,8 +49,8 @@ final class PeerDisk implements Disk {
           null, "null can't be written as %s; to remove it, delete it".formatted(name), at);
     }
     try {
-      Value copy = Encoder.encode(value);
       String full = folder.concat(name);
+      Value copy = Encoder.encode(value, held.get(full));
       held.put(full, copy);
       node.effects.add(new Effect.DiskWrite(full, copy, at));
     } catch (Encoder.TooLongException e) {

@@ -1,0 +1,57 @@
+package paxoslab.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class EncoderTest {
+  record Entry(long term, String command) {}
+
+  record Twin(long term, String command) {}
+
+  private static final List<Object> VALUES =
+      List.of(
+          1,
+          1L,
+          "a",
+          "",
+          new Entry(1, "a"),
+          new Entry(1, "b"),
+          new Entry(1, null),
+          new Twin(1, "a"),
+          List.of(),
+          List.of(new Entry(1, "a")),
+          Arrays.asList(new Entry(2, "a"), null, 1));
+
+  @Test
+  void earlierValueNeverChangesTheResult() {
+    for (Object before : VALUES) {
+      for (Object now : VALUES) {
+        assertThat(Encoder.encode(now, Encoder.encode(before))).isEqualTo(Encoder.encode(now));
+      }
+    }
+  }
+
+  @Test
+  void longerLogSharesItsOldEntries() {
+    Value.Sequence before = (Value.Sequence) Encoder.encode(List.of(new Entry(1, "a")));
+    Value.Sequence now =
+        (Value.Sequence) Encoder.encode(List.of(new Entry(1, "a"), new Entry(1, "b")), before);
+
+    assertThat(now.items().get(0)).isSameAs(before.items().get(0));
+  }
+
+  @Test
+  void limitCountsEveryPart() {
+    // The list, the record and its number count one each.
+    String longest = "x".repeat(Encoder.MOST_LETTERS - 3);
+
+    assertThat(Encoder.encode(List.of(new Entry(1, longest))).letters())
+        .isEqualTo(Encoder.MOST_LETTERS);
+    assertThatThrownBy(() -> Encoder.encode(List.of(new Entry(1, longest + "x"))))
+        .isInstanceOf(Encoder.TooLongException.class);
+  }
+}
