@@ -139,6 +139,23 @@ class LauncherTest {
   }
 
   @Test
+  void oneJobPinsTheProcessAndSeveralPinTheirThreads() throws IOException {
+    tree.source("lib/jars.txt", "lab-1 fx\n");
+    tree.source("target/lab/results.json", "");
+    tree.tool("taskset", "#!/bin/sh\n[ $1 = -cp ] && echo 'list: 0-3' || echo process\n");
+    tree.tool("java", "#!/bin/sh\ncase $* in *-Dlab.pin=true*) echo threads ;; esac\n");
+
+    assertThat(lab("test")).isEqualTo("threads");
+    assertThat(lab("test", "--jobs", "12")).isEqualTo("threads");
+    assertThat(lab("explore", "--lab", "raft")).isEqualTo("threads");
+    assertThat(lab("test", "--jobs=1")).isEqualTo("process");
+    assertThat(lab("explore", "--jobs", "1", "--lab", "raft")).isEqualTo("process");
+    assertThat(lab("explore", "--exhaustive")).isEqualTo("process");
+    assertThat(lab("replay", "run.jsonl")).isEqualTo("process");
+    assertThat(lab("grade", "--jobs", "1")).isEmpty();
+  }
+
+  @Test
   void packagedLabStartsWithoutABuildAndWithTheToolkitOfItsSystem() throws IOException {
     tree.source("lib/jars.txt", "lab-3f2a9c1 javafx-21\n");
     tree.source("target/lab/results.json", "");
