@@ -191,7 +191,7 @@ public final class Encoder {
   private Value struct(Record record, int nesting, @Nullable Value before) {
     RecordClass type = RecordClass.of(record.getClass());
     String name = record.getClass().getName();
-    Value.Struct old = before instanceof Value.Struct its && its.type().equals(name) ? its : null;
+    Value.Struct old = before instanceof Value.Struct its && hasShape(its, name, type) ? its : null;
     boolean same = old != null;
     Value.Field[] fields = new Value.Field[type.names.length];
     for (int i = 0; i < fields.length; i++) {
@@ -201,6 +201,15 @@ public final class Encoder {
       fields[i] = new Value.Field(type.names[i], part);
     }
     return old != null && same ? old : new Value.Struct(name, List.of(fields));
+  }
+
+  /** A real server's disk may have a record of an earlier version of the class. */
+  private static boolean hasShape(Value.Struct value, String name, RecordClass type) {
+    boolean same = value.type().equals(name) && value.fields().size() == type.names.length;
+    for (int i = 0; same && i < type.names.length; i++) {
+      same = value.fields().get(i).name().equals(type.names[i]);
+    }
+    return same;
   }
 
   private Value sequence(List<?> list, int nesting, @Nullable Value before) {
