@@ -19,7 +19,7 @@ final class Watchdog {
   /** A thread that runs may wait for the machine; one that a JDK lock blocks can't. */
   private static final int IDLE_LIMIT_FACTOR = 3;
 
-  private static final boolean DEBUGGED =
+  static final boolean DEBUGGED =
       ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
           .anyMatch(a -> a.contains("jdwp"));
 

@@ -23,6 +23,9 @@ public final class Encoder {
   private static final AtomicReferenceArray<@Nullable WeakReference<String>> COPIES =
       new AtomicReferenceArray<>(64);
 
+  /** As {@link Value#letters}, of the parts that are encoded so far. */
+  private long letters;
+
   private Encoder() {}
 
   /** A value that cannot cross the network; the message says which, and what to use. */
@@ -76,8 +79,17 @@ public final class Encoder {
 
   /** Encodes any value; null becomes {@link Value.Nil}. */
   public static Value encode(Object object) {
-    Value value = encode(object, 0);
-    requireShort(value.letters(), "a value");
+    return encode(object, null);
+  }
+
+  /**
+   * The same value, which shares its unchanged parts with an earlier one. A trace keeps each disk
+   * write, and a server may write its whole log for each new entry.
+   */
+  public static Value encode(Object object, @Nullable Value before) {
+    Encoder encoder = new Encoder();
+    Value value = encoder.encode(object, 0, before);
+    requireShort(encoder.letters, "a value");
     return value;
   }
 
@@ -133,25 +145,28 @@ public final class Encoder {
     return copy;
   }
 
-  private static Value encode(@Nullable Object object, int nesting) {
+  private Value encode(@Nullable Object object, int nesting, @Nullable Value before) {
     if (nesting > MOST_NESTING) {
       throw new UnencodableException(
           "a value nested more than " + MOST_NESTING + " levels deep", "");
     }
+    letters += object instanceof String text ? Math.max(1, text.length()) : 1;
     if (object == null) {
       return new Value.Nil();
     } else if (object instanceof String s) {
-      return new Value.Text(copy(s));
+      return before instanceof Value.Text old && old.text().equals(s)
+          ? old
+          : new Value.Text(copy(s));
     } else if (isBoxed(object)) {
-      return new Value.Scalar(object);
+      return before instanceof Value.Scalar old && old.boxed().equals(object)
+          ? old
+          : new Value.Scalar(object);
     } else if (object instanceof Enum<?> e) {
       return new Value.Constant(e.getDeclaringClass().getName(), e.name());
     } else if (object instanceof Record r) {
-      return struct(r, nesting);
+      return struct(r, nesting, before);
     } else if (object instanceof List<?> list) {
-      List<Value> items = new ArrayList<>(list.size());
-      list.forEach(item -> items.add(encode(item, nesting + 1)));
-      return new Value.Sequence(items);
+      return sequence(list, nesting, before);
     }
     throw new UnencodableException(
         "a " + nameOf(object), ": use String, boxed primitives, enums, records, and lists of such");
@@ -173,23 +188,37 @@ public final class Encoder {
         || o instanceof Byte;
   }
 
-  private static Value struct(Record record, int nesting) {
+  private Value struct(Record record, int nesting, @Nullable Value before) {
     RecordClass type = RecordClass.of(record.getClass());
+    String name = record.getClass().getName();
+    Value.Struct old = before instanceof Value.Struct its && hasShape(its, name, type) ? its : null;
+    boolean same = old != null;
     Value.Field[] fields = new Value.Field[type.names.length];
     for (int i = 0; i < fields.length; i++) {
-      String name = type.names[i];
-      Object part;
-      try {
-        part = type.get(record, i);
-      } catch (ReflectiveOperationException e) {
-        if (e.getCause() instanceof Error stopped) {
-          throw stopped; // The host ends a peer's code by an error, wherever it is.
-        }
-        throw new UnsendableException(
-            "component " + name + " of " + record.getClass().getName() + " can't be read: " + e);
-      }
-      fields[i] = new Value.Field(name, encode(part, nesting + 1));
+      Value was = old == null ? null : old.fields().get(i).value();
+      Value part = encode(type.part(record, i), nesting + 1, was);
+      same &= part == was;
+      fields[i] = new Value.Field(type.names[i], part);
     }
-    return new Value.Struct(record.getClass().getName(), List.of(fields));
+    return old != null && same ? old : new Value.Struct(name, List.of(fields));
+  }
+
+  /** A real server's disk may have a record of an earlier version of the class. */
+  private static boolean hasShape(Value.Struct value, String name, RecordClass type) {
+    boolean same = value.type().equals(name) && value.fields().size() == type.names.length;
+    for (int i = 0; same && i < type.names.length; i++) {
+      same = value.fields().get(i).name().equals(type.names[i]);
+    }
+    return same;
+  }
+
+  private Value sequence(List<?> list, int nesting, @Nullable Value before) {
+    List<Value> old = before instanceof Value.Sequence its ? its.items() : List.of();
+    List<Value> items = new ArrayList<>(list.size());
+    for (Object item : list) {
+      items.add(
+          encode(item, nesting + 1, items.size() < old.size() ? old.get(items.size()) : null));
+    }
+    return new Value.Sequence(items);
   }
 }

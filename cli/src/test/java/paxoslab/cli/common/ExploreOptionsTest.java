@@ -72,7 +72,17 @@ class ExploreOptionsTest {
     course("{\"labs\": \"lock\", \"hints\": \"none\"}");
 
     assertThat(explore(ExitStatus.FAILED, search + " --peers 3 --jobs 2")).isEqualTo(none);
-    assertThat(lab.err()).contains("warning", "--peers, --jobs", "lab lock");
+    assertThat(lab.err()).contains("warning", "--peers", "lab lock").doesNotContain("--jobs");
+  }
+
+  @Test
+  void searchOfALabReportsTheSameRunsForAnyNumberOfJobs() throws IOException {
+    writeLock();
+    String search = "--lab lock --solution reference --budget 25 --jobs ";
+
+    assertThat(explore(ExitStatus.PASSED, search + 3))
+        .contains("25 runs")
+        .isEqualTo(explore(ExitStatus.PASSED, search + 1));
   }
 
   @Test
