@@ -51,6 +51,11 @@ public final class MultipaxosLab implements Lab {
   }
 
   @Override
+  public boolean serversRestart() {
+    return true;
+  }
+
+  @Override
   public boolean needsOnlyMajority() {
     return true;
   }

@@ -1,8 +1,6 @@
 package paxoslab.explore;
 
-import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjIntConsumer;
@@ -40,21 +38,13 @@ public final class LiveRun {
   private static final Set<String> TWO_VALUES =
       Set.of(Rules.ONE_CHOICE.id(), Rules.AGREEMENT.id(), Rules.STABLE.id());
 
-  private static final String STEP = "live/";
-
-  /** The time up to which virtual time has passed, in microseconds plus one. */
-  private static final String UNTIL = "live/until";
-
   private static final long SEED = 1;
 
   private final SolutionPeers peers;
   private final @Nullable String without;
   private final long seed;
   private final Map<String, Long> values;
-  private final List<Planned> steps;
-
-  /** A step, and the time when it happens. */
-  private record Planned(int number, long at, String key, LiveStep step) {}
+  private final LiveScript script;
 
   private LiveRun(
       Solution solution,
@@ -69,35 +59,7 @@ public final class LiveRun {
     this.peers = new SolutionPeers(solution, pool, SCENARIO, title, count, params);
     this.seed = seed;
     this.values = values;
-    this.steps =
-        values.entrySet().stream()
-            .filter(value -> isStep(value.getKey()))
-            .map(value -> planned(value.getKey(), value.getValue() - 1, count))
-            .sorted(Comparator.comparingInt(Planned::number))
-            .toList();
-  }
-
-  private static boolean isStep(String key) {
-    return key.startsWith(STEP) && !key.equals(UNTIL);
-  }
-
-  private static Planned planned(String key, long at, int peers) {
-    LiveStep step = LiveStep.of(key.substring(key.indexOf('/', STEP.length()) + 1));
-    if (step.highestPeer() >= peers) {
-      throw new IllegalArgumentException(
-          "the choice \"%s\" is about peer %d of %d".formatted(key, step.highestPeer(), peers));
-    }
-    return new Planned(numberOf(key), at, key, step);
-  }
-
-  /** The index of a step among the steps, from 0. */
-  private static int numberOf(String key) {
-    try {
-      return Integer.parseInt(key.split("/", -1)[1]);
-    } catch (NumberFormatException e) {
-      throw new IllegalArgumentException(
-          "the choice \"" + key + "\" is no step of a live run: its second part is no number", e);
-    }
+    this.script = LiveScript.of(values, count);
   }
 
   /**
@@ -150,25 +112,17 @@ public final class LiveRun {
 
   /** The virtual time that a live run has reached, in microseconds. */
   public static long now(Trace run) {
-    return Math.max(0, run.choiceValues().getOrDefault(UNTIL, 0L) - 1);
+    return LiveScript.end(run.choiceValues());
   }
 
   /** The choice that lets virtual time pass up to a moment, in microseconds. */
   public static Choice until(long micros) {
-    return new Choice(UNTIL, micros + 1);
+    return LiveScript.until(micros);
   }
 
   /** The choice that makes a step the next one of a run, at its present time. */
   public static Choice next(Trace run, LiveStep step) {
-    int number =
-        1
-            + run.choices().stream()
-                .map(Choice::key)
-                .filter(LiveRun::isStep)
-                .mapToInt(LiveRun::numberOf)
-                .max()
-                .orElse(-1);
-    return new Choice(STEP + number + '/' + step.key(), now(run) + 1);
+    return LiveScript.of(run.choiceValues(), run.header().nodes().size()).next(step, now(run));
   }
 
   private Trace play() {
@@ -181,24 +135,20 @@ public final class LiveRun {
     if (without != null) {
       watcher.switchOff(without);
     }
-    peers.play(seed, choices, watcher, null, world -> scenario(world, choices, watcher));
+    peers.play(seed, choices, watcher, null, world -> script.play(choices, new PeerDriver(world, watcher)));
     return watcher.trace(choices);
   }
 
-  private void scenario(World world, Choices choices, CheckingRecorder watcher) {
-    for (Planned planned : steps) {
-      pass(world, planned.at());
-      if (watcher.isOver()) {
-        return;
-      }
-      choices.drawn(planned.key(), u -> 0);
-      planned.step().play(world);
+  private record PeerDriver(World world, CheckingRecorder watcher) implements LiveScript.Driver {
+    @Override
+    public boolean runUntil(long micros) {
+      world.run(Math.max(0, micros - world.now()));
+      return !watcher.isOver();
     }
-    // The person may go on with the run, so nothing is expected at its end.
-    pass(world, choices.drawn(UNTIL, u -> 0) - 1);
-  }
 
-  private static void pass(World world, long until) {
-    world.run(Math.max(0, until - world.now()));
+    @Override
+    public void take(LiveStep step) {
+      step.play(world);
+    }
   }
 }

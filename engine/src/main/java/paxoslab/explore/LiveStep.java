@@ -1,27 +1,34 @@
 package paxoslab.explore;
 
 import java.util.Locale;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.sim.World;
 import paxoslab.wire.Value;
 
 /**
- * A step that a person chooses in a live run: a call of the application, a peer's death, or a cut
- * in the network.
+ * A step that the user chooses in a live run: a call of the application, a crash or restart, or a
+ * change of the network.
  *
- * @param peer the peer that takes the step
+ * @param peer the node that takes the step; of several isolated servers the last
  * @param number the instance, or the peer at the other end of a cut link
- * @param value the proposed value
+ * @param value the proposed value, a client's call, or the isolated servers, as in {@code 1,3}
  */
 public record LiveStep(Kind kind, int peer, int number, String value) {
   /** The kinds of steps, each with its part of a choice's key, and in words. */
-  enum Kind {
+  public enum Kind {
     START("start/%d/%d/%s", "p%d start(%d, \"%s\")"),
     DONE("done/%d/%d", "p%d done(%d)"),
     KILL("kill/%d", "kill p%d"),
     CUT("cut/%d/%d", "cut the link from p%d to p%d"),
-    CUTOFF("cutoff/%d", "cut off p%d"),
+    CUTOFF("cutoff/%3$s", "cut off p%3$s"),
+    CRASH("crash/%d", "crash p%d"),
+    RESTART("restart/%d", "restart p%d"),
+    REQUEST("request/%d/%3$s", "node %d calls %3$s"),
     HEAL("heal", "heal the network");
 
     final String key;
@@ -55,7 +62,27 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
 
   /** Nothing passes between the peer and the others any more, which can all talk to each other. */
   public static LiveStep cutOff(int peer) {
-    return new LiveStep(Kind.CUTOFF, peer, 0, "");
+    return cutOff(new TreeSet<>(Set.of(peer)));
+  }
+
+  /** Isolates each of one or more servers from the other servers, and ends earlier cuts. */
+  public static LiveStep cutOff(SortedSet<Integer> servers) {
+    return new LiveStep(Kind.CUTOFF, servers.last(), 0, joined(servers.stream(), ","));
+  }
+
+  /** The server loses its memory and the writes that its disk has not synced. */
+  public static LiveStep crash(int server) {
+    return new LiveStep(Kind.CRASH, server, 0, "");
+  }
+
+  /** A crashed server starts again with its disk. */
+  public static LiveStep restart(int server) {
+    return new LiveStep(Kind.RESTART, server, 0, "");
+  }
+
+  /** The client with this index among all nodes begins an operation, such as {@code put k a}. */
+  public static LiveStep request(int node, String call) {
+    return new LiveStep(Kind.REQUEST, node, 0, call);
   }
 
   /** All links work again. */
@@ -69,13 +96,9 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
    * @throws IllegalArgumentException if there is none
    */
   public static LiveStep of(String key) {
-    String[] parts = key.split("/", 4);
     try {
-      Kind kind = Kind.valueOf(parts[0].toUpperCase(Locale.ROOT));
-      int peer = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
-      int number = parts.length > 2 ? Integer.parseInt(parts[2]) : 0;
-      LiveStep step = new LiveStep(kind, peer, number, parts.length > 3 ? parts[3] : "");
-      if (peer >= 0 && number >= 0 && step.key().equals(key)) {
+      LiveStep step = parse(key);
+      if (step.peer >= 0 && step.number >= 0 && step.key().equals(key)) {
         return step;
       }
     } catch (IllegalArgumentException e) {
@@ -84,11 +107,36 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     throw new IllegalArgumentException(refusal(key));
   }
 
+  private static LiveStep parse(String key) {
+    Kind kind = Kind.valueOf(key.split("/", 2)[0].toUpperCase(Locale.ROOT));
+    String[] parts = key.split("/", kind == Kind.REQUEST ? 3 : 4);
+    if (kind == Kind.CUTOFF && parts.length > 1) {
+      return cutOff(servers(parts[1]));
+    }
+    int peer = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
+    if (kind == Kind.REQUEST && parts.length > 2) {
+      return request(peer, parts[2]);
+    }
+    int number = parts.length > 2 ? Integer.parseInt(parts[2]) : 0;
+    return new LiveStep(kind, peer, number, parts.length > 3 ? parts[3] : "");
+  }
+
+  private static SortedSet<Integer> servers(String list) {
+    return Stream.of(list.split(",", -1))
+        .map(Integer::parseUnsignedInt)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** The servers that a step of kind {@link Kind#CUTOFF} isolates. */
+  SortedSet<Integer> isolated() {
+    return servers(value);
+  }
+
   private static String refusal(String key) {
     return "the choice \""
         + key
         + "\" is no step of a live run: start/PEER/INSTANCE/VALUE, done/PEER/INSTANCE, kill/PEER,"
-        + " cut/FROM/TO, cutoff/PEER or heal";
+        + " crash/PEER, restart/PEER, request/CLIENT/CALL, cut/FROM/TO, cutoff/PEER or heal";
   }
 
   /** Its part of the choice's key, such as {@code start/0/1/x}. */
@@ -106,22 +154,30 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     return kind == Kind.CUT ? Math.max(peer, number) : peer;
   }
 
-  /** Takes the step. */
-  void play(World world) {
+  /** Takes the step. A request needs the clients of a test, which queue their operations. */
+  public void play(World world) {
     switch (kind) {
       case START -> world.start(peer, number, new Value.Text(value));
       case DONE -> world.done(peer, number);
       case KILL -> world.kill(peer);
+      case CRASH -> world.crash(peer, 0);
+      case RESTART -> world.restart(peer);
       case CUT -> world.cut(peer, number);
-      case CUTOFF -> world.partition(others(world) + " | " + peer);
+      case CUTOFF -> world.partition(groups(world));
       case HEAL -> world.heal();
+      case REQUEST ->
+          throw new IllegalArgumentException("the step \"" + key() + "\" names no client");
     }
   }
 
-  private String others(World world) {
-    return IntStream.range(0, world.peers())
-        .filter(other -> other != peer)
-        .mapToObj(String::valueOf)
-        .collect(Collectors.joining(" "));
+  private String groups(World world) {
+    SortedSet<Integer> isolated = isolated();
+    Stream<Integer> others =
+        IntStream.range(0, world.peers()).boxed().filter(other -> !isolated.contains(other));
+    return joined(others, " ") + " | " + joined(isolated.stream(), " | ");
+  }
+
+  private static String joined(Stream<Integer> nodes, String separator) {
+    return nodes.map(String::valueOf).collect(Collectors.joining(separator));
   }
 }

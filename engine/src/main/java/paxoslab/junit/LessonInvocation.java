@@ -4,6 +4,7 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.InstalledLab;
 import paxoslab.scenario.ScriptPlayer;
@@ -34,6 +35,11 @@ public final class LessonInvocation {
   /** The test of traces that have random operations without a swarm. */
   public static Method randomOperations(boolean crashes) {
     return scenario(crashes ? "playWithCrashes" : "play");
+  }
+
+  /** Applies a step of a live run to the world, and ends the run if a rule is violated. */
+  public static void control(LessonNetwork network, Consumer<World> step) {
+    network.player.always(() -> step.accept(network.world));
   }
 
   private static Method scenario(String name) {

@@ -133,6 +133,14 @@ public interface Lab {
     return false;
   }
 
+  /**
+   * True if a crashed server may restart with its disk, so that the cluster view offers that.
+   * Servers on a durable log need no mention.
+   */
+  default boolean serversRestart() {
+    return false;
+  }
+
   /** The parts of the service that its groups hand to each other, such as the shards of a store. */
   default Optional<Parts> parts() {
     return Optional.empty();

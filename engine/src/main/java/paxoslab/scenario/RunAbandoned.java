@@ -1,8 +1,11 @@
 package paxoslab.scenario;
 
-/** A run that leaves something out went on longer than the run that it should shorten. */
+/**
+ * Ends a run without the checks that judge a whole run: it has become longer than the run that it
+ * should shorten, or it is a live run that the user may continue.
+ */
 public final class RunAbandoned extends RuntimeException {
-  RunAbandoned() {
-    super("longer than the run that it was to shorten", null, false, false);
+  public RunAbandoned() {
+    super("the run was abandoned", null, false, false);
   }
 }

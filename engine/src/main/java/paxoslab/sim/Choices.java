@@ -101,6 +101,11 @@ public final class Choices {
     return new Choices(0, false, Map.copyOf(values), true);
   }
 
+  /** The choices that a recorded run was given, whether or not it has made them yet. */
+  public Map<String, Long> given() {
+    return Collections.unmodifiableMap(recorded);
+  }
+
   /** The choices so far that are not the default, in their order. */
   public List<Choice> made() {
     return Collections.unmodifiableList(made);

@@ -8,6 +8,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.explore.Scope;
 import paxoslab.rules.Severity;
 import paxoslab.runner.AnyOperations;
+import paxoslab.store.LiveCluster;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -107,6 +108,8 @@ public final class ReplayText {
     if (AnyOperations.isExplored(scenario)) {
       String crashes = AnyOperations.hasCrashes(scenario) ? " --crashes" : "";
       return "search again: ./lab explore --lab " + header.lab() + crashes;
+    } else if (LiveCluster.isId(scenario)) {
+      return "run all tests: ./lab test --lab " + LiveCluster.labOf(scenario);
     }
     return switch (scenario) {
       case Scope.SCENARIO -> "search again: ./lab explore";

@@ -1,0 +1,134 @@
+package paxoslab.explore;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import paxoslab.sim.Choices;
+import paxoslab.trace.Choice;
+
+/**
+ * The user's steps in a live run, by hand or in the cluster view. Each step is a choice such as
+ * {@code live/2/crash/1} whose value is its virtual time plus one, so the run replays like any
+ * other.
+ *
+ * @param steps in the order in which they happen
+ */
+public record LiveScript(List<Planned> steps) {
+  private static final String STEP = "live/";
+
+  /** The time up to which virtual time has passed, in microseconds plus one. */
+  private static final String UNTIL = "live/until";
+
+  /** A step with its number, its time in virtual microseconds, and the key of its choice. */
+  public record Planned(int number, long at, String key, LiveStep step) {}
+
+  /** The run in which the steps happen. */
+  public interface Driver {
+    /** Lets virtual time pass; returns false if a violation has ended the run. */
+    boolean runUntil(long micros);
+
+    void take(LiveStep step);
+  }
+
+  /**
+   * Reads the steps among the choices of a run.
+   *
+   * @param nodes the number of servers and clients
+   * @throws IllegalArgumentException if a step is malformed, or names a node that doesn't exist
+   */
+  public static LiveScript of(Map<String, Long> choices, int nodes) {
+    List<Planned> steps = new ArrayList<>();
+    choices.forEach(
+        (key, value) -> {
+          if (key.startsWith(STEP) && !key.equals(UNTIL)) {
+            steps.add(planned(key, value - 1, nodes));
+          }
+        });
+    steps.sort(Comparator.comparingInt(Planned::number));
+    return new LiveScript(List.copyOf(steps));
+  }
+
+  private static Planned planned(String key, long at, int nodes) {
+    LiveStep step = LiveStep.of(key.substring(key.indexOf('/', STEP.length()) + 1));
+    if (step.highestPeer() >= nodes) {
+      throw new IllegalArgumentException(
+          "the choice \"%s\" is about peer %d of %d".formatted(key, step.highestPeer(), nodes));
+    }
+    try {
+      return new Planned(Integer.parseInt(key.split("/", -1)[1]), at, key, step);
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException(
+          "the choice \"" + key + "\" is no step of a live run: its second part is no number", e);
+    }
+  }
+
+  /** The virtual microsecond at which a run with these choices ends. */
+  public static long end(Map<String, Long> choices) {
+    return Math.max(0, choices.getOrDefault(UNTIL, 0L) - 1);
+  }
+
+  /** The choice that lets virtual time pass up to a microsecond. */
+  public static Choice until(long micros) {
+    return new Choice(UNTIL, micros + 1);
+  }
+
+  /** The choice that appends a step. */
+  public Choice next(LiveStep step, long micros) {
+    int number = steps.isEmpty() ? 0 : steps.get(steps.size() - 1).number() + 1;
+    return new Choice(STEP + number + '/' + step.key(), micros + 1);
+  }
+
+  /** The steps up to and including a virtual microsecond. */
+  public LiveScript upTo(long micros) {
+    return new LiveScript(steps.stream().filter(step -> step.at() <= micros).toList());
+  }
+
+  /** The steps of one kind. */
+  public List<LiveStep> all(LiveStep.Kind kind) {
+    return steps.stream().map(Planned::step).filter(step -> step.kind() == kind).toList();
+  }
+
+  /** True if a server is down after the last step. */
+  public boolean isDown(int server) {
+    boolean down = false;
+    for (Planned planned : steps) {
+      if (planned.step().peer() == server) {
+        switch (planned.step().kind()) {
+          case KILL, CRASH -> down = true;
+          case RESTART -> down = false;
+          default -> {}
+        }
+      }
+    }
+    return down;
+  }
+
+  /** The servers that are isolated after the last step; the caller may change the set. */
+  public SortedSet<Integer> isolated() {
+    SortedSet<Integer> isolated = new TreeSet<>();
+    for (Planned planned : steps) {
+      LiveStep.Kind kind = planned.step().kind();
+      if (kind == LiveStep.Kind.CUTOFF) {
+        isolated = planned.step().isolated();
+      } else if (kind == LiveStep.Kind.HEAL) {
+        isolated.clear();
+      }
+    }
+    return isolated;
+  }
+
+  /** Takes each step at its time, and records it in the run's choices. */
+  public void play(Choices choices, Driver driver) {
+    for (Planned planned : steps) {
+      if (!driver.runUntil(planned.at())) {
+        return;
+      }
+      choices.drawn(planned.key(), u -> 0);
+      driver.take(planned.step());
+    }
+    driver.runUntil(choices.drawn(UNTIL, u -> 0) - 1);
+  }
+}
