@@ -13,6 +13,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 
 /** A run of the tree: the one that was recorded, or one that parts from another by a change. */
@@ -111,7 +112,8 @@ public final class Branch {
    */
   public boolean needs(InFlight message) {
     if (needed == null) {
-      List<Integer> all = Milestone.of(timeline, 0).stream().map(Milestone::index).toList();
+      List<Integer> all =
+          Protocol.of(timeline).milestones(0).stream().map(Milestone::index).toList();
       List<Integer> own =
           all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
       Set<Integer> proof = Evidence.of(timeline).numbers().keySet();

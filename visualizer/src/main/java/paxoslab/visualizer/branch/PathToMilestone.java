@@ -13,6 +13,7 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.Roles;
 
@@ -42,7 +43,7 @@ record PathToMilestone(
     Arrow chosen = run.arrows().leaving(sent).filter(a -> !a.copy()).findFirst().orElse(null);
     // Runs part only at a copy, but are told by what its original brings about.
     int from = chosen == null || chosen.end() < 0 ? parting : Math.min(parting, chosen.end());
-    List<Milestone> all = Milestone.of(run, instance);
+    List<Milestone> all = Protocol.of(run).milestones(instance);
     // Where nothing follows, what was achieved while the message was under way tells the run.
     int since = chosen != null && all.stream().allMatch(one -> one.index() < from) ? sent : from;
     List<Milestone> ahead = all.stream().filter(one -> one.index() >= since).toList();

@@ -60,7 +60,7 @@ final class ArrowWords extends Marks {
       String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.text() + '"' : "reply";
       return arrow.kind() == Kind.REPLY ? reply + earlier(arrow) + " lost" : lost(arrow);
     } else if (arrow.copy()) {
-      boolean whole = timeline.isPaxos() || label.kind() == MessageLabel.Kind.REFUSAL;
+      boolean whole = arrow.phase() != Phase.STORE || label.kind() == MessageLabel.Kind.REFUSAL;
       return "duplicate of " + (isYes(arrow) ? YES : whole ? plan.label(arrow) : label.brief());
     } else if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
@@ -157,7 +157,7 @@ final class ArrowWords extends Marks {
   /** True for what took far longer than others do, so that the run went on without it. */
   private boolean isSlow(Arrow arrow) {
     boolean late = arrow.isHeard() && micros(arrow) >= Pause.LEAST;
-    if (!late || !timeline.isPaxosAlone()) {
+    if (!late || arrow.phase() == Phase.STORE) {
       return false;
     }
     long[] times =
@@ -185,7 +185,7 @@ final class ArrowWords extends Marks {
   /** True if the peer that tells a decision has the word at its sign. */
   private boolean isNamed(Arrow arrow) {
     // In a store's run without a lecture there may be no room for words at its signs.
-    boolean told = !timeline.foldsPaxos() || look.stops() != null;
+    boolean told = !protocol.relevance().isFolded(arrow) || look.stops() != null;
     int start = arrow.start();
     return told
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))

@@ -27,7 +27,7 @@ final class ColumnWords extends Marks {
     page.box(new Box(0, 0, frame.width(), page.px(HEAD - 8)), 0, theme.ground());
     page.box(new Box(0, foot + page.px(4), frame.width(), page.px(FOOT)), 0, theme.ground());
     drawNames();
-    Holdings holdings = Holdings.of(timeline, plan.lastInstance(), plan.present());
+    Holdings holdings = plan.holdings();
     for (int column = 0; column < Math.min(ROWS, holdings.heads().size()); column++) {
       double baseline = foot + page.px(15 + 38 * column);
       Point middle = new Point(frame.width() / 2, baseline);

@@ -24,6 +24,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
@@ -116,7 +117,8 @@ public final class Diagram {
 
   private void legend(Plan plan, DrawingOptions frame) {
     double height = plan.sketch().px(LEGEND);
-    double beside = timeline.hasClients() ? plan.sketch().px(BUTTON) : 0;
+    double beside =
+        Protocol.of(timeline).hiddenMessages().isPresent() ? plan.sketch().px(BUTTON) : 0;
     new Legend(plan, false)
         .draw(new Box(0, frame.height() - height, frame.width() - beside, height));
   }
@@ -381,9 +383,9 @@ public final class Diagram {
       new PauseMarks(plan).draw();
     }
     WhatIfLayout strip = plan.look().strip();
-    // Outside a lecture, a lab's waits for its disks matter only where a server crashes.
+    // Outside a lecture, waits on a band of terms matter only where a server crashes.
     boolean crashes = plan.timeline().hasCrashes() && strip == null;
-    boolean disks = plan.timeline().isPaxos() || plan.look().isForClass() || crashes;
+    boolean disks = plan.view().ribbon() == 0 || plan.look().isForClass() || crashes;
     if (!plan.view().dense() && !plan.look().parts() && !plan.isOfSteps() && disks) {
       lanes.drawDiskWaits();
     }

@@ -17,6 +17,7 @@ import paxoslab.visualizer.drawing.canvas.Side;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.Forgetting;
@@ -100,8 +101,7 @@ final class EventMarks extends Marks {
         || beginsStep(i)
             && (e instanceof TraceEvent.Send
                 || (e instanceof TraceEvent.Deliver d && (d.from() != d.to() || !look.isByHand()))
-                || (e instanceof TraceEvent.Timer && timeline.isPaxosAlone())
-                || ServerTable.of(timeline).beginsElection(i))) {
+                || protocol.beginsAttempt(i))) {
       sketch.add(new Mark.Disc(at, sketch.px(4), past ? theme.muted() : theme.lane()));
     }
     // A loss has its cross, and is nothing that the sender does; a client's bar covers the rest.
@@ -257,10 +257,12 @@ final class EventMarks extends Marks {
       return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
     } else if (e instanceof TraceEvent.Result r && chosen(e)) {
       // The call of start beside it has the number, too.
-      boolean named = timeline.hasClients() || plan.manyInstances();
-      boolean news = timeline.matter().isJustLearned(i);
-      String prefix =
-          named ? "#" + r.seq() + (news ? " learned " : " known: ") : news ? "learns " : "knows ";
+      String instance = protocol.instancePrefix(r.seq(), plan.manyInstances());
+      boolean named = !instance.isEmpty();
+      String prefix = named ? instance + "known: " : "knows ";
+      if (timeline.matter().isJustLearned(i)) {
+        prefix = named ? instance + "learned " : "learns ";
+      }
       // By hand, the signs of the later ones say enough.
       boolean again =
           look.isByHand() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
@@ -314,8 +316,9 @@ final class EventMarks extends Marks {
   }
 
   static String started(TraceEvent.Call call, Timeline timeline) {
-    boolean named = timeline.hasClients() || Acceptors.of(timeline).manyInstances();
-    return (named ? "#" + call.seq() + " start " : "start ")
+    boolean many = Acceptors.of(timeline).manyInstances();
+    return Protocol.of(timeline).instancePrefix(call.seq(), many)
+        + "start "
         + ValueLabel.of(call.value(), Wording.LABEL_VALUE, timeline);
   }
 

@@ -24,6 +24,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -111,12 +112,12 @@ final class Framing {
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
     BitSet few = strip.message() < 0 ? null : kept;
     view = withoutIdleClients(view.inPlainOrder(), few);
-    return few != null && !timeline.isPaxos() ? view.without(idle(strip.message(), few)) : view;
+    return few != null ? view.without(idle(strip.message(), few)) : view;
   }
 
   /** The servers that have no part in a what-if: they are dead, or bystanders in a crowd. */
   private List<Integer> idle(int message, BitSet kept) {
-    List<Integer> idle = new ArrayList<>(timeline.peerLanes());
+    List<Integer> idle = new ArrayList<>(Protocol.of(timeline).relevance().optionalServers());
     boolean many = idle.size() > 3 || Selection.of(timeline).steps().isPresent();
     var spare = many ? Selection.of(timeline).bystanders(kept) : List.of();
     idle.removeIf(lane -> !spare.contains(lane) && timeline.killedAt(lane) > message);

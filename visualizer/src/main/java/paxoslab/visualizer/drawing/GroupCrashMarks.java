@@ -26,7 +26,7 @@ final class GroupCrashMarks extends Marks {
 
   GroupCrashMarks(Plan plan, GroupRows rows) {
     super(plan);
-    this.parts = ShardHistory.of(timeline).orElseThrow();
+    this.parts = rows.parts();
     this.rows = rows;
   }
 

@@ -181,4 +181,8 @@ final class GroupRows {
   double row() {
     return CLIENT * unit;
   }
+
+  ShardHistory parts() {
+    return parts;
+  }
 }

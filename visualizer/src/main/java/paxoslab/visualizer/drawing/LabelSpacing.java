@@ -13,8 +13,8 @@ import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.EventWords;
 import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
@@ -80,13 +80,11 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
       double needed = OperationMarks.needed(one, timeline, measure, view.scale());
       wide = wide.wider(one.call(), one.result(), needed);
     }
-    if (ShardHistory.of(timeline).isPresent() && view.isWhole()) {
-      ShardHistory parts = ShardHistory.of(timeline).get();
+    ShardHistory parts = ShardHistory.of(timeline).orElse(null);
+    if (parts != null && view.isWhole()) {
       return withRoomForMoves(withRoomForProof(wide, parts), parts);
     } else if (shown == null) {
       return wide;
-    } else if (!timeline.isPaxosAlone()) {
-      return view.isWhole() ? withRoomForObject(withRoomForCuts(wide, shown)) : wide;
     }
     for (Arrow arrow : view.arrows()) {
       if (arrow.end() >= 0 && shown.get(arrow.end()) && timeline.bringsValue(arrow.start())) {
@@ -95,7 +93,9 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
         wide = wide.wider(arrow.start(), arrow.end(), needed);
       }
     }
-    return view.isWhole() ? withRoomForStarts(withRoomForCuts(wide, shown), shown) : wide;
+    return view.isWhole()
+        ? withRoomForStarts(withRoomForObject(withRoomForCuts(wide, shown)), shown)
+        : wide;
   }
 
   /** The words of the evidence stand below its object, side by side. */
@@ -142,23 +142,15 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     boolean told = Selection.of(timeline).areSteps(shown);
     for (Cut cut : timeline.cuts()) {
       int next = shown.nextSetBit(cut.start() + 1);
-      while (next >= 0 && !timeline.isPaxosAlone() && !isInTheWay(next)) {
+      while (next >= 0 && !Protocol.of(timeline).crowdsPartition(next)) {
         next = shown.nextSetBit(next + 1);
       }
-      boolean drawn = shown.get(cut.start()) || (!timeline.isPaxosAlone() && !told);
+      boolean drawn = shown.get(cut.start()) || !told;
       if (drawn && next >= 0 && next < cut.end()) {
         wide = wide.wider(cut.start(), next, 1.2 * width(cut.words(timeline, lane -> true), view));
       }
     }
     return wide;
-  }
-
-  /** In a store what is lost at the cut, in a lab what has words or a number. */
-  private boolean isInTheWay(int index) {
-    TraceEvent event = timeline.event(index);
-    return timeline.isPaxos()
-        ? event instanceof TraceEvent.Drop
-        : !EventWords.inShort(event, timeline).isEmpty();
   }
 
   /** The word of a start stands left of its sign, where no message leaves. */

@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
 import paxoslab.trace.Header.Group;
@@ -12,6 +11,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
@@ -83,8 +83,8 @@ final class LaneHeads extends Marks {
   LaneHeads(Plan plan, double width) {
     super(plan);
     this.width = width;
-    this.instance = timeline.foldsPaxos() ? TraceEvent.NONE : plan.lastInstance();
-    this.holdings = Holdings.of(timeline, instance, plan.present());
+    this.holdings = plan.holdings();
+    this.instance = holdings.instance();
     this.moment = TableMoment.of(plan, holdings);
     // Logs take the room of votes that are no part of a proof.
     double own = width > sketch.px(GROUPS) ? logColumn(sketch, timeline) : 0;
@@ -98,11 +98,13 @@ final class LaneHeads extends Marks {
 
   /** How wide they are in a picture: names alone where there is little room, or nothing else. */
   static double width(Sketch sketch, Timeline timeline) {
-    int columns = new Holdings(timeline, 0).heads().size();
+    Holdings table = Protocol.of(timeline).holdings(0, -1);
+    int columns = table.heads().size();
     if (isNarrow(sketch) || columns == 0) {
       return names(sketch, timeline);
-    } else if (!Holdings.areVotes(timeline)) {
-      return sketch.px(Sizes.INSET + NAME + columns * (timeline.foldsPaxos() ? KEY : COLUMN))
+    } else if (!table.hasBallots()) {
+      return sketch.px(
+              Sizes.INSET + NAME + columns * (table instanceof Holdings.Keys ? KEY : COLUMN))
           + logColumn(sketch, timeline);
     }
     List<TraceEvent> early = timeline.trace().events().subList(0, Math.min(timeline.size(), EARLY));
@@ -209,7 +211,7 @@ final class LaneHeads extends Marks {
   /** A value that the present event has changed stands on the ground of what happens now. */
   private void row(int lane, double baseline) {
     // A term counts from the arrival that begins a step, so the vote beside it has to as well.
-    boolean wholeStep = plan.focus().isPresent() && !timeline.isPaxos();
+    boolean wholeStep = plan.focus().isPresent() && view.ribbon() > 0;
     int index = wholeStep ? Disks.of(timeline).afterWrites(plan.present()) : moment.index();
     for (int i = 0; i < columns; i++) {
       String cell = holdings.at(index, lane, i);
@@ -237,7 +239,7 @@ final class LaneHeads extends Marks {
           baseline,
           text,
           font,
-          counts ? theme.words(termInk(role.number())) : theme.text());
+          counts ? theme.words(palette.number(role.number())) : theme.text());
     }
   }
 
@@ -272,7 +274,7 @@ final class LaneHeads extends Marks {
     if (!cells) {
       return;
     }
-    if (words == null || (holdings.forgetting() && second)) {
+    if (words == null || (holdings instanceof Holdings.DoneAndMin && second)) {
       row(lane, baseline);
       if (words != null) {
         line("", words.text(), true, words.ink());
@@ -288,7 +290,8 @@ final class LaneHeads extends Marks {
           state.chosen() == null
               ? gone
               : "learned " + ValueLabel.of(state.chosen(), VALUE, timeline);
-      boolean many = holdings.forgetting() && Acceptors.of(timeline).manyInstances();
+      boolean many =
+          holdings instanceof Holdings.DoneAndMin && Acceptors.of(timeline).manyInstances();
       if (second && !fate.isEmpty() && !look.parts() && !many) {
         // Below a column it would read as a part of that, and beside "crashed" as one phrase.
         next += stopped && next + sketch.px(LINE) <= bottom ? sketch.px(LINE) : 0;
@@ -301,13 +304,7 @@ final class LaneHeads extends Marks {
     if (logs < width) {
       entries.draw(lane, baseline);
     }
-    // Until a crash, the disk of a lab's server adds only what its messages don't show yet.
-    Predicate<TraceEvent> restart =
-        e -> e instanceof TraceEvent.Restart && plan.isKept(timeline.indexOf(e.id()));
-    if (second
-        && (timeline.isPaxos()
-            || (timeline.hasCrashes()
-                && timeline.last(plan.present(), lane, restart).isPresent()))) {
+    if (second && plan.present() >= protocol.listsDiskFrom(lane, plan::isKept)) {
       // What the disk holds has a word below the name, too.
       next += crashed && next == below ? sketch.px(LINE) : 0;
       held(lane);

@@ -20,7 +20,6 @@ import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -45,35 +44,37 @@ final class Legend extends Marks {
    */
   Legend(Plan plan, boolean alone) {
     super(plan);
-    if (ShardHistory.of(timeline).isPresent() && look.strip() == null) {
+    GroupRows rows = view.rows();
+    if (rows != null) {
       int faint = theme.faint(theme.muted(), 0.3);
-      line("another " + ShardHistory.of(timeline).get().declared().word(), faint, 0);
+      line("another " + rows.parts().declared().word(), faint, 0);
       // A server may have dropped a part without a handover, or lost an operation.
       note("value without ?: in a reply or hand-over from the group during that span");
       note("with ?: a guess");
       note("moves as sent; a server may hold others");
-      crashesInGroups();
+      crashesInGroups(rows);
       omitted();
       return;
     }
     boolean exact = !alone && look.strip() == null && !view.dense();
     List<Arrow> drawn = exact ? plan.routes().stream().map(Route::arrow).toList() : candidates();
-    List<Phase> seen = drawn.stream().filter(a -> !a.rejected()).map(Arrow::phase).toList();
+    List<Phase> seen = drawn.stream().filter(a -> !a.rejected()).map(protocol::phase).toList();
     // Where Paxos is folded, its decisions have signs.
-    boolean signs = timeline.foldsPaxos() && (!exact || inSight().anyMatch(EventMarks::chosen));
+    boolean signs =
+        !protocol.relevance().decisions().isEmpty()
+            && (!exact || inSight().anyMatch(EventMarks::chosen));
     boolean decided = signs || seen.contains(Phase.DECIDE);
-    if (seen.contains(Phase.STORE)
-        && timeline.hasClients()
-        && Roles.of(timeline).time().isEmpty()) {
+    if (seen.contains(Phase.STORE) && Roles.of(timeline).time().isEmpty()) {
       boolean others =
-          timeline.isPaxos() || decided || seen.stream().anyMatch(p -> p != Phase.STORE);
+          protocol.hasPhases() || decided || seen.stream().anyMatch(p -> p != Phase.STORE);
       boolean ofClients =
           drawn.stream().allMatch(a -> a.phase() != Phase.STORE || a.isOfClient(timeline));
       line(others && ofClients ? "client message" : "message", theme.phase(Phase.STORE), 0);
     }
+    boolean votes = protocol.holdings(0, -1).hasBallots();
     // Where somebody chooses what happens, the legend stays the same.
-    boolean both = !exact && Holdings.areVotes(timeline);
-    if (look.strip() != null && look.endsNow() && timeline.isPaxosAlone()) {
+    boolean both = !exact && votes;
+    if (look.strip() != null && look.endsNow() && votes) {
       sign("prepare", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
       sign("accept", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
     } else {
@@ -182,7 +183,7 @@ final class Legend extends Marks {
    * A trace has no server's memory, so the legend says where the state that is drawn comes from.
    */
   private void sources(boolean table, boolean alone) {
-    Holdings holdings = Holdings.of(timeline, plan.lastInstance(), plan.present());
+    Holdings holdings = plan.holdings();
     boolean columns = table && !holdings.heads().isEmpty();
     List<Roles.Role> bands = new LaneMarks(plan).roles();
     if (alone ? view.ribbon() > 0 : !bands.isEmpty()) {
@@ -202,11 +203,7 @@ final class Legend extends Marks {
     }
   }
 
-  private void crashesInGroups() {
-    GroupRows rows = view.rows();
-    if (rows == null) {
-      return;
-    }
+  private void crashesInGroups(GroupRows rows) {
     GroupCrashMarks crashes = new GroupCrashMarks(plan, rows);
     if (crashes.drawsAny()) {
       sign("crash", at -> sketch.add(new Mark.Cross(at, 5 * unit, 2 * unit, theme.text())));

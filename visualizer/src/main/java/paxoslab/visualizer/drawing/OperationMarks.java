@@ -286,7 +286,7 @@ final class OperationMarks extends Marks {
     Box bar = box(wrong);
     Point from = new Point(bar.x() + sketch.px(PAD), bar.bottom());
     String client = timeline.laneName(wrong.client());
-    String got = timeline.isPaxos() ? "read" : "got";
+    String got = protocol.received();
     if (place < 0 && !(wrong.isRead() && object.hasAllWrites(timeline))) {
       return; // What it would have been told can't be pointed at.
     } else if (place < 0) {

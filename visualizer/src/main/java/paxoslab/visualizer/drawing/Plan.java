@@ -26,8 +26,10 @@ import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.FindingText;
+import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
@@ -290,7 +292,12 @@ record Plan(
       return Acceptors.of(timeline).instance(about);
     }
     int recent = timeline.size() == 0 ? -1 : Acceptors.of(timeline).lastInstance(present);
-    return Math.max(recent, look.strip() != null && timeline.isPaxosAlone() ? 0 : -1);
+    return look.strip() == null ? recent : Math.max(recent, Protocol.of(timeline).firstInstance());
+  }
+
+  /** The table beside the lanes. */
+  Holdings holdings() {
+    return Protocol.of(timeline).holdings(lastInstance(), present);
   }
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */

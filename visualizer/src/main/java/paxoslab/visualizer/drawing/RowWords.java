@@ -11,7 +11,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
-import paxoslab.visualizer.playback.state.Forgetting;
 
 /**
  * The words beside a peer's name that replace the dashes of an empty acceptor. Dashes would say
@@ -42,7 +41,7 @@ record RowWords(String text, int ink, boolean saysCrashed) {
       return Optional.empty();
     } else if (state.fate() == Fate.FORGOTTEN) {
       // Beside done and min, the lane's head says so itself.
-      boolean ballots = !Forgetting.of(timeline).isTopic(plan.present());
+      boolean ballots = plan.holdings().hasBallots();
       return Optional.of(new RowWords("forgotten", theme.muted())).filter(any -> ballots);
     }
     var disk = Disks.of(timeline).at(index, lane);

@@ -33,7 +33,7 @@ final class ShardMarks extends Marks {
 
   ShardMarks(Plan plan, GroupRows rows) {
     super(plan);
-    this.parts = ShardHistory.of(timeline).orElseThrow();
+    this.parts = rows.parts();
     this.rows = rows;
     this.difference = Difference.of(timeline, parts).filter(its -> its.index() <= plan.present());
   }

@@ -26,7 +26,7 @@ final class ShardProofMarks extends Marks {
 
   ShardProofMarks(Plan plan, GroupRows rows) {
     super(plan);
-    this.parts = ShardHistory.of(timeline).orElseThrow();
+    this.parts = rows.parts();
     this.words = new ShardCaptions(timeline, parts);
     this.rows = rows;
   }

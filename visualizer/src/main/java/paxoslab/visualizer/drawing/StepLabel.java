@@ -6,6 +6,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.EventWords;
@@ -43,7 +44,7 @@ record StepLabel(Kind kind, String text) {
     Set<Integer> stops = plan.look().stops();
     TraceEvent event = timeline.event(index);
     // In a run of Paxos a call says what it is beside its sign.
-    boolean call = event instanceof TraceEvent.Call && !timeline.hasClients();
+    boolean call = event instanceof TraceEvent.Call called && !called.isStores();
     boolean numbered = plan.evidence().containsKey(index);
     // Where two values are chosen, that says more than the rule which an acceptor breaks.
     boolean proves =
@@ -77,7 +78,7 @@ record StepLabel(Kind kind, String text) {
     if (own != null && (own.copy() || own.isDelayed(timeline))) {
       String text = (own.copy() ? "duplicate" : "1 s late") + (refused ? ", rejected" : "");
       return new StepLabel(own.copy() ? Kind.OTHER : Kind.LATE, text);
-    } else if (refused && (own != null || !timeline.isPaxos())) {
+    } else if (refused && (own != null || timeline.phase(index) == Phase.STORE)) {
       return of("rejects");
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       String verb = timeline.matter().isJustLearned(index) ? "learns " : "knows ";

@@ -36,7 +36,7 @@ record TableMoment(int index, String words) {
     if (found == null || plan.look().endsNow() || now == run.size() - 1) {
       return present;
     }
-    return holdings.forgetting() && found.facts().waited() > 0
+    return holdings instanceof Holdings.DoneAndMin && found.facts().waited() > 0
         ? new TableMoment(run.size() - 1, "table at the end of the trace")
         : after(Disks.of(run).afterWrites(now), "table", plan);
   }

@@ -113,9 +113,9 @@ final class WhatIfArrows extends Marks {
 
   private int ink(Arrow arrow) {
     boolean own = isChosen(arrow) || arrow.start() == strip.asked();
-    int ink = own ? theme.text() : colour(arrow);
+    int ink = own ? theme.text() : palette.arrow(arrow);
     // A yes after a majority would make a knot, and another loss would be taken for the choice.
-    boolean yes = timeline.isPaxosAlone() && !arrow.rejected() && isSeen(arrow.end());
+    boolean yes = arrow.phase() != Phase.STORE && !arrow.rejected() && isSeen(arrow.end());
     boolean spare = yes && Round.isSpare(timeline, arrow);
     return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.7) : ink;
   }
@@ -190,7 +190,7 @@ final class WhatIfArrows extends Marks {
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
     next |= arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
-    outer |= !timeline.isPaxosAlone() && !timeline.isClient(arrow.to());
+    outer |= arrow.phase() == Phase.STORE && !timeline.isClient(arrow.to());
     double own = next && outer ? 1.6 : 0.4;
     boolean lost = arrow.isLost() || (isChosen(arrow) && look.steps().fate() == Fate.LOST);
     boolean late = !isSeen(arrow.end()) && !lost;
@@ -304,7 +304,8 @@ final class WhatIfArrows extends Marks {
     List<Double> taken = others.filter(meets).map(o -> o.end().y()).toList();
     double apart = Math.signum(view.y(arrow.to()) - start.y()) * sketch.px(TRACK);
     // Where lanes have the colours of terms, a wait keeps off them.
-    double y = start.y() + apart * (!timeline.isPaxosAlone() ? 2 : isChosen(arrow) ? 1.5 : 1);
+    double tracks = isChosen(arrow) ? 1.5 : 1;
+    double y = start.y() + apart * (view.ribbon() > 0 ? 2 : tracks);
     while (taken.contains(y)) {
       y += apart / 2;
     }
@@ -359,7 +360,7 @@ final class WhatIfArrows extends Marks {
     } else if (!fate.isEmpty() || !isSaid(arrow)) {
       int ballot = timeline.matter().ballot(arrow.start());
       // In its message's colour, a word isn't taken for that of a neighbour.
-      int ink = theme.words(colour(arrow));
+      int ink = theme.words(palette.arrow(arrow));
       // Where it leaves, a turn may have a word already; by hand, that is enough.
       boolean free =
           strip.steps().turns().keySet().stream().noneMatch(i -> plan.isWith(i, arrow.start()));
@@ -393,7 +394,7 @@ final class WhatIfArrows extends Marks {
     boolean plain =
         arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent) && !reportsNothing(arrow);
     boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
-    boolean polite = plain && crowded && timeline.isPaxosAlone();
+    boolean polite = plain && crowded && arrow.phase() != Phase.STORE;
     polite |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
@@ -433,9 +434,7 @@ final class WhatIfArrows extends Marks {
   }
 
   private String name(Arrow arrow) {
-    return !arrow.copy()
-        ? original(arrow)
-        : timeline.isPaxos() ? "duplicate" : "duplicate of " + original(arrow);
+    return arrow.copy() ? protocol.duplicate(original(arrow)) : original(arrow);
   }
 
   private String original(Arrow arrow) {
@@ -453,7 +452,7 @@ final class WhatIfArrows extends Marks {
           label.value().isEmpty()
               ? plan.label(arrow)
               : sender + " reports " + label.value() + " at " + label.ballot();
-      case REFUSAL -> timeline.isPaxos() ? plan.instance(arrow) + label.brief() : label.text();
+      case REFUSAL -> plan.instance(arrow) + protocol.rejection(label);
       case HEARTBEAT -> label.brief();
       default -> plan.label(arrow);
     };

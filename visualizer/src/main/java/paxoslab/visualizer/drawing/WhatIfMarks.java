@@ -33,9 +33,7 @@ final class WhatIfMarks extends Marks {
   }
 
   void draw() {
-    if (timeline.isPaxosAlone()) {
-      timeline.arrows().stream().filter(this::isVote).forEach(this::vote);
-    }
+    timeline.arrows().stream().filter(this::isVote).forEach(this::vote);
     List<Arrow> chosen = timeline.arrows().leaving(strip.message()).toList();
     if (strip.steps().fate() == WhatIfLayout.Fate.TWICE && chosen.size() == 1) {
       // The run has ended before the copy arrives.
@@ -60,7 +58,7 @@ final class WhatIfMarks extends Marks {
     if (seen && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
       // Among terms and logs, only the words of numbered steps stand out.
-      boolean loud = timeline.isPaxosAlone();
+      boolean loud = view.ribbon() == 0;
       if (!loud) {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
         labels.reserve(Box.around(at, sketch.px(8), sketch.px(8)));
@@ -84,7 +82,7 @@ final class WhatIfMarks extends Marks {
   private boolean isVote(Arrow reply) {
     boolean counts = reply.phase() == Phase.PREPARE || reply.phase() == Phase.ACCEPT;
     boolean yes = Messages.isYes(timeline.carries(reply.start()));
-    return counts && yes && !plan.isHidden(reply.start());
+    return counts && yes && !protocol.relevance().isFolded(reply) && !plan.isHidden(reply.start());
   }
 
   /** A proposer's own vote stands where it asks the others, or beside the sign of its start. */
@@ -104,7 +102,7 @@ final class WhatIfMarks extends Marks {
   private void decision(Milestone chosen) {
     int index = chosen.index();
     boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);
-    boolean votes = timeline.isPaxosAlone() && timeline.event(index) instanceof TraceEvent.Reply;
+    boolean votes = timeline.event(index) instanceof TraceEvent.Reply;
     if (seen && votes && !plan.isNumbered(index)) {
       boolean later = Milestone.decisions(timeline, 0).get(0).index() < index;
       int ink = later && Milestone.choosesTwice(timeline) ? theme.violation() : theme.decided();

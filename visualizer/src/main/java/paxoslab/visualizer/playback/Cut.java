@@ -117,10 +117,9 @@ public record Cut(int start, int end, String text) {
   private String except(Timeline timeline) {
     List<Integer> off = cutOff(timeline);
     boolean reached =
-        timeline.hasClients()
-            && timeline.arrows().crossing(start, end).stream()
-                .filter(arrow -> arrow.isHeard() && spares(arrow, timeline))
-                .anyMatch(arrow -> off.contains(arrow.from()) || off.contains(arrow.to()));
+        timeline.arrows().crossing(start, end).stream()
+            .filter(arrow -> arrow.isHeard() && spares(arrow, timeline))
+            .anyMatch(arrow -> off.contains(arrow.from()) || off.contains(arrow.to()));
     boolean parted =
         groups().stream()
             .flatMap(List::stream)

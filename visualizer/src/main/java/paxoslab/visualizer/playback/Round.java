@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
 /**
@@ -47,7 +48,7 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
 
   public static List<Arrow> yes(
       TraceEvent.Send asked, int last, Timeline timeline, List<Integer> marks) {
-    boolean marked = marks.contains(timeline.event(last).id()) && !timeline.isPaxos();
+    boolean marked = marks.contains(timeline.event(last).id()) && asked.msg() instanceof LabRequest;
     Map<Integer, Arrow> yes = new LinkedHashMap<>();
     for (Arrow answer : timeline.arrows()) {
       if (answer.kind() == Arrow.Kind.REPLY

@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.PrepareReply;
 import paxoslab.diagnose.TraceIndex;
@@ -203,33 +202,6 @@ public final class Timeline {
   /** True for a run of Paxos without a store. */
   public boolean isPaxosAlone() {
     return isPaxos() && !hasClients();
-  }
-
-  /**
-   * True for a run of a store of which the clients' operations tell all that matters: then the
-   * messages of its servers' Paxos are folded, unless one of them proves what broke.
-   */
-  public boolean foldsPaxos() {
-    return cached(
-        "foldsPaxos",
-        () ->
-            isPaxos()
-                && !unfolded
-                && hasOperations()
-                && Findings.main(trace).filter(this::isProvedByPeers).isEmpty());
-  }
-
-  private boolean hasOperations() {
-    return hasClients()
-        && !where(e -> e instanceof TraceEvent.Call call && call.isStores()).isEmpty();
-  }
-
-  /** True if messages between peers prove a finding. */
-  private boolean isProvedByPeers(Finding finding) {
-    List<Integer> proof = finding.marks().isEmpty() ? finding.evidence() : finding.marks();
-    Stream<Integer> ids = Stream.concat(proof.stream(), Stream.of(finding.at()));
-    Stream<Integer> indexes = ids.map(this::indexOf).filter(index -> index >= 0);
-    return indexes.map(this::phase).anyMatch(phase -> phase != null && phase != Phase.STORE);
   }
 
   /** The same run with those messages, and with a lane for each server of a group. */

@@ -53,7 +53,7 @@ class RowWordsTest {
   @Test
   void theLegendNamesNoSourceOfBallotsIfNoRowHasAny() throws IOException {
     Trace run = gallery("17-all-crash");
-    String source = "table: " + new Holdings(new Timeline(run), 0).source();
+    String source = "table: " + new Holdings.Votes(new Timeline(run), 0).source();
 
     assertThat(texts(run, 50)).contains("promised", source);
     assertThat(texts(run, 57)).doesNotContain("promised", source);
@@ -115,7 +115,7 @@ class RowWordsTest {
 
   @Test
   void whatARestartedPeerMayHaveReadFromItsDiskIsUnknown() throws IOException {
-    Holdings holdings = new Holdings(new Timeline(gallery("17-all-crash")), 0);
+    var holdings = new Holdings.Votes(new Timeline(gallery("17-all-crash")), 0);
     int crash = holdings.timeline().where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
     int lane = holdings.timeline().lane(crash);
 

@@ -38,6 +38,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.source.EventLines;
 
@@ -143,7 +144,7 @@ public final class Decisions {
     all.put(name + " all events", selection.all().toString());
     all.put(
         name + " milestones",
-        Milestone.of(run, 0).stream().map(Milestone::index).toList().toString());
+        Protocol.of(run).milestones(0).stream().map(Milestone::index).toList().toString());
     int end = run.size() - 1;
     all.put(HEADLINE, new Captions(run).at(end / 2) + new Captions(run).at(end));
     for (Finding finding : Findings.main(run.trace()).stream().toList()) {

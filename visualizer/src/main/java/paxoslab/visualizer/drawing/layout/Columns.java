@@ -50,6 +50,10 @@ public final class Columns {
   private final WhatIfLayout.@Nullable Choice choice;
   private final boolean byHand;
   private final boolean outcome;
+
+  /** True if lanes have bands for terms, whose labels need room. */
+  private final boolean hasBands;
+
   private final Set<Integer> numbered;
   private final Set<Integer> origins = new HashSet<>();
   private final List<Pause> pauses;
@@ -81,6 +85,7 @@ public final class Columns {
     this.choice = choice;
     this.byHand = choice != null && choice.byHand();
     this.outcome = choice == null;
+    this.hasBands = !Roles.of(run).time().isEmpty();
     List<Integer> signs = marked.stream().filter(i -> i < run.size()).toList();
     this.numbered = signs.stream().map(run::column).collect(Collectors.toSet());
     signs.forEach(i -> origins.add(run.column(origin(run.firstOfStep(i)))));
@@ -126,7 +131,10 @@ public final class Columns {
     if (before < 0) {
       // The words of a leader need room before its first step, or they would seem to name that.
       boolean leads = outcome && Roles.of(run).at(step, Math.max(0, run.lane(step))).leads();
-      return leads ? 2.4 : calls || !run.isPaxos() ? 1 : NEXT;
+      if (leads) {
+        return 2.4;
+      }
+      return calls || hasBands ? 1 : NEXT;
     } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
       return PAUSE;
     } else if (byHand && calls && numbered.isEmpty()) {
@@ -164,7 +172,7 @@ public final class Columns {
     middles[run.column(step)] = place;
     // A cross needs room, and so do the words of a number.
     double cross = outcome && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
-    boolean told = outcome && isNumbered(step) && !run.isPaxosAlone();
+    boolean told = outcome && isNumbered(step) && (hasBands || run.isClient(run.lane(step)));
     length = Math.max(length, told ? place + NUMBERED : 0);
     end = Math.max(end, Math.max(cross, place));
   }
@@ -185,7 +193,7 @@ public final class Columns {
     boolean copy = run.arrows().ending(origin).anyMatch(Arrow::copy);
     boolean drawn = kept.nextSetBit(run.firstOfStep(origin)) <= run.lastOfStep(origin);
     boolean follows = copy || at(origin) == last.getOrDefault(run.lane(step), -1.0);
-    boolean next = origin < step && (drawn || run.isPaxos()) && follows;
+    boolean next = origin < step && (drawn || !hasBands) && follows;
     boolean hides =
         isNumbered(step)
             && IntStream.range(origin, run.firstOfStep(step))
@@ -201,7 +209,7 @@ public final class Columns {
     double sent = at(message.start());
     double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT;
     // A leader's new tries after two refusals would cross if they left at two places.
-    double free = past(last, message.to(), message.rejected() && !run.isPaxos() ? 0 : apart);
+    double free = past(last, message.to(), message.rejected() && hasBands ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));
     return soonest - sent > PROMPT ? Math.max(soonest, end + (byHand ? NUMBERED : 1)) : soonest;

@@ -79,24 +79,34 @@ public record Milestone(
   }
 
   /**
-   * Those of a run, in the order of time.
+   * Those of Paxos peers, in the order of time.
    *
    * @param usual the instance that needs no name
    */
-  public static List<Milestone> of(Timeline run, int usual) {
-    Map<Question, Milestone> first = new LinkedHashMap<>();
+  public static List<Milestone> ofPeers(Timeline run, int usual) {
+    Stream<Milestone> results =
+        run.where(Result.class::isInstance).stream()
+            .boxed()
+            .flatMap(i -> Stream.ofNullable(of((Result) run.event(i), i, run, usual)));
+    return firstAnswers(Stream.concat(decisions(run, usual).stream(), results));
+  }
+
+  /** Those of servers and their clients, in the order of time. */
+  public static List<Milestone> ofService(Timeline run, int usual) {
     List<Integer> leads = Roles.of(run).begins(run).boxed().toList();
-    Stream<Milestone> decided =
-        run.isPaxosAlone() ? decisions(run, usual).stream() : Stream.empty();
-    Stream<Milestone> others =
+    return firstAnswers(
         IntStream.range(0, run.size())
             .boxed()
             .flatMap(
                 i ->
                     leads.contains(i)
                         ? Stream.of(leader(i, leads.indexOf(i), run))
-                        : at(i, run, usual));
-    Stream.concat(decided, others).forEach(one -> first.putIfAbsent(one.question, one));
+                        : at(i, run, usual)));
+  }
+
+  private static List<Milestone> firstAnswers(Stream<Milestone> all) {
+    Map<Question, Milestone> first = new LinkedHashMap<>();
+    all.forEach(one -> first.putIfAbsent(one.question, one));
     return first.values().stream().sorted(Comparator.comparing(Milestone::index)).toList();
   }
 
@@ -115,7 +125,7 @@ public record Milestone(
 
   /** A result that an application gets, or the new entries of a log. */
   private static Stream<Milestone> at(int index, Timeline run, int usual) {
-    if (run.event(index) instanceof Result result && (result.isStores() || run.isPaxosAlone())) {
+    if (run.event(index) instanceof Result result && result.isStores()) {
       return Stream.ofNullable(of(result, index, run, usual));
     }
     ServerLog log = ServerTable.of(run).log();

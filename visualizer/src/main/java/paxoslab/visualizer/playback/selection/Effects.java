@@ -3,31 +3,23 @@ package paxoslab.visualizer.playback.selection;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.EventMessages;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.ClientOperation;
-import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.Forgetting;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** Finds the events of a run that have an effect; {@link Selection} adds what led to them. */
 record Effects(Timeline timeline) {
-  /** So many messages of a run in which nothing goes wrong can be read together. */
-  private static final int READABLE = 40;
 
   /** Their indexes. */
   BitSet all() {
@@ -36,7 +28,7 @@ record Effects(Timeline timeline) {
     effects.or(Forgetting.of(timeline).changes());
     effects.or(Roles.of(timeline).changes(timeline));
     effects.or(refusals());
-    effects.or(timeline.arrows().events(this::isTelling));
+    effects.or(timeline.arrows().events(Protocol.of(timeline).relevance()::isTelling));
     effects.or(slots());
     return effects;
   }
@@ -80,16 +72,6 @@ record Effects(Timeline timeline) {
     return refusals;
   }
 
-  /**
-   * True for a message for which a client of a store waited in vain. In another lab for all of a
-   * short run that breaks no rule: how the protocol works is what it can show.
-   */
-  private boolean isTelling(Arrow arrow) {
-    return timeline.isPaxos()
-        ? arrow.isLost() && arrow.isOfClient(timeline)
-        : timeline.trace().findings().isEmpty() && timeline.arrows().size() <= READABLE;
-  }
-
   /** Events at a peer or of the network, rather than of a message. */
   private static boolean isEffect(TraceEvent event) {
     return event instanceof TraceEvent.Call
@@ -100,30 +82,5 @@ record Effects(Timeline timeline) {
         || event instanceof TraceEvent.Partition
         || event instanceof TraceEvent.Heal
         || event instanceof TraceEvent.Note;
-  }
-
-  /** Where parts move between groups, every picture shows these events. */
-  BitSet ofParts(ShardHistory history) {
-    BitSet shown = new BitSet();
-    for (ClientOperation one : history.operations()) {
-      shown.set(one.call());
-      shown.set(one.isPending() ? one.call() : one.result());
-    }
-    history.effects().forEach(effect -> shown.set(effect.index()));
-    history.waits().forEach(wait -> shown.set(wait.index()));
-    Difference.of(timeline, history).stream()
-        .flatMapToInt(wrong -> IntStream.of(wrong.index(), wrong.since()))
-        .forEach(shown::set);
-    history.news().forEach(shown::set);
-    for (ShardHistory.Move move : history.moves()) {
-      shown.set(move.leaves());
-      shown.set(Math.min(move.arrives(), timeline.size() - 1));
-    }
-    for (Finding finding : timeline.trace().findings()) {
-      Map<Integer, Integer> numbers = Evidence.of(finding, timeline).numbers();
-      numbers.forEach((index, number) -> shown.set(index, shown.get(index) || number > 0));
-      history.refusals(finding).forEach(shown::set);
-    }
-    return shown;
   }
 }

@@ -8,8 +8,9 @@ import java.util.stream.Collectors;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.protocol.Relevance;
 import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.playback.state.ServerStores;
 
 /**
  * Context for a violation that no message proves, such as a missed deadline or an exception: what
@@ -30,6 +31,7 @@ final class LastMessages {
    */
   static BitSet orElse(BitSet events, Finding finding, Timeline run) {
     int end = run.indexOf(finding);
+    Relevance relevance = Protocol.of(run).relevance();
     List<Integer> named =
         finding.peer() >= 0
             ? List.of(finding.peer())
@@ -52,7 +54,7 @@ final class LastMessages {
             .filter(
                 theirs.and(
                     a -> a.kind() == Arrow.Kind.REQUEST && Math.max(a.start(), a.end()) <= end))
-            .filter(a -> !run.foldsPaxos() || a.isOfClient(run))
+            .filter(a -> !relevance.isFolded(a))
             .filter(a -> clients.isEmpty() || !run.isClient(a.from()) || clients.contains(a.from()))
             .toList();
     var last = Set.copyOf(last(requests, run));
@@ -60,16 +62,16 @@ final class LastMessages {
     // A reader takes a node's own vote for granted, unless its rejection is drawn.
     long since = last.stream().mapToLong(a -> run.time(a.start())).min().orElse(Long.MAX_VALUE);
     run.arrows().stream()
-        .filter(touches.and(a -> a.loopback() && a.rejected() && !run.foldsPaxos()))
+        .filter(touches.and(a -> a.loopback() && a.rejected() && !relevance.isFolded(a)))
         .filter(a -> run.time(a.start()) >= since && a.end() <= end)
         .forEach(a -> a.addTo(events));
     // A client's request comes out of the bar of its operation.
     Operations.of(run)
         .at(last.stream().filter(a -> run.isClient(a.from())).map(Arrow::start).toList())
         .forEach(one -> events.set(one.call()));
-    if (run.foldsPaxos() && finding.peer() >= 0) {
+    if (finding.peer() >= 0) {
       // Where Paxos is folded, a decision stands for the messages between the servers.
-      ServerStores.of(run).changes().get(0, end + 1).stream()
+      relevance.decisions().get(0, end + 1).stream()
           .filter(i -> run.lane(i) == finding.peer())
           .max()
           .ifPresent(

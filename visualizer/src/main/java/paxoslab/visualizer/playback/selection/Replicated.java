@@ -12,6 +12,7 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
@@ -112,11 +113,15 @@ record Replicated(Timeline timeline) {
    * events, such as whether the backup has the copy.
    */
   BitSet asked(BitSet shown) {
-    if (timeline.isPaxos() || !ServerTable.of(timeline).log().isEmpty()) {
+    if (!ServerTable.of(timeline).log().isEmpty()) {
       return new BitSet();
     }
     return roundTrips(
-        a -> !timeline.isClient(a.to()) && !a.loopback() && answersClient(a.end(), shown));
+        a ->
+            a.phase() == Phase.STORE
+                && !timeline.isClient(a.to())
+                && !a.loopback()
+                && answersClient(a.end(), shown));
   }
 
   /** The events at which some replies that are heard, and their requests, leave and arrive. */

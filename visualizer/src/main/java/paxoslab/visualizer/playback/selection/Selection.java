@@ -21,13 +21,14 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.protocol.Relevance;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
  * The events that a picture shows: those that changed a state which it shows, those that prove what
@@ -35,10 +36,12 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  * Every picture of a run asks this class, so that none shows an effect without its cause.
  */
 public final class Selection {
-  /** So many requests for one operation, or operations of one proof, are all drawn. */
+  /** So many operations of one proof are all drawn. */
   private static final int FEW = 4;
 
   private final Timeline timeline;
+  private final Relevance relevance;
+  private final Optional<BitSet> fixed;
   private final BitSet effects;
   private final BitSet all;
   private final Causes causes;
@@ -52,8 +55,10 @@ public final class Selection {
 
   private Selection(Timeline timeline) {
     this.timeline = timeline;
+    this.relevance = Protocol.of(timeline).relevance();
+    this.fixed = relevance.fixed();
     this.effects = new Effects(timeline).all();
-    this.decisions = timeline.foldsPaxos() ? ServerStores.of(timeline).changes() : new BitSet();
+    this.decisions = relevance.decisions();
     effects.or(decisions);
     BitSet told = (BitSet) decisions.clone();
     for (Finding finding : timeline.trace().findings()) {
@@ -63,10 +68,7 @@ public final class Selection {
     BitSet shown = (BitSet) effects.clone();
     shown.or(told);
     steps().ifPresent(shown::or);
-    this.all =
-        ShardHistory.of(timeline)
-            .map(new Effects(timeline)::ofParts)
-            .orElseGet(() -> complete(causes.withRounds(causes.of(shown, told))));
+    this.all = fixed.orElseGet(() -> complete(relevance.withRounds(causes.of(shown, told))));
   }
 
   /** The indexes of all events that a picture of the whole run shows. */
@@ -90,9 +92,7 @@ public final class Selection {
   private List<BitSet> proof(Finding finding, Evidence evidence) {
     Set<Integer> proof = evidence.numbers().keySet();
     Optional<BitSet> told = ProofEvents.of(finding, timeline);
-    // Three steps of one acceptor show its bug; what others do meanwhile would crowd them.
-    boolean own = proof.stream().map(timeline::lane).distinct().count() == 1;
-    if (told.isPresent() || (own && evidence.steps().size() > 2 && timeline.isPaxosAlone())) {
+    if (told.isPresent() || relevance.isSelfContained(evidence)) {
       return List.of(told.orElseGet(() -> alone(proof)));
     }
     // Where logs show what clients have written, these need no lanes for a bug among servers.
@@ -153,9 +153,7 @@ public final class Selection {
             .filter(group -> Collections.disjoint(group, busy))
             .toList();
     boolean all = idle.size() == timeline.trace().header().groups().size();
-    return all || ShardHistory.of(timeline).isPresent()
-        ? List.of()
-        : idle.stream().flatMap(List::stream).toList();
+    return all || fixed.isPresent() ? List.of() : idle.stream().flatMap(List::stream).toList();
   }
 
   /** An event that somebody looks at, the message that it is about, and the requests of replies. */
@@ -183,18 +181,18 @@ public final class Selection {
 
   /** The causes of some events alone; for a picture that has no room for more. */
   public BitSet only(Collection<Integer> topic) {
-    if (ShardHistory.of(timeline).isPresent()) {
+    if (fixed.isPresent()) {
       return all();
     }
     BitSet events = needed(topic);
     int last = events.length();
-    events.or(timeline.where(event -> !timeline.isPaxos() && Origins.isCrash(event)).get(0, last));
+    events.or(relevance.background().get(0, last));
     Replicated logs = new Replicated(timeline);
     if (!logs.isAbout(topic)) {
       // A client that waits should ask the server that takes charge meanwhile.
       int first = topic.stream().mapToInt(i -> i).min().orElse(last);
       Roles.of(timeline).begins(timeline).filter(i -> i > first && i < last).forEach(events::set);
-      BitSet shown = causes.withRounds(causes.of(events, events));
+      BitSet shown = relevance.withRounds(causes.of(events, events));
       shown.or(logs.asked(shown));
       shown.or(logs.effects(shown));
       return complete(shown);
@@ -242,7 +240,7 @@ public final class Selection {
     Operations operations = Operations.of(timeline);
     operations.all().forEach(one -> ServerStores.of(timeline).repeated(one).forEach(events::set));
     ObjectHistory.of(timeline).repeated().ifPresent(again -> events.set(again.from()));
-    operations.at(topic).stream().flatMapToInt(this::requests).forEach(events::set);
+    operations.at(topic).stream().flatMapToInt(relevance::requests).forEach(events::set);
     for (ClientOperation one : operations(timeline, topic)) {
       IntStream.of(one.call(), one.result(), operations.chosenAt(one))
           .filter(index -> index >= one.call())
@@ -259,7 +257,7 @@ public final class Selection {
     Set<ClientOperation> all = new LinkedHashSet<>();
     for (ClientOperation one : Operations.of(timeline).at(topic)) {
       all.add(one);
-      new ClientRequests(timeline).remembered(one).ifPresent(all::add);
+      remembered(timeline, one).ifPresent(all::add);
       all.addAll(ObjectHistory.of(timeline).around(timeline, one));
     }
     for (Finding finding : timeline.trace().findings()) {
@@ -272,18 +270,6 @@ public final class Selection {
       }
     }
     return List.copyOf(all);
-  }
-
-  /** A lab's requests for an operation and what became of them, unless they are many. */
-  private IntStream requests(ClientOperation operation) {
-    int last = timeline.findingIndexes().stream().reduce(-1, Math::max);
-    List<Arrow> messages =
-        Operations.of(timeline).messages(operation).stream()
-            .filter(a -> a.start() > operation.call() && a.end() >= 0 && a.end() <= last)
-            .toList();
-    return timeline.isPaxos() || messages.size() > 2 * FEW
-        ? IntStream.empty()
-        : messages.stream().flatMapToInt(a -> IntStream.of(a.start(), a.end()));
   }
 
   /**
@@ -300,7 +286,7 @@ public final class Selection {
   }
 
   private BitSet ofLecture(Collection<Integer> topic, int last, int room) {
-    if (ShardHistory.of(timeline).isPresent()) {
+    if (fixed.isPresent()) {
       return all();
     }
     BitSet whole = effects.get(0, last + 1);
@@ -312,7 +298,7 @@ public final class Selection {
     whole.or(told);
     BitSet shown = causes.of(whole, told);
     if (shown.stream().map(timeline::column).distinct().count() <= room) {
-      shown = causes.withRounds(shown);
+      shown = relevance.withRounds(shown);
       shown.or(new Replicated(timeline).asked(shown));
       shown.clear(last + 1, Math.max(last + 1, shown.length()));
       return complete(shown);
@@ -340,24 +326,23 @@ public final class Selection {
     return starts.stream().filter(i -> ((Call) timeline.event(i)).seq() == own.seq());
   }
 
-  /**
-   * What led to some events, with the replies that a lab's server hears while it serves a client:
-   * it counts them, but may answer only later, when its disk or a timer wakes it.
-   */
+  /** What led to some events, with the replies that a server awaited before it answered. */
   public BitSet withReplies(Collection<Integer> events) {
     List<Integer> led = new ArrayList<>(events);
-    BitSet matters = all();
-    for (int i :
-        timeline.isPaxos() ? new int[0] : Origins.of(timeline, events).stream().toArray()) {
-      if (timeline.answersClient(i)) {
-        int asked = Operations.of(timeline).at(i).map(ClientOperation::call).orElse(i);
-        timeline.arrows().crossing(asked, i).stream()
-            .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == timeline.lane(i))
-            .filter(reply -> reply.isHeard() && reply.start() > asked && reply.end() < i)
-            .filter(a -> matters.get(a.start()) || timeline.column(a.end()) == timeline.column(i))
-            .forEach(reply -> led.add(reply.end()));
-      }
-    }
+    led.addAll(relevance.awaitedReplies(events, all()));
     return Origins.of(timeline, led);
+  }
+
+  /**
+   * For an operation that completed although its client asked no server: the client's last one
+   * before it on the same key, whose answer it may have kept.
+   */
+  private static Optional<ClientOperation> remembered(
+      Timeline timeline, ClientOperation operation) {
+    return operation.isPending() || !Operations.of(timeline).messages(operation).isEmpty()
+        ? Optional.empty()
+        : Operations.of(timeline).on(operation.key()).stream()
+            .filter(one -> one.client() == operation.client() && one.call() < operation.call())
+            .reduce((before, last) -> last);
   }
 }

@@ -79,8 +79,7 @@ public final class Forgetting {
 
   /** True if the run is about forgetting at an event: done and min then matter more than votes. */
   public boolean isTopic(int index) {
-    return timeline.isPaxosAlone()
-        && index >= begins
+    return index >= begins
         && Findings.main(timeline.trace())
             .map(Finding::rule)
             .filter(rule -> !RULES.contains(rule))

@@ -50,8 +50,9 @@ public record ObjectHistory(String name, List<Held> values) {
     Predicate<ClientOperation> wrong = one -> repetition.isEmpty() && one.isWrong(timeline);
     List<Held> effects = new ArrayList<>(repetition.stream().toList());
     // Instances may be learned in any order. Those of another lab's groups can't be compared.
+    boolean fromLog = timeline.isPaxos();
     Map<ClientOperation, ClientOperation> logged =
-        timeline.isPaxos() ? ServerStores.of(timeline).logged() : Map.of();
+        fromLog ? ServerStores.of(timeline).logged() : Map.of();
     Map<ClientOperation, Integer> places = new HashMap<>();
     logged.keySet().forEach(one -> places.put(one, places.size()));
     Comparator<ClientOperation> byLog = Comparator.comparing(one -> places.getOrDefault(one, -1));
@@ -67,23 +68,21 @@ public record ObjectHistory(String name, List<Held> values) {
       if (!got.isEmpty()) {
         written = logged.getOrDefault(one, one).after(written);
         from = Math.max(from, replay.effect(one));
-        String value = timeline.isPaxos() ? Wording.quoted(written, Integer.MAX_VALUE) : got;
+        String value = fromLog ? Wording.quoted(written, Integer.MAX_VALUE) : got;
         effects.add(new Held(value, from, one, false));
       }
     }
     effects.sort(Comparator.comparingInt(Held::from));
-    List<Held> values =
-        new ArrayList<>(List.of(new Held(timeline.isPaxos() ? "\"\"" : "", -1, null, false)));
+    List<Held> values = new ArrayList<>(List.of(new Held(fromLog ? "\"\"" : "", -1, null, false)));
     for (Held effect : effects) {
       if (!effect.value().equals(values.get(values.size() - 1).value())) {
         values.add(effect);
       }
     }
-    boolean told =
-        timeline.isPaxos() || writes.stream().allMatch(one -> returnsState(timeline, one));
+    boolean told = fromLog || writes.stream().allMatch(one -> returnsState(timeline, one));
     // A write without a reply may have taken effect, and replies may leave in another order.
     boolean complete =
-        timeline.isPaxos()
+        fromLog
             || repetition.isPresent()
             || writes.stream().filter(wrong.negate()).allMatch(replay::confirms);
     boolean proves =

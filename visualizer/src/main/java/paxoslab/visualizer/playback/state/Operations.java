@@ -64,10 +64,10 @@ public final class Operations {
 
   private Operations(Timeline timeline) {
     this.timeline = timeline;
-    if (timeline.hasClients()) {
-      for (var seen : ClientLog.of(timeline.trace().events())) {
-        add(seen.call(), seen.isComplete() ? seen.result() : null, seen.sends());
-      }
+    for (var seen : ClientLog.of(timeline.trace().events())) {
+      add(seen.call(), seen.isComplete() ? seen.result() : null, seen.sends());
+    }
+    if (!all.isEmpty()) {
       name();
     }
   }

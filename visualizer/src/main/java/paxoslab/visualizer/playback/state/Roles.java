@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Labs;
@@ -59,6 +60,11 @@ public final class Roles {
       return server + " " + predicate;
     }
 
+    /** The role without its number, such as {@code primary}; "" unless it is in charge. */
+    public String title() {
+      return words.replaceFirst("( of)? " + Pattern.quote(time + " " + number) + "$", "");
+    }
+
     /** True if the server is in charge. */
     public boolean leads() {
       return !words.isEmpty();
@@ -81,9 +87,9 @@ public final class Roles {
     SortedMap<Integer, Value> sent = new TreeMap<>();
     String counted = "";
     // Backwards, because without a declaration only a leader's message shows what is counted.
-    for (int i = timeline.size() - 1; i >= 0 && !timeline.isPaxos(); i--) {
+    for (int i = timeline.size() - 1; i >= 0; i--) {
       Record message = timeline.carries(i);
-      if (message == null || timeline.isClient(timeline.lane(i))) {
+      if (Records.body(message) == null || timeline.isClient(timeline.lane(i))) {
         continue;
       }
       String name = timeline.laneName(timeline.lane(i));

@@ -48,7 +48,8 @@ public final class ServerStores {
           .forEach(repeated::add);
     }
     Set<List<Integer>> known = new HashSet<>();
-    for (int i = 0; i < timeline.size() && timeline.hasClients(); i++) {
+    int end = Operations.of(timeline).all().isEmpty() ? 0 : timeline.size();
+    for (int i = 0; i < end; i++) {
       Learned fact = Learned.at(timeline, i).orElse(null);
       if (fact != null && known.add(List.of(fact.lane(), fact.instance()))) {
         List<RequestedOperation> operations = Operations.of(timeline).ofValue(fact.value());

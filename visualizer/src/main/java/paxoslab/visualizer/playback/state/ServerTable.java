@@ -20,7 +20,6 @@ import paxoslab.diagnose.StoreText;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Round;
@@ -31,12 +30,9 @@ import paxoslab.wire.Value;
 
 /**
  * The state of a lab's servers as they last sent or saved it, in the columns that the lab declares;
- * none without them. A store's servers have one column, with what they hold for the key that the
- * run is about.
+ * none without them.
  */
 public final class ServerTable {
-  /** Of a longer text the end tells more. */
-  private static final int END = 12;
 
   private final Timeline timeline;
   private final List<String> heads = new ArrayList<>();
@@ -72,9 +68,7 @@ public final class ServerTable {
   private ServerTable(Timeline timeline) {
     this.timeline = timeline;
     this.slots = new SlotColumns(timeline);
-    if (timeline.foldsPaxos() && Findings.isOfAnswers(timeline.trace())) {
-      heads.add(ObjectHistory.of(timeline).name());
-    }
+
     Map<Class<? extends Record>, String> declared =
         timeline.lab().map(Lab::columns).orElse(Map.of());
     String time = Roles.of(timeline).time();
@@ -240,13 +234,13 @@ public final class ServerTable {
   private String answered(int index) {
     if (!timeline.answersClient(index) || !(timeline.carries(index) instanceof LabReply reply)) {
       return "";
-    } else if (StoreText.isRefusal(reply)) {
-      // A group with parts has one lane for all of its servers.
-      String server = timeline.laneName(timeline.lane(index));
-      return ShardHistory.of(timeline).isPresent() ? server + " rejects" : "rejects";
     }
-    // Parts that move show what their objects hold.
-    return ShardHistory.of(timeline).isPresent() ? "" : "replies " + StoreText.outcome(reply);
+    // A group has one lane for all of its servers, and its parts show what their objects hold.
+    boolean grouped = ShardHistory.of(timeline).isPresent();
+    if (StoreText.isRefusal(reply)) {
+      return grouped ? timeline.laneName(timeline.lane(index)) + " rejects" : "rejects";
+    }
+    return grouped ? "" : "replies " + StoreText.outcome(reply);
   }
 
   /**
@@ -337,10 +331,7 @@ public final class ServerTable {
 
   /** What stands beside a server right after an event. */
   public String at(int index, int lane, int place) {
-    if (timeline.foldsPaxos()) {
-      String value = ServerStores.of(timeline).at(index, lane).getOrDefault(heads.get(place), "");
-      return ServerStores.of(timeline).quoted(value, END);
-    }
+
     int alive = Math.min(index, timeline.killedAt(lane) - 1); // A server's end wipes nothing.
     ColumnCells declared = cells.get(place);
     if (declared != null) {

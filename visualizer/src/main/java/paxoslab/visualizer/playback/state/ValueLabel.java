@@ -17,9 +17,7 @@ public final class ValueLabel {
    * @param limit so many characters at most
    */
   public static String of(@Nullable Object value, int limit, Timeline timeline) {
-    if (!timeline.hasClients()) {
-      return Wording.value(value, limit);
-    }
+
     List<RequestedOperation> asked = Operations.of(timeline).ofValue(value);
     if (asked.isEmpty()) {
       return value instanceof Value.Text text && text.text().length() > limit

@@ -22,7 +22,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
-import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.view.widgets.Appearance;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
@@ -132,9 +132,9 @@ public final class LanesView extends CanvasView {
     look = ViewFilter.ofProof(true);
     zoom = 1;
     pan = 0;
-    Styles.shown(
-        paxos, newRun.timeline().foldsPaxos() || ShardHistory.of(newRun.timeline()).isPresent());
-    paxos.setText(newRun.timeline().isPaxos() ? "Paxos" : "Servers");
+    Optional<String> hidden = Protocol.of(newRun.timeline()).hiddenMessages();
+    Styles.shown(paxos, hidden.isPresent());
+    paxos.setText(hidden.orElse(""));
     unfold();
     paint(this::draw);
   }

@@ -22,6 +22,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.Code.Line;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.state.FindingText;
@@ -158,13 +159,13 @@ class EvidenceTest {
                     .at(arrow.end() - 1, arrow.to())
                     .contains(run.laneName(arrow.from())));
 
-    Holdings columns = Holdings.of(run, 0, waits);
+    Holdings columns = Protocol.of(run).holdings(0, waits);
     assertThat(columns.heads()).containsExactly("done", "min");
     assertThat(run.peerLanes())
         .map(lane -> columns.at(waits, lane, 0) + columns.at(waits, lane, 1))
         .containsExactly("00", "00", "–0");
     assertThat(columns.at(run.size() - 1, 1, 1)).isEqualTo("1");
-    assertThat(Holdings.of(run, 0, 0).forgetting()).as("before anybody is done").isFalse();
+    assertThat(Protocol.of(run).holdings(0, 0).hasBallots()).as("before anybody is done").isTrue();
   }
 
   @Test

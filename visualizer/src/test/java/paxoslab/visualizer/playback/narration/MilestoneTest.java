@@ -15,6 +15,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 
@@ -32,7 +33,9 @@ class MilestoneTest {
   }
 
   private static List<Milestone> entries(Timeline run) {
-    return Milestone.of(run, 0).stream().filter(m -> m.kind() == Milestone.Kind.ENTRY).toList();
+    return Protocol.of(run).milestones(0).stream()
+        .filter(m -> m.kind() == Milestone.Kind.ENTRY)
+        .toList();
   }
 
   @Test

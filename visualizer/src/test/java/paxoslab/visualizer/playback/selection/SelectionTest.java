@@ -34,6 +34,7 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
@@ -352,7 +353,7 @@ class SelectionTest {
         .doesNotContain(Phase.PREPARE, Phase.ACCEPT);
     assertThat(selection(run.unfolded()).all().stream().mapToObj(run::phase))
         .contains(Phase.PREPARE, Phase.ACCEPT);
-    assertThat(run("docs/gallery/03-why-promises.jsonl").foldsPaxos()).isFalse();
+    assertThat(Protocol.of(run("docs/gallery/03-why-promises.jsonl")).hiddenMessages()).isEmpty();
   }
 
   @Test

@@ -133,7 +133,8 @@ class AcceptorsTest {
   void aValueThatIsReportedWithoutItsBallotIsShown() {
     int promise = answer(new PrepareArgs(0, 5), new PrepareReply(true, 5, -1, X));
 
-    assertThat(new Holdings(new Timeline(builder.build()), 0).at(promise, 1, 1)).contains("-1");
+    assertThat(new Holdings.Votes(new Timeline(builder.build()), 0).at(promise, 1, 1))
+        .contains("-1");
   }
 
   @Test

@@ -1,11 +1,10 @@
-package paxoslab.visualizer.playback.selection;
+package paxoslab.visualizer.playback.protocol;
 
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -61,17 +60,5 @@ record ClientRequests(Timeline timeline) {
       }
     }
     return lost;
-  }
-
-  /**
-   * For an operation that completed although its client asked no server: the client's last one
-   * before it on the same key, whose answer it may have kept.
-   */
-  Optional<ClientOperation> remembered(ClientOperation operation) {
-    return operation.isPending() || !Operations.of(timeline).messages(operation).isEmpty()
-        ? Optional.empty()
-        : Operations.of(timeline).on(operation.key()).stream()
-            .filter(one -> one.client() == operation.client() && one.call() < operation.call())
-            .reduce((before, last) -> last);
   }
 }

@@ -1,0 +1,43 @@
+package paxoslab.visualizer.drawing;
+
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Roles;
+
+/** The colours of a run's messages, log entries and terms, the same in every view. */
+public record Palette(Timeline run, Theme theme) {
+  /** The colour of a rejection, else of the message's phase, else of its term. */
+  public int arrow(Arrow arrow) {
+    Phase phase = Protocol.of(run).phase(arrow);
+    if (arrow.rejected()) {
+      return theme.reject();
+    } else if (phase != Phase.STORE) {
+      return theme.phase(phase);
+    }
+    int term = Roles.of(run).numberOf(arrow.start(), run);
+    if (term >= 0 && !Protocol.of(run).hasPhases()) {
+      return number(term);
+    }
+    // Where no colour means a phase, one is free to make a duplicate stand out.
+    return arrow.copy() && !Protocol.of(run).hasPhases() ? theme.accept() : theme.phase(phase);
+  }
+
+  public int cell(NodeState.Cell cell) {
+    if (!Protocol.of(run).hasPhases()) {
+      return number(cell.number());
+    }
+    return cell.sure() ? theme.decided() : theme.accept();
+  }
+
+  /** The colour of a term, view or ballot. Colour means either phase or term, never both. */
+  public int number(int number) {
+    if (number < 0) {
+      return theme.muted();
+    }
+    return Protocol.of(run).hasPhases() ? theme.prepare() : TermColours.of(run).ink(number, theme);
+  }
+}

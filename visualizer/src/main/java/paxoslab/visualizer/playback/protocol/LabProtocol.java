@@ -1,0 +1,190 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.EventWords;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.narration.ShardCaptions;
+import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ServerLog;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
+
+/** The protocol of any other lab, as its {@code Lab} declares leaders, columns and logs. */
+final class LabProtocol extends Protocol {
+  private static final int SUMMARY_VALUE = 8;
+
+  LabProtocol(Timeline run) {
+    super(run);
+  }
+
+  @Override
+  public Relevance relevance() {
+    return new LabRelevance(run);
+  }
+
+  @Override
+  NodeState server(int index, int lane, boolean down) {
+    Roles.Role role = Roles.of(run).at(index, lane);
+    ServerTable table = ServerTable.of(run);
+    String state = role.number() < 0 ? "" : role.time() + " " + role.number();
+    String words = role.title();
+    for (int place = 1; place < table.heads().size() && words.isEmpty(); place++) {
+      String cell = table.at(index, lane, place);
+      if (!cell.equals(Holdings.NOTHING) && !cell.equals(Holdings.UNKNOWN)) {
+        words = table.heads().get(place) + " " + cell;
+      }
+    }
+    return new NodeState(
+        state, words, role.number(), role.leads(), down, cells(table.log(), index, lane));
+  }
+
+  private static List<NodeState.Cell> cells(ServerLog log, int index, int lane) {
+    int inSnapshot = log.inSnapshot(index, lane);
+    int sure = Math.max(inSnapshot, log.committed(index, lane));
+    List<NodeState.Cell> cells = new ArrayList<>();
+    for (ServerLog.Entry entry : log.at(index, lane)) {
+      String text = entry.text().isEmpty() ? "\"\"" : entry.text();
+      if (entry.isHole()) {
+        text = cells.size() < inSnapshot ? "…" : "";
+      }
+      cells.add(new NodeState.Cell(text, entry.number(), entry.chosen() || cells.size() < sure));
+    }
+    return cells;
+  }
+
+  @Override
+  public Optional<LogTerms> log() {
+    ServerLog log = ServerTable.of(run).log();
+    String time = Roles.of(run).time();
+    if (log.head().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        log.hasSlots()
+            ? new LogTerms("slot", 1, "accepted", "known as chosen", time)
+            : new LogTerms("index", 1, "stored", "committed", time));
+  }
+
+  @Override
+  public Holdings holdings(int instance, int present) {
+    return new Holdings.Declared(run, instance);
+  }
+
+  @Override
+  public Map<String, String> summary(int index, int now, int lane, int instance) {
+    Map<String, String> held = new LinkedHashMap<>();
+    Roles.Role role = Roles.of(run).at(index, lane);
+    if (role.number() >= 0) {
+      held.put(role.leads() ? "leads" : "in", role.time() + " " + role.number());
+    }
+    ShardHistory parts = ShardHistory.of(run).orElse(null);
+    if (parts != null) {
+      ShardCaptions captions = new ShardCaptions(run, parts);
+      for (String object : parts.objects()) {
+        captions
+            .held(object, index, lane, SUMMARY_VALUE)
+            .ifPresent(value -> held.put(object + " =", value));
+      }
+    }
+    putCells(held, index, lane, instance, Roles.of(run).time());
+    ServerLog log = ServerTable.of(run).log();
+    if (!log.at(index, lane).isEmpty()) {
+      held.put(log.head(), log.inWords(index, lane));
+    }
+    return held;
+  }
+
+  /** Until a restart, a disk adds little to what its server's messages show. */
+  @Override
+  public int listsDiskFrom(int lane, IntPredicate drawn) {
+    BitSet restarts =
+        run.cached(TraceEvent.Restart.class, () -> run.where(TraceEvent.Restart.class::isInstance));
+    return restarts.stream()
+        .filter(i -> run.lane(i) == lane)
+        .filter(drawn)
+        .findFirst()
+        .orElse(run.size());
+  }
+
+  @Override
+  public List<String> saved(Disks.Entry file, boolean wide) {
+    if (file.safe() == null) {
+      return List.of();
+    }
+    String name = file.safe() instanceof Value.Scalar ? file.name() + " " : "";
+    return List.of((name + Brief.parts(file.safe())).split(wide ? "\n" : ", "));
+  }
+
+  @Override
+  public boolean hasPhases() {
+    return ServerTable.of(run).log().hasSlots();
+  }
+
+  /** A log of slots has the two phases of Paxos, and its other messages spread decisions. */
+  @Override
+  public Phase phase(Arrow arrow) {
+    ServerTable table = ServerTable.of(run);
+    if (!hasPhases() || arrow.phase() != Phase.STORE || arrow.isOfClient(run)) {
+      return arrow.phase();
+    } else if (table.isOfElection(arrow.start())) {
+      return Phase.PREPARE;
+    }
+    return table.isOfPhase2(arrow.start()) ? Phase.ACCEPT : Phase.DECIDE;
+  }
+
+  @Override
+  public String duplicate(String original) {
+    return "duplicate of " + original;
+  }
+
+  @Override
+  public String rejection(MessageLabel label) {
+    return label.text();
+  }
+
+  @Override
+  public String received() {
+    return "got";
+  }
+
+  @Override
+  public Optional<String> hiddenMessages() {
+    return run.isUnfolded() ? Optional.of("Servers") : ShardHistory.of(run).map(parts -> "Servers");
+  }
+
+  @Override
+  public boolean crowdsPartition(int index) {
+    return !EventWords.inShort(run.event(index), run).isEmpty();
+  }
+
+  @Override
+  String serverProgress(int index, int lane) {
+    String name = run.laneName(lane);
+    Roles.Role role = Roles.of(run).at(index, lane);
+    ServerTable table = ServerTable.of(run);
+    if (role.leads() && !role.equals(Roles.of(run).at(index - 1, lane))) {
+      return role.of(name);
+    } else if (table.beginsElection(index)) {
+      return "%s times out and asks to lead %s %d".formatted(name, role.time(), role.number());
+    }
+    ServerLog.Update update = table.log().update(index, lane);
+    boolean commits = role.leads() && update.action() == ServerLog.Action.COMMITS;
+    return commits || update.action() == ServerLog.Action.REPLACES
+        ? name + ": " + update.words()
+        : "";
+  }
+}

@@ -1,0 +1,145 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.state.ClientOperation;
+import paxoslab.visualizer.playback.state.Difference;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardHistory;
+
+/** A lab's state is inferred from messages and disks, so its diagrams need more of them. */
+record LabRelevance(Timeline timeline) implements Relevance {
+  /** So many messages of a run without a violation can be read together. */
+  private static final int READABLE = 40;
+
+  /** More lost messages are the network's habit, and not the cause of a violation. */
+  private static final int FEW_LOST = 3;
+
+  /** So many messages for one operation are all drawn. */
+  private static final int FEW_MESSAGES = 8;
+
+  @Override
+  public Optional<BitSet> fixed() {
+    return ShardHistory.of(timeline).map(this::ofParts);
+  }
+
+  /** A short, correct run is there to show how the protocol works. */
+  @Override
+  public boolean isTelling(Arrow arrow) {
+    return timeline.trace().findings().isEmpty() && timeline.arrows().size() <= READABLE;
+  }
+
+  @Override
+  public BitSet background() {
+    return timeline.where(Origins::isCrash);
+  }
+
+  /**
+   * The messages between a lab's servers that prove what broke although they changed nothing, with
+   * their ends, and the answers to them that are lost. A candidate's lane says what it does, and
+   * nobody waits for the answer to a copy.
+   */
+  @Override
+  public BitSet proving(BitSet proof) {
+    BitSet shown = new BitSet();
+    BitSet copies = new BitSet();
+    for (Arrow arrow : timeline.arrows()) {
+      int asked = timeline.matter().sentAt(arrow.start());
+      copies.set(Math.max(0, arrow.end()), arrow.copy());
+      if (arrow.end() < proof.length()
+          && !arrow.copy()
+          && !arrow.loopback()
+          && !ServerTable.of(timeline).asksForVote(arrow.start())
+          && (arrow.kind() == Arrow.Kind.REQUEST || !arrow.follows(copies, timeline))
+          && (proof.get(arrow.start()) || (arrow.isLost() && asked >= 0 && proof.get(asked)))) {
+        arrow.addTo(shown);
+      }
+    }
+    timeline.trace().findings().forEach(f -> missed(f).forEach(a -> a.addTo(shown)));
+    return shown;
+  }
+
+  /** Lost messages of a server that broke a law, or of its receiver, since the proof began. */
+  private List<Arrow> missed(Finding finding) {
+    int first = finding.marks().stream().mapToInt(timeline::indexOf).min().orElse(-1);
+    if (finding.law() == null || first < 0) {
+      return List.of();
+    }
+    List<Arrow> lost =
+        timeline.arrows().stream()
+            .filter(arrow -> arrow.isLost() && !arrow.copy() && !arrow.isOfClient(timeline))
+            .filter(arrow -> arrow.start() > first && arrow.end() < timeline.indexOf(finding))
+            .filter(arrow -> arrow.from() == finding.peer() || arrow.to() == finding.peer())
+            .toList();
+    return lost.size() <= FEW_LOST ? lost : List.of();
+  }
+
+  /** A lab's requests for an operation and what became of them, unless they are many. */
+  @Override
+  public IntStream requests(ClientOperation operation) {
+    int last = timeline.findingIndexes().stream().reduce(-1, Math::max);
+    List<Arrow> messages =
+        Operations.of(timeline).messages(operation).stream()
+            .filter(a -> a.start() > operation.call() && a.end() >= 0 && a.end() <= last)
+            .toList();
+    return messages.size() > FEW_MESSAGES
+        ? IntStream.empty()
+        : messages.stream().flatMapToInt(a -> IntStream.of(a.start(), a.end()));
+  }
+
+  /** A server counts replies, but may answer only later, when its disk or a timer wakes it. */
+  @Override
+  public List<Integer> awaitedReplies(Collection<Integer> events, BitSet matters) {
+    List<Integer> heard = new ArrayList<>();
+    for (int i : Origins.of(timeline, events).stream().filter(timeline::answersClient).toArray()) {
+      int asked = Operations.of(timeline).at(i).map(ClientOperation::call).orElse(i);
+      timeline.arrows().crossing(asked, i).stream()
+          .filter(reply -> reply.kind() == Arrow.Kind.REPLY && reply.to() == timeline.lane(i))
+          .filter(reply -> reply.isHeard() && reply.start() > asked && reply.end() < i)
+          .filter(a -> matters.get(a.start()) || timeline.column(a.end()) == timeline.column(i))
+          .forEach(reply -> heard.add(reply.end()));
+    }
+    return heard;
+  }
+
+  @Override
+  public List<Integer> optionalServers() {
+    return timeline.peerLanes();
+  }
+
+  /** Where parts move between groups, every picture shows these events. */
+  private BitSet ofParts(ShardHistory history) {
+    BitSet shown = new BitSet();
+    for (ClientOperation one : history.operations()) {
+      shown.set(one.call());
+      shown.set(one.isPending() ? one.call() : one.result());
+    }
+    history.effects().forEach(effect -> shown.set(effect.index()));
+    history.waits().forEach(wait -> shown.set(wait.index()));
+    Difference.of(timeline, history).stream()
+        .flatMapToInt(wrong -> IntStream.of(wrong.index(), wrong.since()))
+        .forEach(shown::set);
+    history.news().forEach(shown::set);
+    for (ShardHistory.Move move : history.moves()) {
+      shown.set(move.leaves());
+      shown.set(Math.min(move.arrives(), timeline.size() - 1));
+    }
+    for (Finding finding : timeline.trace().findings()) {
+      Map<Integer, Integer> numbers = Evidence.of(finding, timeline).numbers();
+      numbers.forEach((index, number) -> shown.set(index, shown.get(index) || number > 0));
+      history.refusals(finding).forEach(shown::set);
+    }
+    return shown;
+  }
+}

@@ -1,0 +1,22 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.List;
+
+/**
+ * A node at one moment.
+ *
+ * @param state such as {@code term 3}
+ * @param role such as {@code voted for s1}; for a client, its open operation
+ * @param number its term, view or ballot; -1 for none
+ */
+public record NodeState(
+    String state, String role, int number, boolean leads, boolean down, List<Cell> log) {
+  /**
+   * An entry of a log.
+   *
+   * @param text empty for a hole
+   * @param number its term or ballot; -1 if unknown
+   * @param sure true if the node knows it to be chosen or committed
+   */
+  public record Cell(String text, int number, boolean sure) {}
+}

@@ -1,0 +1,154 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.Fate;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.state.AcceptorState;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.wire.Value;
+
+/** Single-decree Paxos, with one instance for each position of the log: alone, or below a store. */
+abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, StoreProtocol {
+  /** A test may start an instance with any number; later ones get no cell. */
+  private static final int MOST_INSTANCES = 2_000;
+
+  private static final int DISK_VALUE = 36;
+
+  /** By the index of a call of start that opens new instances, how many are open then. */
+  private final NavigableMap<Integer, Integer> opened = new TreeMap<>(Map.of(-1, 0));
+
+  /** The indexes of the first report of each decision. */
+  private final BitSet decided = new BitSet();
+
+  PaxosProtocol(Timeline run) {
+    super(run);
+    Set<Integer> known = new HashSet<>();
+    for (int i = 0; i < run.size(); i++) {
+      TraceEvent event = run.event(i);
+      if (isStart(event) && event instanceof TraceEvent.Call call && call.seq() < MOST_INSTANCES) {
+        opened.put(i, Math.max(opened.lastEntry().getValue(), call.seq() + 1));
+      } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
+        decided.set(i, known.add(result.seq()));
+      }
+    }
+  }
+
+  private static boolean isStart(TraceEvent event) {
+    return event instanceof TraceEvent.Call call && call.op().equals("start");
+  }
+
+  @Override
+  final NodeState server(int index, int lane, boolean down) {
+    Acceptors acceptors = Acceptors.of(run);
+    List<NodeState.Cell> log = new ArrayList<>();
+    int instances = opened.floorEntry(Math.max(-1, index)).getValue();
+    for (int instance = 0; instance < instances; instance++) {
+      log.add(cell(acceptors.at(index, instance, lane)));
+    }
+    int promised = acceptors.at(index, acceptors.lastInstance(index), lane).np();
+    String state = promised < 0 ? "" : "promised " + promised;
+    return new NodeState(state, proposal(index, lane), Math.max(-1, promised), false, down, log);
+  }
+
+  private NodeState.Cell cell(AcceptorState acceptor) {
+    if (acceptor.fate() == Fate.FORGOTTEN) {
+      return new NodeState.Cell("…", -1, true);
+    }
+    boolean chosen = acceptor.fate() == Fate.CHOSEN;
+    Object held = chosen ? acceptor.chosen() : acceptor.va();
+    if (held == null) {
+      return new NodeState.Cell("", -1, false);
+    }
+    int ballot = held.equals(acceptor.va()) ? acceptor.na() : -1;
+    return new NodeState.Cell(value(held).replace("\"", ""), ballot, chosen);
+  }
+
+  /** The value that a peer was last asked to propose, until it knows the outcome or crashes. */
+  private String proposal(int index, int lane) {
+    TraceEvent last =
+        run.last(index, lane, e -> isStart(e) || e instanceof TraceEvent.Kill).orElse(null);
+    if (last instanceof TraceEvent.Call start) {
+      Fate fate = Acceptors.of(run).at(index, start.seq(), lane).fate();
+      return fate == null || fate == Fate.PENDING ? "proposes " + value(start.value()) : "";
+    }
+    return "";
+  }
+
+  final String value(@Nullable Object value) {
+    return ValueLabel.of(value, Wording.LABEL_VALUE, run);
+  }
+
+  @Override
+  public final Optional<LogTerms> log() {
+    return Optional.of(new LogTerms("instance", 0, "accepted", "known as chosen", "ballot"));
+  }
+
+  @Override
+  public final int listsDiskFrom(int lane, IntPredicate drawn) {
+    return 0;
+  }
+
+  @Override
+  public final List<String> saved(Disks.Entry file, boolean wide) {
+    return file.safe() == null ? List.of() : List.of(describe(file.name(), file.safe()));
+  }
+
+  @Override
+  public final String unsynced(Disks.Entry file) {
+    Value written = file.open() == null ? null : file.open().value();
+    return written == null ? super.unsynced(file) : describe(file.name(), written);
+  }
+
+  /** With several instances, a value needs the numbered end of its name. */
+  private String describe(String name, Value value) {
+    if (!Acceptors.of(run).manyInstances() || !name.matches(".*\\d")) {
+      return Wording.kept(name, value, DISK_VALUE);
+    }
+    return value instanceof Value.Struct
+        ? name.replaceFirst(".*/", "…/") + ": " + Wording.kept(name, value, DISK_VALUE)
+        : name + ": " + Wording.value(value, DISK_VALUE);
+  }
+
+  @Override
+  public final String duplicate(String original) {
+    return "duplicate";
+  }
+
+  @Override
+  public final String rejection(MessageLabel label) {
+    return label.brief();
+  }
+
+  @Override
+  public final String received() {
+    return "read";
+  }
+
+  @Override
+  final String serverProgress(int index, int lane) {
+    TraceEvent event = run.event(index);
+    String name = run.laneName(lane);
+    if (isStart(event) && event instanceof TraceEvent.Call call) {
+      return "%s proposes %s in instance %d".formatted(name, value(call.value()), call.seq());
+    } else if (decided.get(index) && event instanceof TraceEvent.Result result) {
+      return "%s learns that %s is chosen in instance %d"
+          .formatted(name, value(result.value()), result.seq());
+    }
+    return "";
+  }
+}

@@ -1,0 +1,93 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.state.AcceptorState;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Forgetting;
+import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.ValueLabel;
+
+/** Paxos peers that a test calls directly, as in part A. */
+final class PeersProtocol extends PaxosProtocol {
+  private static final int SUMMARY_VALUE = 8;
+
+  PeersProtocol(Timeline run) {
+    super(run);
+  }
+
+  @Override
+  public Relevance relevance() {
+    return new PeersRelevance(run);
+  }
+
+  @Override
+  public Holdings holdings(int instance, int present) {
+    return Forgetting.of(run).isTopic(present)
+        ? new Holdings.DoneAndMin(run, instance)
+        : new Holdings.Votes(run, instance);
+  }
+
+  @Override
+  public int firstInstance() {
+    return 0;
+  }
+
+  @Override
+  public Map<String, String> summary(int index, int now, int lane, int instance) {
+    Map<String, String> held = new LinkedHashMap<>();
+    putCells(held, index, lane, instance, "");
+    Object chosen = Acceptors.of(run).at(now, instance, lane).chosen();
+    if (chosen != null) {
+      held.put("chosen", ValueLabel.of(chosen, SUMMARY_VALUE, run));
+    }
+    return held;
+  }
+
+  @Override
+  public String earlierVote(int before, int now, int lane, int instance) {
+    AcceptorState old = Acceptors.of(run).at(before, instance, lane);
+    AcceptorState vote = Acceptors.of(run).at(now, instance, lane);
+    boolean same = old.na() == vote.na() && Objects.equals(old.va(), vote.va());
+    boolean shown = run.killedAt(lane) > now && holdings(instance, now).hasBallots();
+    return same && shown && vote.na() >= 0
+        ? "%s had accepted %s at ballot %d. "
+            .formatted(run.laneName(lane), value(vote.va()), vote.na())
+        : "";
+  }
+
+  @Override
+  public List<Milestone> milestones(int usual) {
+    return Milestone.ofPeers(run, usual);
+  }
+
+  @Override
+  public String instancePrefix(int instance, boolean many) {
+    return many ? super.instancePrefix(instance, true) : "";
+  }
+
+  @Override
+  public String decision(String who, int instance, String value) {
+    return who + " reports " + value + " as chosen";
+  }
+
+  @Override
+  public boolean beginsAttempt(int index) {
+    return run.event(index) instanceof TraceEvent.Timer;
+  }
+
+  @Override
+  public boolean awaitsDisk(TraceEvent message) {
+    return message instanceof TraceEvent.Reply reply && reply.from() != reply.to();
+  }
+
+  @Override
+  public boolean crowdsPartition(int index) {
+    return true;
+  }
+}

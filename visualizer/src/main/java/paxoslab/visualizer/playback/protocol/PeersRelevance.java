@@ -1,0 +1,48 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.BitSet;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Replies;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Evidence;
+
+/** A Paxos diagram shows whole rounds, because a reader counts their votes. */
+record PeersRelevance(Timeline timeline) implements Relevance {
+  /** Three steps of one acceptor show its bug. */
+  @Override
+  public boolean isSelfContained(Evidence proof) {
+    boolean own = proof.numbers().keySet().stream().map(timeline::lane).distinct().count() == 1;
+    return own && proof.steps().size() > 2;
+  }
+
+  /**
+   * Some events with all that their steps asked of other peers, and with what became of it: each
+   * request is answered, lost or still on its way.
+   */
+  @Override
+  public BitSet withRounds(BitSet shown) {
+    BitSet decides = timeline.where(e -> e instanceof TraceEvent.Result r && r.isChosen());
+    BitSet asking = new BitSet();
+    shown.stream()
+        .filter(i -> timeline.event(i) instanceof TraceEvent.Send || decides.get(i))
+        .forEach(i -> asking.set(timeline.column(i)));
+    // Who tells others of a decision is seen to decide.
+    decides.stream().filter(i -> asking.get(timeline.column(i))).forEach(shown::set);
+    for (Arrow arrow : timeline.arrows()) {
+      TraceEvent left = timeline.event(arrow.start());
+      boolean votes = arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
+      boolean drawn =
+          left instanceof TraceEvent.Reply reply
+              ? (!arrow.loopback() || arrow.rejected())
+                  && Replies.isOfAcceptor(reply.msg())
+                  && shown.get(Math.max(0, timeline.indexOf(reply.cause())))
+              : asking.get(timeline.column(arrow.start())) && (votes || !arrow.loopback());
+      if (drawn) {
+        arrow.addTo(shown);
+      }
+    }
+    return shown;
+  }
+}

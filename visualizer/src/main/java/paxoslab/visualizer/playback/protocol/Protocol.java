@@ -1,0 +1,208 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.state.ClientOperation;
+import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ServerTable;
+
+/**
+ * The protocol of a run: the one object from which the space-time diagram and the cluster view get
+ * state and labels. Events are given by index, and nodes by lane.
+ */
+public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
+  final Timeline run;
+
+  Protocol(Timeline run) {
+    this.run = run;
+  }
+
+  public static Protocol of(Timeline run) {
+    return run.cached(Protocol.class, () -> choose(run));
+  }
+
+  private static Protocol choose(Timeline run) {
+    if (!run.isPaxos()) {
+      return new LabProtocol(run);
+    }
+    return run.hasClients() ? new StoreProtocol(run) : new PeersProtocol(run);
+  }
+
+  /** Decides which events a space-time diagram needs. */
+  public abstract Relevance relevance();
+
+  // ---- state ----
+
+  /** A node right after an event. */
+  public final NodeState node(int index, int lane) {
+    boolean down = isDown(index, lane);
+    if (!run.isClient(lane)) {
+      return server(index, lane, down);
+    }
+    String open = "";
+    for (ClientOperation one : Operations.of(run).all()) {
+      if (one.client() == lane
+          && one.call() <= index
+          && (one.isPending() || one.result() > index)) {
+        open = one.text(Wording.LABEL_VALUE);
+      }
+    }
+    return new NodeState("", open, -1, false, down, List.of());
+  }
+
+  private boolean isDown(int index, int lane) {
+    return run.hasCrashes()
+        && run.last(index, lane, Origins::isCrash).orElse(null) instanceof TraceEvent.Kill;
+  }
+
+  abstract NodeState server(int index, int lane, boolean down);
+
+  /** Empty if the servers keep no log. */
+  public abstract Optional<LogTerms> log();
+
+  /**
+   * The table beside the lanes at an event.
+   *
+   * @param instance the Paxos instance of interest; -1 for none
+   */
+  public abstract Holdings holdings(int instance, int present);
+
+  /** The instance that a table shows before any event has named one; -1 for none. */
+  public int firstInstance() {
+    return -1;
+  }
+
+  /**
+   * What a server holds in a step of a story, by name.
+   *
+   * @param index the last event that the story has told of this server
+   * @param now the event at which the story is
+   */
+  public abstract Map<String, String> summary(int index, int now, int lane, int instance);
+
+  /** Puts the cells of a table that are known, but for the column with this head. */
+  final void putCells(Map<String, String> into, int index, int lane, int instance, String except) {
+    Holdings table = holdings(instance, index);
+    for (int column = 0; column < table.heads().size(); column++) {
+      String head = table.heads().get(column);
+      String cell = table.at(index, lane, column);
+      if (!head.isEmpty()
+          && !head.equals(except)
+          && !Set.of("", Holdings.NOTHING, Holdings.UNKNOWN).contains(cell)) {
+        into.put(head, cell);
+      }
+    }
+  }
+
+  /** Sentences on the votes that a story's first step takes for granted; "" for none. */
+  public String earlierVote(int before, int now, int lane, int instance) {
+    return "";
+  }
+
+  /** The index from which a diagram of some events lists a server's disk. */
+  public abstract int listsDiskFrom(int lane, IntPredicate drawn);
+
+  /**
+   * The lines that describe the synced value of a file.
+   *
+   * @param wide true if a record's fields may share a line
+   */
+  public abstract List<String> saved(Disks.Entry file, boolean wide);
+
+  /** The line that describes a write which isn't synced yet. */
+  public String unsynced(Disks.Entry file) {
+    return Disks.difference(file, file.safe());
+  }
+
+  /**
+   * The milestones by which two runs are compared; {@code usual} is the instance without a name.
+   */
+  public List<Milestone> milestones(int usual) {
+    return Milestone.ofService(run, usual);
+  }
+
+  // ---- labels ----
+
+  public final MessageLabel label(Arrow arrow) {
+    return MessageLabel.of(arrow, run);
+  }
+
+  /** True if messages have the phases of Paxos; colour then means phase, and otherwise term. */
+  public boolean hasPhases() {
+    return true;
+  }
+
+  /** The phase whose colour a message has; {@link Phase#STORE} if it belongs to none. */
+  public Phase phase(Arrow arrow) {
+    return arrow.phase();
+  }
+
+  /** The label of a duplicate, where its original is in sight. */
+  public abstract String duplicate(String original);
+
+  /** The label of a rejection, where the table shows its receiver's state. */
+  public abstract String rejection(MessageLabel label);
+
+  /** The participle for a client that has a result, as in "c0 should have read this". */
+  public abstract String received();
+
+  /** Such as {@code "#2 "}; "" if a label needn't name its instance, as there are not many. */
+  public String instancePrefix(int instance, boolean many) {
+    return "#" + instance + " ";
+  }
+
+  /** The sentence for a server that reports a chosen value. */
+  public String decision(String who, int instance, String value) {
+    return "%s knows that instance #%d chose %s".formatted(who, instance, value);
+  }
+
+  /** The name of the messages that a diagram hides until the user asks; empty if it hides none. */
+  public Optional<String> hiddenMessages() {
+    return Optional.empty();
+  }
+
+  /** True for a timer with which a server begins a ballot or an election. */
+  public boolean beginsAttempt(int index) {
+    return ServerTable.of(run).beginsElection(index);
+  }
+
+  /** True for a message whose wait for the disk the protocol requires. */
+  public boolean awaitsDisk(TraceEvent message) {
+    return message instanceof TraceEvent.Send;
+  }
+
+  /** True for an event whose mark or label would collide with the label of a partition. */
+  public abstract boolean crowdsPartition(int index);
+
+  /** A sentence on an event that moves the protocol forward; "" for all others, and for faults. */
+  public final String progress(int index) {
+    int lane = run.lane(index);
+    if (lane < 0) {
+      return "";
+    } else if (!run.isClient(lane)) {
+      return serverProgress(index, lane);
+    } else if (!Operations.isAskedOrDone(run.event(index))) {
+      return "";
+    }
+    String verb = run.event(index) instanceof TraceEvent.Call ? " calls " : " completes ";
+    return Operations.of(run)
+        .at(index)
+        .map(one -> run.laneName(lane) + verb + one.text(Wording.LABEL_VALUE))
+        .orElse("");
+  }
+
+  abstract String serverProgress(int index, int lane);
+}

@@ -1,0 +1,54 @@
+package paxoslab.visualizer.playback.protocol;
+
+import java.util.BitSet;
+import paxoslab.api.Request;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.ServerStores;
+import paxoslab.wire.Messages;
+
+/** A store's diagram shows why its clients wait, and perhaps only the decisions of its Paxos. */
+record StoreRelevance(Timeline timeline, boolean folded) implements Relevance {
+  @Override
+  public boolean isFolded(Arrow arrow) {
+    return folded && !arrow.isOfClient(timeline);
+  }
+
+  @Override
+  public BitSet decisions() {
+    return folded ? ServerStores.of(timeline).changes() : new BitSet();
+  }
+
+  /** A client waited for it in vain. */
+  @Override
+  public boolean isTelling(Arrow arrow) {
+    return arrow.isLost() && arrow.isOfClient(timeline);
+  }
+
+  @Override
+  public void adjustCauses(BitSet causes, BitSet told) {
+    ClientRequests requests = new ClientRequests(timeline);
+    causes.or(requests.lost(causes));
+    if (folded) {
+      causes.or(requests.behind(causes));
+      causes.stream().filter(i -> isInside(i) && !told.get(i)).forEach(causes::clear);
+    }
+  }
+
+  @Override
+  public BitSet withRounds(BitSet shown) {
+    return folded ? shown : new PeersRelevance(timeline).withRounds(shown);
+  }
+
+  /** True for what a store's servers do until an instance is decided, and after it. */
+  private boolean isInside(int index) {
+    TraceEvent event = timeline.event(index);
+    Request<?> asked = timeline.matter().asked(index);
+    return (asked != null && !Messages.isOfStore(asked))
+        || event instanceof TraceEvent.Timer
+        || (event instanceof Call call && !call.isStores())
+        || (event instanceof TraceEvent.Result result && !result.isStores());
+  }
+}
