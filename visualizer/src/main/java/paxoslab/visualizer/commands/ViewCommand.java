@@ -19,6 +19,8 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.lab.Labs;
 import paxoslab.report.Shell;
+import paxoslab.store.Assignment;
+import paxoslab.store.LiveCluster;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.WithoutRule;
@@ -33,7 +35,7 @@ import picocli.CommandLine.Spec;
 /** {@code lab view}: opens the window. */
 @Command(
     name = "view",
-    description = "Watch a recorded run as a space-time diagram.",
+    description = "Watch a recorded run, or control a live cluster.",
     footer = {
       "",
       "Without a trace, the visualizer offers the gallery and your latest traces.",
@@ -42,8 +44,14 @@ import picocli.CommandLine.Spec;
       "run continues from there. With --live you start instances yourself, and choose",
       "what happens to every message.",
       "",
+      "With --cluster, the servers stand on a ring and time passes by itself. You send",
+      "requests, crash and isolate servers, and drop or delay messages. K switches any",
+      "run between the ring and the space-time diagram.",
+      "",
       "Examples:",
       "  ./lab view target/lab/A07-42.jsonl --at 11",
+      "  ./lab view --cluster",
+      "  ./lab view --cluster --lab raft --peers 3",
       "  ./lab view appeal.jsonl.gz --solution submissions/ada.zip",
       "[[  ./lab view --live --peers 5 --solution reference]]",
       "  ./lab view --live --without promise-kept"
@@ -67,20 +75,40 @@ final class ViewCommand implements Callable<Integer> {
       names = "--solution",
       paramLabel = "WHICH",
       description =
-          "The solution that the debugger, \"what if\" and --live run: skeleton[[, reference]], a"
-              + " directory or an archive; default: the recorded one, or skeleton with --live.")
+          "The solution that the debugger, \"what if\", --live and --cluster run:"
+              + " skeleton[[, reference]], a directory or an archive; default: the recorded one,"
+              + " or else skeleton[[ (for --cluster the reference, while that is the stub)]].")
   private @Nullable String solution;
 
   @Option(
       names = "--live",
-      description = "Start a run by hand with new peers, or continue the run of TRACE.")
+      description = "Start a run by hand with new peers, or continue the live run of TRACE.")
   private boolean live;
+
+  @Option(
+      names = "--cluster",
+      description =
+          "Show the servers on a ring: those of TRACE, or new ones of --lab that you control."
+              + " Without either, choose a lab in the window.")
+  private boolean cluster;
+
+  @Option(
+      names = "--lab",
+      paramLabel = "LAB",
+      description = "The lab whose servers --cluster starts: a part's letter, or a lab's name.")
+  private @Nullable String lab;
+
+  @Option(
+      names = "--base",
+      paramLabel = "WHICH",
+      description = "With --lab: run the servers on the consensus of another solution.")
+  private @Nullable String base;
 
   @Option(
       names = "--peers",
       paramLabel = "N",
-      description = "How many peers --live creates, 1 to 9; default: ${DEFAULT-VALUE}.")
-  private int peers = 3;
+      description = "How many servers to start, 1 to 9; default: 3 for --live, usually 5 for --cluster.")
+  private @Nullable Integer peers;
 
   @Option(
       names = "--without",
@@ -117,12 +145,18 @@ final class ViewCommand implements Callable<Integer> {
   private void refuseWhatCannotBe(@Nullable Path run) throws IOException {
     // The window tells what is wrong further down, beside the events before that.
     Header recorded = run == null ? null : TraceFile.header(run);
-    if (live && recorded != null && !recorded.scenario().equals(LiveRun.SCENARIO)) {
+    if (cluster && recorded == null) {
+      checkNewCluster();
+      return;
+    } else if (lab != null || base != null) {
+      throw new UserError("--lab and --base start new servers; add --cluster, and name no trace");
+    }
+    if (live && recorded != null && !isLive(recorded.scenario())) {
       throw new UserError(
           "%s is a run of %s, not one by hand; leave out --live, and press W to branch it"
               .formatted(trace, recorded.scenario()));
     }
-    if (peers < 1 || peers > LiveRun.MOST_PEERS) {
+    if (peers != null && (peers < 1 || peers > LiveRun.MOST_PEERS)) {
       throw new UserError("peers is " + peers + "; use 1 to " + LiveRun.MOST_PEERS);
     }
     if (without != null) {
@@ -138,6 +172,24 @@ final class ViewCommand implements Callable<Integer> {
     }
     if (solution != null) {
       Labs.sources(recorded == null ? "" : recorded.lab(), solution, ProjectRoot.ofProcess());
+    }
+  }
+
+  private static boolean isLive(String scenario) {
+    return scenario.equals(LiveRun.SCENARIO) || LiveCluster.isId(scenario);
+  }
+
+  private void checkNewCluster() {
+    if (live || without != null) {
+      throw new UserError("--cluster and --live start different runs; use one of them");
+    } else if (lab != null) {
+      Assignment assignment = Assignment.of(lab, ProjectRoot.ofProcess());
+      LiveCluster.of(assignment, peers);
+      if (solution != null) {
+        assignment.sources(solution, base == null, ProjectRoot.ofProcess());
+      }
+    } else if (peers != null || solution != null || base != null) {
+      throw new UserError("name the lab whose servers to start, as in --cluster --lab raft");
     }
   }
 
@@ -171,7 +223,7 @@ final class ViewCommand implements Callable<Integer> {
   }
 
   private String remedy() {
-    if (live && trace == null) {
+    if ((live || cluster) && trace == null) {
       return "; without one, ./lab explore runs schedules, and ./lab test runs tests";
     }
     String file = trace == null ? "TRACE" : Shell.ofProcess().path(trace);

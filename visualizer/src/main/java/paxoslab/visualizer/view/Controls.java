@@ -6,9 +6,12 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
+import paxoslab.store.LiveCluster;
+import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.start.StartView;
 
 /** Does what keys, buttons and clicks in the picture ask for. */
 record Controls(LabPane window, RunFiles files) {
@@ -29,7 +32,9 @@ record Controls(LabPane window, RunFiles files) {
     if (presses || (!remote && key.getTarget() instanceof TextInputControl)) {
       return;
     }
-    if (blanks(key) || window.branches.press(key) || Keys.press(key, window)) {
+    if (window.screen() instanceof StartView start && start.press(key, window.canLeaveStart())) {
+      key.consume();
+    } else if (blanks(key) || window.cluster.press(key) || window.branches.press(key) || Keys.press(key, window)) {
       key.consume();
     }
   }
@@ -106,7 +111,10 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Goes on with a run that is played by hand, or shows how to start one. */
   void playByHand() {
-    if (!window.branches.resume(window.starts()) && !window.starts()) {
+    Trace open = window.run().timeline().trace();
+    if (window.watches() && LiveCluster.isId(open.header().scenario())) {
+      window.cluster.continueOpenRun();
+    } else if (!window.branches.resume(window.starts()) && !window.starts()) {
       window.toggleStart();
     }
   }

@@ -14,7 +14,7 @@ final class HelpPane extends StackPane {
   private static final double LARGEST = 15;
 
   /** So many lines a column has with its headings, and so high is one, in sizes of its font. */
-  private static final double LINES = 21;
+  private static final double LINES = 22;
 
   private static final double LINE = 1.75;
 
@@ -33,6 +33,7 @@ final class HelpPane extends StackPane {
       [  ]              slower or faster
 
       Look closer
+      K                 the cluster view at the same moment, and back
       D                 the debugger: lines, variables, tasks, output
       F  click          dim all but an event's causes and effects
       I  B  U           follow the event's instance, ballot or value
@@ -65,6 +66,37 @@ final class HelpPane extends StackPane {
       ?  F1  Esc        open this list; close it, or leave what is open
       """;
 
+  private static final String CLUSTER_KEYS =
+      """
+      Move
+      Space             play or pause
+      ← →               previous or next message or event
+      PageUp PageDown   previous headline; play up to the next
+      Home End          the start; the latest moment
+      +  -              faster or slower
+
+      Look closer
+      K                 the space-time diagram, and back
+      D                 the debugger: lines and variables
+
+      In a live run
+      R  E              send a request; type one
+      0 to 9  ↑ ↓       select a server (or click it)
+      C  I              crash or restart it; isolate or heal it
+      M                 select the next message (or click one)
+      X  L              drop it; delay it by a second
+      Z  S              undo the last command; save the run
+      L                 take control of a saved run
+
+      Window
+      G                 the start screen
+      F5  F11           full screen
+      T                 dark or light
+      ?  F1  Esc        open this list; close it
+      """;
+
+  private String keys = KEYS;
+
   private final HBox columns = Styles.styled(new HBox(), "over", "keys");
 
   HelpPane() {
@@ -74,24 +106,33 @@ final class HelpPane extends StackPane {
     setOnMouseClicked(e -> setVisible(false));
     // Hidden labels would be styled with every new window and theme.
     visibleProperty().addListener((o, was, is) -> fill());
+    // All keys are to be seen, in a small window too.
+    layoutBoundsProperty().addListener((o, was, is) -> fit());
+  }
+
+  /** Chooses the list that it shows next: the cluster view's, or the diagram's. */
+  void forCluster(boolean cluster) {
+    String wanted = cluster ? CLUSTER_KEYS : KEYS;
+    if (!wanted.equals(keys)) {
+      keys = wanted;
+      getChildren().clear();
+    }
   }
 
   private void fill() {
     if (!getChildren().isEmpty()) {
       return;
     }
-    List<String> groups = List.of(KEYS.strip().split("\\n\\n"));
+    List<String> groups = List.of(keys.strip().split("\\n\\n"));
     VBox left = new VBox();
     VBox right = new VBox();
     for (int i = 0; i < groups.size(); i++) {
       (i < 2 ? left : right).getChildren().add(group(groups.get(i).lines().toList()));
     }
-    columns.getChildren().addAll(left, right);
+    columns.getChildren().setAll(left, right);
     columns.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     fit();
     getChildren().add(columns);
-    // All keys are to be seen, in a small window too.
-    layoutBoundsProperty().addListener((o, was, is) -> fit());
   }
 
   private static GridPane group(List<String> lines) {

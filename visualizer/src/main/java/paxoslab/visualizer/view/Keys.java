@@ -88,6 +88,7 @@ final class Keys {
       case B -> () -> screens.spotlight.follow(By.BALLOT);
       case U -> () -> screens.spotlight.follow(By.VALUE);
       case D -> screens::toggleCode;
+      case K -> window.cluster::showOpenRun;
       case O -> controls::jump;
       case M -> window.notes::write;
       case C -> controls::toggleCompare;

@@ -54,14 +54,21 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   final Opener opener;
   final Branches branches;
   final Screens screens;
+  final ClusterScreen cluster;
   final PlayerBar bar;
   final NewsBar news = new NewsBar(this::reload, this::toggleStart);
 
   /** The course's setting for a run. */
   Function<Trace, Hints> hints = run -> Hints.FULL;
 
+  /** Runs once, after the next file has been read. */
+  Runnable whenOpened = () -> {};
+
   /** True if the run before this one was being presented. */
   private boolean presented;
+
+  /** True if the start screen was opened from the cluster view. */
+  private boolean leftCluster;
 
   /** The run that was opened, of which others may be branches. */
   private RunScreen recorded = RunScreen.NONE;
@@ -86,6 +93,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
         new SlideControls(player, controls::toggleWhatIf, this::toggleStart, this::togglePresent);
     screens =
         new Screens(player, lecture, notice, settings, debuggers, branches, remote, this::switched);
+    cluster = new ClusterScreen(this, settings);
     top = new TopBar(this, course);
     bar = new PlayerBar(player, this::focus);
 
@@ -156,6 +164,8 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     } catch (IOException e) {
       say("the list of runs opened last can't be kept: " + FileTrouble.inWords(e));
     }
+    whenOpened.run();
+    whenOpened = () -> {};
   }
 
   @Override
@@ -258,6 +268,18 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     return screens.wantsAll();
   }
 
+  /** Leaves the cluster view for the diagram of the open run, at an event. */
+  void showDiagram(int index, boolean debugger) {
+    if (debugger && screens.presents()) {
+      screens.togglePresent();
+    }
+    screens.back();
+    player.goTo(index);
+    if (debugger) {
+      showCode();
+    }
+  }
+
   private void togglePresent() {
     screens.togglePresent();
   }
@@ -265,7 +287,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   /** To be done after another screen is shown. */
   void switched() {
     boolean toClass = screens.wantsAll();
-    Styles.shown(top, !toClass);
+    Styles.shown(top, !toClass && !cluster.isShown());
     news.allow(!toClass && watches());
     top.show(watches() ? run().timeline().trace().header() : null);
     Styles.shown(bar, !toClass && watches() && !(branches.isOn() && branches.hasChosen()));
@@ -304,7 +326,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       branches.toggle();
     } else if (screens.compares()) {
       screens.back();
-    } else if (screens.spotlight.lit() != null) {
+    } else if (screens.spotlight.lit() != null && !cluster.isShown()) {
       screens.spotlight.off();
     } else if (stage().filter(Stage::isFullScreen).isPresent()) {
       toggleFullScreen();
@@ -323,6 +345,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   void toggleStart() {
     if (!starts()) {
       player.pause();
+      leftCluster = cluster.isShown();
       Background background = new Background("gallery");
       screens.put(
           new StartView(
@@ -331,12 +354,20 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
               settings.recent(),
               this::open,
               branches,
+              cluster::start,
               background));
+    } else if (leftCluster) {
+      cluster.show();
     } else if (branches.hasChosen()) {
       screens.put(branches.screen()); // Elsewhere a branch would pass for the recorded run.
     } else if (run() != RunScreen.NONE) {
       screens.back();
     }
+  }
+
+  /** True if the start screen covers a run to which the user can return. */
+  boolean canLeaveStart() {
+    return leftCluster || run() != RunScreen.NONE;
   }
 
   boolean starts() {
@@ -345,7 +376,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public boolean watches() {
-    return run() != RunScreen.NONE && !starts();
+    return run() != RunScreen.NONE && !starts() && !cluster.isShown();
   }
 
   @Override
@@ -388,6 +419,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   /** Writes down how the window is left, and a run by hand that is in no file. */
   void leave() {
+    cluster.keepUnsaved();
     try {
       Path unsaved = settings.file("LIVE-unsaved.jsonl");
       if (branches.keep(unsaved)) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import javafx.animation.PauseTransition;
 import javafx.application.Application;
@@ -27,19 +28,22 @@ import paxoslab.diagnose.Hints;
 import paxoslab.store.Part;
 import paxoslab.trace.OutputFolder;
 import paxoslab.trace.Trace;
+import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.source.CourseHints;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
+import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.whatif.Branches;
 
 /**
  * The visualizer's window. Named parameters: {@code trace}, {@code at}, {@code present}, {@code
- * solution}, {@code live}, {@code peers}, {@code without}.
+ * solution}, {@code live}, {@code peers}, {@code without}, {@code cluster}, {@code lab}, {@code base}.
  */
 public final class LabWindow extends Application {
   private static final String LAB = "Paxos Lab";
   private static final double WIDTH = 1280;
   private static final double HEIGHT = 720;
+  private static final int PEERS_BY_HAND = 3;
 
   /** A window manager may give less; then nothing could be read. */
   private static final double LEAST_WIDTH = 640;
@@ -96,6 +100,38 @@ public final class LabWindow extends Application {
     }
   }
 
+  /** Opens what the parameters name, or else the start screen. */
+  static void open(LabPane pane, Map<String, String> parameters) {
+    boolean live = Boolean.parseBoolean(parameters.get("live"));
+    boolean cluster = Boolean.parseBoolean(parameters.get("cluster"));
+    String solution = parameters.get("solution");
+    Integer peers = parameters.containsKey("peers") ? Integer.valueOf(parameters.get("peers")) : null;
+    pane.cluster.solution = solution;
+    if (parameters.containsKey("trace")) {
+      int at = Integer.parseInt(parameters.getOrDefault("at", "-1"));
+      if (live) {
+        pane.whenOpened = pane.controls::playByHand;
+      } else if (cluster) {
+        pane.whenOpened = pane.cluster::showOpenRun;
+      }
+      pane.opener.open(Path.of(parameters.get("trace")), at);
+    } else if (parameters.containsKey("without")) {
+      pane.branches.without(parameters.get("without"));
+    } else if (cluster && parameters.containsKey("lab")) {
+      String lab = parameters.get("lab");
+      pane.cluster.start(new LiveSession.Setup(lab, peers, solution, parameters.get("base")));
+    } else if (live) {
+      pane.branches.begin(
+          Objects.requireNonNullElse(solution, Branches.USUAL),
+          Objects.requireNonNullElse(peers, PEERS_BY_HAND));
+    } else {
+      pane.toggleStart();
+      if (cluster && pane.screen() instanceof StartView start) {
+        start.showClusters();
+      }
+    }
+  }
+
   @Override
   public void start(Stage stage) {
     Map<String, String> parameters = getParameters().getNamed();
@@ -118,21 +154,7 @@ public final class LabWindow extends Application {
     if (present) {
       pane.screens.togglePresent();
     }
-    boolean live = Boolean.parseBoolean(parameters.get("live"));
-    if (parameters.containsKey("trace")) {
-      int at = Integer.parseInt(parameters.getOrDefault("at", "-1"));
-      pane.opener.open(Path.of(parameters.get("trace")), at);
-      if (live) {
-        pane.controls.playByHand();
-      }
-    } else if (parameters.containsKey("without")) {
-      pane.branches.without(parameters.get("without"));
-    } else if (live) {
-      int peers = Integer.parseInt(parameters.getOrDefault("peers", "3"));
-      pane.branches.begin(parameters.getOrDefault("solution", Branches.USUAL), peers);
-    } else {
-      pane.toggleStart();
-    }
+    open(pane, parameters);
     Rectangle2D screen = Screen.getPrimary().getVisualBounds();
     double width = present ? screen.getWidth() : Math.min(WIDTH, screen.getWidth());
     double height = present ? screen.getHeight() : Math.min(HEIGHT, screen.getHeight());

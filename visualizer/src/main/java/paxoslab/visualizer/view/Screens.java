@@ -6,6 +6,7 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import paxoslab.visualizer.playback.narration.Quiz;
+import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.whatif.Branches;
@@ -98,6 +99,11 @@ final class Screens extends StackPane {
     put(presents ? slide : desk);
   }
 
+  /** True if {@link #back} leads to the slides. */
+  boolean presents() {
+    return presents;
+  }
+
   boolean compares() {
     return shown() == branches.screen();
   }
@@ -159,6 +165,7 @@ final class Screens extends StackPane {
   }
 
   void toggleHelp() {
+    help.forCluster(shown() instanceof ClusterView);
     help.setVisible(!help.isVisible());
   }
 

@@ -24,6 +24,7 @@ final class TopBar extends HBox {
   private final Label title = Styles.label("", "strong");
   private final Label about = Styles.label("", "quiet");
   private final Button whatIf;
+  private final Button cluster;
   private final Button present;
   private final String course;
 
@@ -37,11 +38,13 @@ final class TopBar extends HBox {
     present = Styles.button(Icon.PRESENT, "Present", forClass, screens::togglePresent);
     String another = "What if another message came next? (W)";
     whatIf = Styles.button(Icon.BRANCH, "What if…", another, controls::toggleWhatIf);
+    String ring = "The servers and their messages at this moment (K)";
+    cluster = Styles.button(Icon.CLUSTER, "Cluster", ring, window.cluster::showOpenRun);
     String gallery = "The gallery, and the runs opened last (G)";
     Button home = Styles.button(Icon.HOME, "", gallery, window::toggleStart);
     Button theme = Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme);
     MenuButton more = more(window, controls, screens);
-    getChildren().addAll(home, title, about, Styles.space(), open, whatIf, present, theme, more);
+    getChildren().addAll(home, title, about, Styles.space(), open, cluster, whatIf, present, theme, more);
     getStyleClass().addAll("below", "bar", "top-bar");
     widthProperty().addListener((o, was, is) -> fit(is.doubleValue() >= NARROW, open));
   }
@@ -49,7 +52,7 @@ final class TopBar extends HBox {
   /** Icons have room where words have none. */
   private void fit(boolean wide, Button open) {
     ContentDisplay display = wide ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY;
-    List.of(open, whatIf, present).forEach(button -> button.setContentDisplay(display));
+    List.of(open, cluster, whatIf, present).forEach(button -> button.setContentDisplay(display));
     Styles.shown(about, wide);
   }
 
@@ -93,6 +96,7 @@ final class TopBar extends HBox {
     title.setText(header == null ? course : RunTitles.withId(header));
     about.setText(header == null ? "" : "seed " + header.seed() + ", " + nodes(header));
     Styles.shown(present, header != null);
+    Styles.shown(cluster, header != null);
     // One by hand needs no "what if".
     boolean byHand = header != null && header.scenario().equals(LiveRun.SCENARIO);
     Styles.shown(whatIf, header != null && !byHand && Branches.canPlay(header));

@@ -56,7 +56,7 @@ public final class Chapters {
     }
   }
 
-  private static List<LabContents> labs(Path root) {
+  static List<LabContents> labs(Path root) {
     try {
       return TaughtLabs.in(root);
     } catch (IOException | CourseException e) {

@@ -35,7 +35,7 @@ record RunCards(Consumer<Path> open, Executor background) {
   /** A picture's height, as a share of its card's width. */
   private static final double HIGH = 0.265;
 
-  /** The lectures of a lab, each with the sentence with which it ends. */
+  /** The lectures of a lab, each with its opening, which needs no context. */
   List<Node> of(List<Path> runs) {
     List<Node> cards = new ArrayList<>();
     List<Runnable> readings = new ArrayList<>();
@@ -82,7 +82,7 @@ record RunCards(Consumer<Path> open, Executor background) {
     return Styles.clickable(card, name, () -> open.accept(mistake.trace()), "card", "mistake");
   }
 
-  /** Draws a run in small, and gives a label its lecture's last words, or else its headline. */
+  /** Draws a run in small, and gives a label its lecture's first words, or else its headline. */
   private static void read(Path trace, CanvasView picture, Label label, boolean lecture) {
     try {
       Timeline run = new Timeline(TraceFile.open(trace).trace(), lecture ? Notes.of(trace) : null);
@@ -90,7 +90,7 @@ record RunCards(Consumer<Path> open, Executor background) {
       Selection.of(run); // This takes long, so the window's thread is spared it.
       List<Slide> slides = Slide.all(Stops.of(run), run);
       String words =
-          slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(slides.size() - 1).sentence();
+          slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
       String faulty = run.trace().failure().isPresent() ? "Buggy code. " : "";
       Platform.runLater(
           () -> {

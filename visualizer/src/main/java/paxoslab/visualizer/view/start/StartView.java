@@ -16,8 +16,11 @@ import javafx.scene.control.Button;
 import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.ScrollPane;
+import javafx.scene.control.Toggle;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.ToggleGroup;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
@@ -26,6 +29,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.visualizer.branch.WithoutRule;
+import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Icon;
@@ -46,12 +50,15 @@ public final class StartView extends BorderPane {
   private final VBox menu = Styles.styled(new VBox(), "labs");
   private final ToggleGroup entries = new ToggleGroup();
   private final ScrollPane page = new ScrollPane(new VBox());
+  private final ToggleButton clusters;
+  private boolean remoteHasChosen;
 
   /**
    * The page.
    *
    * @param results the file that holds the results of the last test run
    * @param recent the runs opened last, the latest first
+   * @param cluster starts a live cluster
    * @param background draws the runs, which takes longer than to show their titles
    */
   public StartView(
@@ -60,6 +67,7 @@ public final class StartView extends BorderPane {
       List<Path> recent,
       Consumer<Path> open,
       Branches live,
+      Consumer<LiveSession.Setup> cluster,
       Executor background) {
     cards = new RunCards(open, background);
     List<Mistake> mistakes = Mistake.in(results);
@@ -72,6 +80,8 @@ public final class StartView extends BorderPane {
 
     Map<String, List<Path>> labs = Chapters.in(gallery);
     labs(labs, Chapters.current(labs, recent, mistakes));
+    menu.getChildren().add(Styles.label("Try it yourself", "group"));
+    clusters = entry(Icon.CLUSTER.node(), "Run a live cluster", new ClusterPage(cluster, background)::build);
     if (Chapters.teachPaxos()) {
       byHand(live);
     }
@@ -88,12 +98,67 @@ public final class StartView extends BorderPane {
     return "-fx-font-size: " + Math.max(14, Math.min(20, width.intValue() / LETTERS)) + "px;";
   }
 
+  /** Turns to the page that starts a live cluster. */
+  public void showClusters() {
+    clusters.setSelected(true);
+  }
+
   /** The card that most people will want first gets the keyboard. */
   @Override
   public void requestFocus() {
     Node mistake = lookup(".mistake");
     Node first = mistake != null ? mistake : page.getContent().lookup(".card");
     (first != null ? first : page).requestFocus();
+  }
+
+  /**
+   * Lets a presenter's remote choose and open a card; false for other keys.
+   *
+   * @param coversRun true if F5 should return to an open run, unless the remote has chosen a card
+   */
+  public boolean press(KeyEvent key, boolean coversRun) {
+    if (key.getCode() == KeyCode.PAGE_DOWN || key.getCode() == KeyCode.PAGE_UP) {
+      remoteHasChosen = true;
+      moveFocus(key.getCode() == KeyCode.PAGE_DOWN ? 1 : -1);
+      return true;
+    } else if (key.getCode() == KeyCode.F5 && (remoteHasChosen || !coversRun)) {
+      List<Node> all = pageCards();
+      Node focused = getScene().getFocusOwner();
+      boolean isCard = focused != null && focused.getStyleClass().contains("card");
+      if (isCard || !all.isEmpty()) {
+        KeyEvent enter =
+            new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.ENTER, false, false, false, false);
+        (isCard ? focused : all.get(0)).fireEvent(enter);
+      }
+      return true;
+    }
+    return false;
+  }
+
+  private List<Node> pageCards() {
+    applyCss();
+    if (page.getContent().lookup(".cards") instanceof Cards grid) {
+      return grid.getChildren().stream().filter(card -> !card.isDisabled()).toList();
+    }
+    return List.of();
+  }
+
+  /** Moves to the next or previous card, and past the last one to the next page of the menu. */
+  private void moveFocus(int direction) {
+    List<Node> all = pageCards();
+    int place = all.indexOf(getScene().getFocusOwner());
+    int next = place < 0 ? 0 : place + direction;
+    if (next < 0 || next >= all.size()) {
+      List<Toggle> pages = entries.getToggles();
+      int other = Math.floorMod(pages.indexOf(entries.getSelectedToggle()) + direction, pages.size());
+      choose((ToggleButton) pages.get(other));
+      all = pageCards();
+      next = direction > 0 ? 0 : all.size() - 1;
+    }
+    if (!all.isEmpty()) {
+      all.get(next).requestFocus();
+      page.setVvalue((double) next / Math.max(1, all.size() - 1));
+    }
   }
 
   // ---- one's own work ----
@@ -142,12 +207,11 @@ public final class StartView extends BorderPane {
 
   private Node lab(String title, List<Path> runs) {
     String count = runs.size() == 1 ? "A short lecture" : runs.size() + " short lectures";
-    String words = count + ". Click on one: Page Down then leads you through it.";
+    String words = count + ". Click one, or choose with Page Down and start with F5.";
     return Cards.page(title, words, new Cards(cards.of(runs)));
   }
 
   private void byHand(Branches live) {
-    menu.getChildren().add(Styles.label("Try Paxos yourself", "group"));
     entry(Icon.PLAY.node(), "Play by hand", () -> newPeers(live));
     List<WithoutRule> rules = WithoutRule.all(ProjectRoot.ofProcess());
     if (!rules.isEmpty()) {
@@ -204,7 +268,7 @@ public final class StartView extends BorderPane {
     return Cards.page("Play Paxos by hand", words, Styles.styled(row, "how"));
   }
 
-  private static <T> ChoiceBox<T> choice(String name, Collection<T> offered) {
+  static <T> ChoiceBox<T> choice(String name, Collection<T> offered) {
     ChoiceBox<T> choice = new ChoiceBox<>();
     choice.getItems().setAll(offered);
     choice.getSelectionModel().select(0);

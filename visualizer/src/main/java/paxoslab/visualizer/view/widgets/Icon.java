@@ -11,6 +11,9 @@ public enum Icon {
   OPEN("M3 7v11h18V8h-9l-2-2H3z"),
   PRESENT("M3 5h18v11H3zM8 20h8M12 16v4"),
   BRANCH("M3 12h6c6 0 5-6 12-6M9 12c6 0 5 6 12 6"),
+  CLUSTER(
+      "M12 3a3 3 0 1 0 .01 0zM5 15a3 3 0 1 0 .01 0zM19 15a3 3 0 1 0 .01 0z"
+          + "M10.500 9l-4 6M13.500 9l4 6M8.500 18h7"),
   THEME("M19 14A8 8 0 0 1 10 5a8 8 0 1 0 9 9z"),
   MORE("M5 12h.01M12 12h.01M19 12h.01"),
   FIRST("M6 6v12M18 6 10 12l8 6z"),

@@ -1,0 +1,194 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.LogTerms;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/**
+ * One frame of the cluster view: the ring with its messages, and beside it the logs and the latest
+ * events. It scales with the frame. Draw it once; afterwards it can tell what is at a point.
+ */
+public final class ClusterDrawing {
+  /** The size at which it is drawn without scaling. */
+  private static final double WIDTH = 1200;
+
+  private static final double HEIGHT = 560;
+  private static final double SLIDE_HEIGHT = 470;
+  private static final double MARGIN = 24;
+  private static final double HEADLINE = 72;
+  private static final double LINE = 25;
+  private static final Font LARGE = new Font(27, true);
+  private static final Font MEDIUM = new Font(21, true);
+
+  private final Timeline run;
+  private final Moment now;
+  private final DrawingOptions frame;
+  private final TextMeasure measure;
+  private final List<NodeState> nodes;
+  private final @Nullable LogTerms log;
+  private final @Nullable Finding violation;
+  private @Nullable Drawn drawn;
+
+  private record Drawn(double scale, Ring ring, MessageMarks messages) {}
+
+  /**
+   * What the user has selected, and the texts around the ring.
+   *
+   * @param server the selected server, or -1
+   * @param message the index of the event that sent the selected message, or -1
+   * @param advice a line below the headline
+   * @param violation shown from the moment of the run's violation
+   */
+  public record Overlay(int server, int message, String advice, @Nullable ViolationText violation) {
+    /** Without a selection or advice. */
+    public static Overlay of(@Nullable ViolationText violation) {
+      return new Overlay(-1, -1, "", violation);
+    }
+  }
+
+  public ClusterDrawing(Timeline run, Moment now, DrawingOptions frame, TextMeasure measure) {
+    this.run = run;
+    this.now = now;
+    this.frame = frame;
+    this.measure = measure;
+    Protocol protocol = Protocol.of(run);
+    this.nodes =
+        IntStream.range(0, run.laneNames().size())
+            .mapToObj(lane -> protocol.node(now.index(), lane))
+            .toList();
+    this.log = protocol.log().orElse(null);
+    this.violation = violationAt(run, now).orElse(null);
+  }
+
+  /** The violation that ends the run, if it has happened by now. */
+  public static Optional<Finding> violationAt(Timeline run, Moment now) {
+    return run.trace().failure().filter(it -> run.size() == 0 || run.indexOf(it) <= now.index());
+  }
+
+  /** The ring and the logs alone, for a slide that has its own headline. */
+  public Drawing slide() {
+    double scale = Math.min(frame.width() / WIDTH, frame.height() / SLIDE_HEIGHT);
+    Pen pen = new Pen(frame.theme(), measure, scale);
+    double width = frame.width() / scale;
+    double height = frame.height() / scale;
+    double split = log == null ? width - MARGIN : 0.6 * width;
+    cluster(pen, scale, new Box(MARGIN, 0, split - MARGIN, height), Overlay.of(null));
+    if (log != null) {
+      double top = Math.max(8, (height - 62 * run.peerLanes().size() - 60) / 2);
+      Box side = new Box(split + 8, top, width - split - 8 - MARGIN, height - top);
+      new LogTable(run, nodes, log, pen).draw(side, 62);
+    }
+    return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
+  }
+
+  /** The whole view. */
+  public Drawing draw(Overlay overlay) {
+    double scale = Math.min(frame.width() / WIDTH, frame.height() / HEIGHT);
+    Pen pen = new Pen(frame.theme(), measure, scale);
+    double width = frame.width() / scale;
+    double height = frame.height() / scale;
+    double split = 0.61 * width;
+    cluster(pen, scale, new Box(MARGIN, HEADLINE, split - MARGIN, height - HEADLINE), overlay);
+
+    ViolationText text = violation == null ? null : overlay.violation();
+    Box side = new Box(split + 12, HEADLINE, width - split - 12 - MARGIN, height - HEADLINE - 6);
+    double top = side.y();
+    if (log != null) {
+      Box table = new Box(side.x(), top, side.width(), (text == null ? 0.66 : 0.5) * side.height());
+      top = new LogTable(run, nodes, log, pen).draw(table, 42);
+    }
+    Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
+    if (text == null) {
+      List<News.Item> past = News.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
+      String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();
+      headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
+      news(pen, past, rest);
+    } else {
+      violation(pen, text, width - 2 * MARGIN, rest);
+    }
+    return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
+  }
+
+  private void cluster(Pen pen, double scale, Box area, Overlay overlay) {
+    Ring ring = new Ring(run, area);
+    int blamed = violation == null ? -1 : violation.peer();
+    new NodeMarks(run, now, nodes, ring, pen).draw(overlay.server(), blamed);
+    MessageMarks messages = new MessageMarks(run, now, ring, pen);
+    messages.draw(overlay.message());
+    drawn = new Drawn(scale, ring, messages);
+  }
+
+  private static void headline(Pen pen, String text, String advice, double width) {
+    pen.text(pen.fit(text, LARGE, width), new Point(MARGIN, 25), LARGE, pen.theme.text(), Pen.LEFT);
+    Point below = new Point(MARGIN, 55);
+    pen.text(pen.fit(advice, Pen.TEXT, width), below, Pen.TEXT, pen.theme.muted(), Pen.LEFT);
+  }
+
+  private void news(Pen pen, List<News.Item> past, Box area) {
+    int rows = Math.max(0, (int) (area.height() / LINE));
+    Point at = new Point(area.x() + 60, area.y() + LINE / 2);
+    for (News.Item item : past.subList(Math.max(0, past.size() - rows), past.size())) {
+      String time = String.format(Locale.ROOT, "%,d ms", run.time(item.index()) / 1_000);
+      pen.text(time, at.plus(-10, 0), Pen.SMALL, pen.theme.muted(), Pen.RIGHT);
+      Font font = new Font(16, item.fault());
+      int ink = item.fault() ? pen.theme.text() : pen.theme.second();
+      pen.text(pen.fit(item.text(), font, area.right() + 12 - at.x()), at, font, ink, Pen.LEFT);
+      at = at.plus(0, LINE);
+    }
+  }
+
+  private static void violation(Pen pen, ViolationText text, double width, Box area) {
+    Font font = pen.width(text.headline(), LARGE) <= width ? LARGE : MEDIUM;
+    Point at = new Point(MARGIN, 25);
+    for (String line : pen.wrap(text.headline(), font, width, 2)) {
+      pen.text(line, at, font, pen.theme.violation(), Pen.LEFT);
+      at = at.plus(0, 28);
+    }
+    Font body = new Font(16, false);
+    double leading = 21;
+    at = new Point(area.x(), area.y() + leading / 2);
+    for (ViolationText.Section section : text.sections()) {
+      int rows = (int) ((area.bottom() - at.y()) / leading - 0.5);
+      if (rows < 1) {
+        return;
+      }
+      String heading = pen.fit(section.heading(), Pen.LABEL, area.width());
+      pen.text(heading, at, Pen.LABEL, pen.theme.text(), Pen.LEFT);
+      if (!section.text().isEmpty()) {
+        for (String line : pen.wrap(section.text(), body, area.width(), rows)) {
+          at = at.plus(0, leading);
+          pen.text(line, at, body, pen.theme.second(), Pen.LEFT);
+        }
+      }
+      at = at.plus(0, 1.35 * leading);
+    }
+  }
+
+  /** The server at a point of the frame. */
+  public OptionalInt serverAt(double x, double y) {
+    return drawn == null
+        ? OptionalInt.empty()
+        : drawn.ring().serverAt(new Point(x / drawn.scale(), y / drawn.scale()));
+  }
+
+  /** The message at a point of the frame, if it is still under way. */
+  public Optional<Flight> messageAt(double x, double y) {
+    return drawn == null
+        ? Optional.empty()
+        : drawn.messages().at(new Point(x / drawn.scale(), y / drawn.scale()));
+  }
+}

@@ -1,0 +1,73 @@
+package paxoslab.visualizer.cluster;
+
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * A message on its way across the ring. Times are virtual microseconds.
+ *
+ * @param end when it arrives or is lost; infinite if the run ends first
+ * @param crossing the time that it would need for the whole way without stopping
+ * @param routine true for a heartbeat or the like, which is drawn smaller and moves faster
+ */
+public record Flight(Arrow arrow, double start, double end, double crossing, boolean routine) {
+  /** A message that takes this many times the usual latency waits halfway, instead of crawling. */
+  private static final double SLOW = 20;
+
+  private static final double HALF = 0.5;
+
+  static Flight of(Arrow arrow, Timeline run, double usualLatency, boolean routine) {
+    double start = run.time(arrow.start());
+    double end = arrow.end() < 0 ? Double.POSITIVE_INFINITY : run.time(arrow.end());
+    if (arrow.isLost()) {
+      // A message that is lost as it is sent still flies halfway, so that it can be seen.
+      double lost = end == start ? start + HALF * usualLatency : end;
+      return new Flight(arrow, start, lost, usualLatency, routine);
+    } else if (end - start > SLOW * usualLatency) {
+      return new Flight(arrow, start, end, usualLatency, routine);
+    }
+    double takes = Math.max(1, end - start);
+    return new Flight(arrow, start, start + takes, takes, routine);
+  }
+
+  /** True if it ends in a cross: it is lost, or nobody receives it. */
+  boolean dies() {
+    return arrow.end() >= 0 && !arrow.isHeard();
+  }
+
+  /** True if it stops halfway for a while. */
+  boolean waits() {
+    return end - start > crossing;
+  }
+
+  /** True while it stands still halfway. */
+  boolean isWaiting(double now) {
+    return waits() && share(now) == HALF && now < end;
+  }
+
+  /** The time at which it leaves the screen; a cross stays for a moment. */
+  double gone() {
+    return dies() ? end + HALF * crossing : end;
+  }
+
+  /** The time at which it is easiest to read. */
+  double middle() {
+    return Math.min(end, start + HALF * crossing);
+  }
+
+  /** The share of its way that it has covered, from 0 to 1. */
+  double share(double now) {
+    double time = Math.min(now, end);
+    double covered = (time - start) / crossing;
+    if (!waits()) {
+      return covered;
+    }
+    double arriving = arrow.isLost() ? 0 : 1 - (end - time) / crossing;
+    return Math.max(Math.min(covered, HALF), arriving);
+  }
+
+  /** True if it can still be dropped or delayed. */
+  public boolean isUnderWay(Moment now) {
+    return arrow.isUnderWay(now.index());
+  }
+}

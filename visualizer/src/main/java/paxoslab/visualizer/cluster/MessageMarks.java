@@ -1,0 +1,204 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.drawing.Palette;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/**
+ * Draws the messages of a frame. A label travels behind its arrowhead: filled for a request,
+ * outlined for a reply. If that place is taken, the label moves aside, then gets shorter.
+ */
+final class MessageMarks {
+  /** Messages keep this far to the right, so that the two directions of a link stay apart. */
+  private static final double LANE = 7;
+
+  /** The vertical offsets that a label tries, in multiples of its height. */
+  private static final double[] SHIFTS = {0, -0.55, 0.55, -1.1, 1.1, -1.65, 1.65, -2.2, 2.2};
+
+  /** A click may miss a message by this much. */
+  private static final double REACH = 24;
+
+  private final Timeline run;
+  private final Moment now;
+  private final Ring ring;
+  private final Pen pen;
+  private final Palette palette;
+  private final List<Placed> placed = new ArrayList<>();
+
+  private record Label(String text, Box box) {}
+
+  private record Placed(Flight flight, Point from, Point tip, @Nullable Label label) {}
+
+  MessageMarks(Timeline run, Moment now, Ring ring, Pen pen) {
+    this.run = run;
+    this.now = now;
+    this.ring = ring;
+    this.pen = pen;
+    this.palette = new Palette(run, pen.theme);
+  }
+
+  /**
+   * Draws all arrows, and the labels over them.
+   *
+   * @param selected the index of the event that sent the selected message, or -1
+   */
+  void draw(int selected) {
+    List<Flight> flights = Motion.of(run).flights(now);
+    flights.removeIf(it -> !ring.has(it.arrow().from()) || !ring.has(it.arrow().to()));
+    flights.sort(Comparator.comparing(Flight::routine));
+    for (Flight flight : flights) {
+      placed.add(place(flight, flight.arrow().start() == selected));
+    }
+    placed.forEach(this::arrow);
+    for (Placed message : placed) {
+      if (message.label() != null) {
+        label(message.flight(), message.label(), message.flight().arrow().start() == selected);
+      }
+      if (isDead(message.flight())) {
+        boolean quiet = message.flight().routine();
+        int ink = quiet ? pen.theme.muted() : pen.theme.text();
+        pen.cross(message.tip(), quiet ? 7 : 10, quiet ? 2.5 : 4, ink);
+      }
+    }
+  }
+
+  /** The message under way whose label or head is at a point. */
+  Optional<Flight> at(Point point) {
+    return placed.stream()
+        .filter(message -> message.flight().isUnderWay(now) && distance(message, point) < REACH)
+        .min(Comparator.comparingDouble(message -> distance(message, point)))
+        .map(Placed::flight);
+  }
+
+  private static double distance(Placed message, Point point) {
+    Label label = message.label();
+    boolean onLabel = label != null && label.box().overlaps(Box.around(point, 4, 4));
+    return onLabel ? 0 : message.tip().distance(point);
+  }
+
+  private boolean isDead(Flight flight) {
+    return flight.dies() && now.micros() >= flight.end() && !flight.isUnderWay(now);
+  }
+
+  private static double headSize(Flight flight) {
+    return flight.routine() ? 10 : 14;
+  }
+
+  private static Font font(Flight flight) {
+    return flight.routine() ? Pen.SMALL : Pen.LABEL;
+  }
+
+  private Placed place(Flight flight, boolean selected) {
+    Arrow arrow = flight.arrow();
+    Point sender = ring.place(arrow.from());
+    Point receiver = ring.place(arrow.to());
+    double angle = sender.angleTo(receiver);
+    Point from = Pen.beside(Pen.ahead(sender, angle, ring.radius(arrow.from()) + 2), angle, LANE);
+    double length =
+        sender.distance(receiver) - ring.radius(arrow.from()) - ring.radius(arrow.to()) - 4;
+    // The head starts a little ahead, so that a message is visible from the moment it is sent.
+    double start = 0.2 * length;
+    Point tip = Pen.ahead(from, angle, start + flight.share(now.micros()) * (length - start));
+
+    MessageLabel words = Protocol.of(run).label(arrow);
+    List<String> texts = List.of(words.text(), words.brief(), words.name());
+    if (flight.routine() && !selected) {
+      texts = arrow.kind() == Arrow.Kind.REPLY ? List.of() : List.of(words.brief());
+    }
+    String suffix = flight.isWaiting(now.micros()) ? " (delayed)" : "";
+    Label label = null;
+    for (String text : texts) {
+      label = labelBehind(flight, text + suffix, from, tip);
+      Optional<Label> moved = free(label);
+      if (moved.isPresent()) {
+        return new Placed(flight, from, tip, moved.get());
+      }
+    }
+    // An overlap is better than an important message without a name.
+    return new Placed(flight, from, tip, flight.routine() && !selected ? null : label);
+  }
+
+  /** Until the arrow is longer than the label, the label waits beside the sender. */
+  private Label labelBehind(Flight flight, String text, Point from, Point tip) {
+    double width = pen.width(text, font(flight)) + 18;
+    double height = font(flight).size() + 9;
+    double angle = from.angleTo(tip);
+    double extent =
+        Math.min(width / Math.abs(Math.cos(angle)), (height + 10) / Math.abs(Math.sin(angle))) / 2;
+    double along = Math.max(extent + 2, from.distance(tip) - headSize(flight) - 4 - extent);
+    Point centre = Pen.ahead(from, angle, along);
+    double x = Math.max(ring.area.x(), Math.min(centre.x() - width / 2, ring.area.right() - width));
+    return new Label(text, new Box(x, centre.y() - height / 2, width, height));
+  }
+
+  private Optional<Label> free(Label label) {
+    Box box = label.box();
+    for (double shift : SHIFTS) {
+      Box moved = new Box(box.x(), box.y() + shift * box.height(), box.width(), box.height());
+      if (!ring.hidesNode(moved) && !hidesLabel(moved)) {
+        return Optional.of(new Label(label.text(), moved));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean hidesLabel(Box box) {
+    for (Placed other : placed) {
+      if (other.label() != null && other.label().box().overlaps(box)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private int ink(Flight flight) {
+    return pen.theme.faint(palette.arrow(flight.arrow()), flight.routine() ? 0.7 : 1);
+  }
+
+  private void arrow(Placed message) {
+    Flight flight = message.flight();
+    double size = headSize(flight);
+    double angle = message.from().angleTo(message.tip());
+    Point neck = Pen.ahead(message.tip(), angle, -size);
+    boolean stopped = isDead(flight) || flight.isWaiting(now.micros());
+    pen.line(message.from(), neck, flight.routine() ? 1.5 : 3, stopped ? 5 : 0, ink(flight));
+    if (!isDead(flight)) {
+      Point right = Pen.beside(neck, angle, size / 2);
+      pen.triangle(right, message.tip(), Pen.beside(neck, angle, -size / 2), ink(flight));
+    }
+  }
+
+  private void label(Flight flight, Label label, boolean selected) {
+    Theme theme = pen.theme;
+    Box box = label.box();
+    double corner = box.height() / 2;
+    if (selected) {
+      pen.outline(box.grown(6), corner + 6, 3, theme.text());
+    }
+    int colour = ink(flight);
+    int ink;
+    if (flight.routine() || isDead(flight)) {
+      pen.outline(box, corner, 1, colour);
+      ink = theme.second();
+    } else if (flight.arrow().kind() == Arrow.Kind.REPLY) {
+      pen.outline(box, corner, 2, colour);
+      ink = theme.words(colour);
+    } else {
+      pen.fill(box, corner, colour);
+      ink = Pen.inkOn(colour);
+    }
+    Point centre = new Point(box.x() + box.width() / 2, box.y() + box.height() / 2);
+    pen.text(label.text(), centre, font(flight), ink, Pen.CENTRE);
+  }
+}

@@ -1,0 +1,62 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.DoubleStream;
+
+/**
+ * Maps virtual time to screen time and back. Messages take a millisecond and timeouts hundreds, so
+ * no single speed shows both.
+ */
+final class Pace {
+  /** Virtual microseconds per screen second while nothing moves. */
+  private static final double WAITING = 200_000;
+
+  /** In screen seconds. */
+  private static final double LONGEST_WAIT = 2;
+
+  /** The virtual times at which the speed changes, and the screen second of each. */
+  private final double[] micros;
+
+  private final double[] seconds;
+
+  /** Between two virtual times, at most so many microseconds pass per screen second. */
+  record Limit(double from, double to, double speed) {}
+
+  Pace(List<Limit> limits) {
+    DoubleStream ends = limits.stream().flatMapToDouble(it -> DoubleStream.of(it.from, it.to));
+    micros = DoubleStream.concat(DoubleStream.of(0), ends).sorted().distinct().toArray();
+    double[] speeds = new double[micros.length - 1];
+    Arrays.setAll(speeds, i -> Math.max(WAITING, (micros[i + 1] - micros[i]) / LONGEST_WAIT));
+    for (Limit limit : limits) {
+      for (int i = Arrays.binarySearch(micros, limit.from); micros[i] < limit.to; i++) {
+        speeds[i] = Math.min(speeds[i], limit.speed);
+      }
+    }
+    seconds = new double[micros.length];
+    for (int i = 0; i < speeds.length; i++) {
+      seconds[i + 1] = seconds[i] + (micros[i + 1] - micros[i]) / speeds[i];
+    }
+  }
+
+  double seconds(double virtualMicros) {
+    return interpolate(virtualMicros, micros, seconds, 1 / WAITING);
+  }
+
+  double micros(double screenSeconds) {
+    return interpolate(screenSeconds, seconds, micros, WAITING);
+  }
+
+  private static double interpolate(double x, double[] xs, double[] ys, double slopeAfterLast) {
+    int found = Arrays.binarySearch(xs, x);
+    if (found >= 0) {
+      return ys[found];
+    }
+    int i = -found - 2;
+    if (i < 0) {
+      return 0;
+    }
+    double slope = i + 1 < xs.length ? (ys[i + 1] - ys[i]) / (xs[i + 1] - xs[i]) : slopeAfterLast;
+    return ys[i] + (x - xs[i]) * slope;
+  }
+}

@@ -1,0 +1,145 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.canvas.Theme;
+
+/** Collects the marks of a frame. Its callers use the pixels of a 1280 by 720 window. */
+final class Pen {
+  static final double LEFT = 0;
+  static final double CENTRE = 0.5;
+  static final double RIGHT = 1;
+
+  static final Font LABEL = new Font(17, true);
+  static final Font TEXT = new Font(17, false);
+  static final Font SMALL = new Font(14, false);
+
+  private static final int ARC_PIECES = 40;
+
+  final Theme theme;
+  final List<Mark> marks = new ArrayList<>();
+  private final TextMeasure measure;
+  private final double scale;
+
+  Pen(Theme theme, TextMeasure measure, double scale) {
+    this.theme = theme;
+    this.measure = measure;
+    this.scale = scale;
+  }
+
+  private Point scaled(Point point) {
+    return new Point(point.x() * scale, point.y() * scale);
+  }
+
+  /** Whole sizes only, because the toolkit caches glyphs by size. */
+  private Font scaled(Font font) {
+    return new Font(Math.max(1, Math.round(font.size() * scale)), font.bold());
+  }
+
+  void line(Point from, Point to, double width, double dash, int ink) {
+    marks.add(new Mark.Line(scaled(from), scaled(to), width * scale, dash * scale, ink));
+  }
+
+  void disc(Point centre, double radius, int ink) {
+    marks.add(new Mark.Disc(scaled(centre), radius * scale, ink));
+  }
+
+  void ring(Point centre, double radius, double width, int ink) {
+    marks.add(new Mark.Ring(scaled(centre), radius * scale, width * scale, ink));
+  }
+
+  /** A share of a circle, clockwise from its top. */
+  void arc(Point centre, double radius, double share, double width, double dash, int ink) {
+    List<Point> points = new ArrayList<>();
+    for (int i = 0; i <= ARC_PIECES; i++) {
+      points.add(scaled(ahead(centre, Math.PI * (2 * share * i / ARC_PIECES - 0.5), radius)));
+    }
+    marks.add(new Mark.Path(points, width * scale, dash * scale, ink));
+  }
+
+  void cross(Point centre, double size, double width, int ink) {
+    marks.add(new Mark.Cross(scaled(centre), size * scale, width * scale, ink));
+  }
+
+  void triangle(Point a, Point b, Point c, int ink) {
+    marks.add(new Mark.Area(List.of(scaled(a), scaled(b), scaled(c)), ink));
+  }
+
+  void fill(Box box, double corner, int ink) {
+    Point at = scaled(new Point(box.x(), box.y()));
+    marks.add(
+        new Mark.Box(
+            at.x(), at.y(), box.width() * scale, box.height() * scale, corner * scale, ink));
+  }
+
+  /** A border around the background colour. */
+  void outline(Box box, double corner, double border, int ink) {
+    fill(box, corner, ink);
+    fill(box.grown(-border), Math.max(0, corner - border), theme.ground());
+  }
+
+  /** Draws a text centred vertically on a point, and returns its width. */
+  double text(String text, Point at, Font font, int ink, double align) {
+    if (text.isEmpty()) {
+      return 0;
+    }
+    double width = width(text, font);
+    marks.add(
+        new Mark.Words(
+            scaled(at.plus(-align * width, font.size() * 0.35)), text, scaled(font), ink));
+    return width;
+  }
+
+  double width(String text, Font font) {
+    return measure.width(text, scaled(font)) / scale;
+  }
+
+  /** The text, or as much of it as fits with an ellipsis. */
+  String fit(String text, Font font, double width) {
+    if (width(text, font) <= width) {
+      return text;
+    }
+    int length = (int) Math.min(text.length() - 1, text.length() * width / width(text, font) + 1);
+    while (length > 1 && width(text.substring(0, length) + "…", font) > width) {
+      length--;
+    }
+    return text.substring(0, Math.max(1, length)).stripTrailing() + "…";
+  }
+
+  /** Breaks a text into at most so many lines; the last one may end with an ellipsis. */
+  List<String> wrap(String text, Font font, double width, int mostLines) {
+    List<String> lines = new ArrayList<>();
+    String line = "";
+    for (String word : text.strip().split("\\s+", -1)) {
+      String longer = line.isEmpty() ? word : line + " " + word;
+      if (!line.isEmpty() && lines.size() < mostLines - 1 && width(longer, font) > width) {
+        lines.add(fit(line, font, width));
+        line = word;
+      } else {
+        line = longer;
+      }
+    }
+    lines.add(fit(line, font, width));
+    return lines;
+  }
+
+  /** Dark or light text, whichever is easier to read on a colour. */
+  static int inkOn(int colour) {
+    double light =
+        0.3 * (colour >> 16 & 0xff) + 0.59 * (colour >> 8 & 0xff) + 0.11 * (colour & 0xff);
+    return light > 112 ? Theme.DARK.ground() : Theme.LIGHT.ground();
+  }
+
+  static Point ahead(Point at, double angle, double distance) {
+    return at.plus(Math.cos(angle) * distance, Math.sin(angle) * distance);
+  }
+
+  static Point beside(Point at, double angle, double toTheRight) {
+    return ahead(at, angle + Math.PI / 2, toTheRight);
+  }
+}

@@ -1,0 +1,58 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.narration.MessageLabel.Kind;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/** Finds the messages that bring no news: heartbeats, periodic repetitions, and their replies. */
+final class RoutineMessages {
+  private static final Set<Kind> ALWAYS = Set.of(Kind.HEARTBEAT, Kind.DONE, Kind.ACK);
+
+  private final Timeline run;
+  private final Map<List<Object>, Previous> byLink = new HashMap<>();
+  private final BitSet routine = new BitSet();
+  private final BitSet heartbeats = new BitSet();
+
+  private record Previous(String label, boolean arrived) {}
+
+  RoutineMessages(Timeline run) {
+    this.run = run;
+  }
+
+  /** Classifies the next message. Call it for all messages, in the order in which they leave. */
+  boolean next(Arrow arrow) {
+    MessageLabel label = Protocol.of(run).label(arrow);
+    List<Object> link = List.of(arrow.from(), arrow.to(), arrow.kind(), label.kind());
+    Previous previous = byLink.put(link, new Previous(label.text(), arrow.isHeard()));
+    // The first copy that arrives is news to its receiver.
+    boolean repeats =
+        previous != null
+            && previous.label().equals(label.text())
+            && (previous.arrived() || !arrow.isHeard());
+    boolean dull;
+    if (arrow.kind() == Arrow.Kind.REQUEST) {
+      dull = repeats && isPeriodic(arrow);
+    } else {
+      int request = Math.max(0, run.matter().sentAt(arrow.start()));
+      dull = !arrow.rejected() && (heartbeats.get(request) || (repeats && routine.get(request)));
+    }
+    heartbeats.set(arrow.start(), label.kind() == Kind.HEARTBEAT);
+    routine.set(arrow.start(), dull || ALWAYS.contains(label.kind()));
+    return routine.get(arrow.start());
+  }
+
+  private boolean isPeriodic(Arrow request) {
+    int trigger = Origins.trigger(run, request.start());
+    TraceEvent cause = trigger < 0 ? null : run.event(trigger);
+    return cause != null && Origins.endsWait(cause) && !request.isOfClient(run);
+  }
+}

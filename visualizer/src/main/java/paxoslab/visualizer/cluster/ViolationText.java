@@ -1,0 +1,44 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import paxoslab.diagnose.Hints;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.source.Blame;
+import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.state.FindingText;
+
+/** What the cluster view says about the violation that ends a run, as far as the course allows. */
+public record ViolationText(String headline, List<Section> sections) {
+  /** A heading with a paragraph, which may be empty. */
+  public record Section(String heading, String text) {}
+
+  /** Empty for a run without a violation. Only a student's own code is ever quoted. */
+  public static Optional<ViolationText> of(Timeline run, Code code, Hints hints) {
+    return run.trace().failure().map(failure -> of(failure, run, code, hints));
+  }
+
+  private static ViolationText of(Finding failure, Timeline run, Code code, Hints hints) {
+    FindingText text = new FindingText(failure, run);
+    List<Section> sections = new ArrayList<>();
+    if (hints != Hints.NONE) {
+      failure
+          .ruleInWords()
+          .ifPresent(rule -> sections.add(new Section("Rule: " + rule.id(), rule.sentence())));
+      Blame.of(failure, run, code).ifPresent(blame -> sections.add(line(blame, code)));
+    }
+    String details = hints.permitted(failure.rule(), text.reason());
+    if (!details.isEmpty()) {
+      sections.add(new Section("What happened", details));
+    }
+    return new ViolationText(hints.permitted(failure.rule(), text.verdict()), sections);
+  }
+
+  private static Section line(Blame blame, Code code) {
+    // A student's servers may run on the reference's consensus, whose lines a trace may record.
+    boolean own = code.isStudents() && code.files().containsKey(blame.first().file());
+    return new Section(blame.tag() + " " + blame.place(), own ? blame.text() : "");
+  }
+}

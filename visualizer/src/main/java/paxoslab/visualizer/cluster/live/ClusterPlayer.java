@@ -1,0 +1,346 @@
+package paxoslab.visualizer.cluster.live;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import org.jspecify.annotations.Nullable;
+import paxoslab.sim.Latency;
+import paxoslab.solution.SolutionException;
+import paxoslab.trace.Trace;
+import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.Moment;
+import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.News;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * The playhead of the cluster view, in a recorded run or a live one. A live run is a trace that
+ * reaches a few seconds past the playhead. After each command it is recomputed in the background,
+ * while the old trace stays on the screen. All methods are for the window's thread.
+ */
+public final class ClusterPlayer {
+  /** A live run is computed this many virtual microseconds past the playhead. */
+  private static final long AHEAD = 3_000_000;
+
+  /** While a command is computed, messages slow down with this time constant, in seconds. */
+  private static final double COASTING = 0.7;
+
+  /** A step passes this much virtual time if only routine messages are ahead. */
+  private static final long QUIET_STEP = 100_000;
+
+  private static final double SLOWEST = 0.25;
+  private static final double FASTEST = 16;
+
+  private final Path root;
+  private final Host host;
+  private final Deque<Branch> undo = new ArrayDeque<>();
+  private final Deque<Runnable> waiting = new ArrayDeque<>();
+
+  private PreparedRun run;
+  private Moment now;
+  private double seen;
+  private double speed = 1;
+  private boolean playing;
+  private double pauseAt = Double.POSITIVE_INFINITY;
+
+  /** Null for a recorded run. */
+  private @Nullable LiveSession session;
+
+  /** The session of {@link #run}; another than {@link #session} while a command is computed. */
+  private @Nullable LiveSession computed;
+
+  /** While a command is computed, the time up to which the old trace is still true enough. */
+  private double validUntil;
+
+  private boolean computing;
+
+  /** The window around a player. */
+  public interface Host {
+    Executor background();
+
+    /** Runs work on the window's thread. */
+    Executor foreground();
+
+    /** The playhead, the run or the state of the player has changed. */
+    void changed();
+
+    void say(String problem);
+  }
+
+  /** The session before a command, the time of that command, and how far the user had watched. */
+  private record Branch(LiveSession session, double micros, double seen) {}
+
+  /**
+   * A paused player at the start of a run.
+   *
+   * @param session the session that made the run; null if the user can only watch it
+   */
+  public ClusterPlayer(PreparedRun run, @Nullable LiveSession session, Path root, Host host) {
+    this.run = run;
+    this.session = session;
+    this.computed = session;
+    this.root = root;
+    this.host = host;
+    this.now = run.motion().atTime(0);
+    this.seen = run.end();
+  }
+
+  public PreparedRun run() {
+    return run;
+  }
+
+  public Moment now() {
+    return now;
+  }
+
+  /** The virtual time of a command that is given now. */
+  public long micros() {
+    return (long) now.micros();
+  }
+
+  /** The virtual time up to which the user has watched; the end of a recorded run. */
+  public double seen() {
+    return seen;
+  }
+
+  public Optional<LiveSession> session() {
+    return Optional.ofNullable(session);
+  }
+
+  public boolean isPlaying() {
+    return playing;
+  }
+
+  public double speed() {
+    return speed;
+  }
+
+  /** True while the screen doesn't show the effect of the last command yet. */
+  public boolean isBehind() {
+    return session != computed;
+  }
+
+  /** True at the violation that ends the run. */
+  public boolean isAtViolation() {
+    return ClusterDrawing.violationAt(run.timeline(), now).isPresent();
+  }
+
+  /** True if the user can give a command now. */
+  public boolean takesCommands() {
+    return session != null && !isAtViolation();
+  }
+
+  public boolean canUndo() {
+    return !undo.isEmpty();
+  }
+
+  // ---- moving ----
+
+  public void play() {
+    if (isAtEnd() && session == null) {
+      goTo(0);
+    }
+    playing = !isAtEnd();
+    pauseAt = Double.POSITIVE_INFINITY;
+    host.changed();
+  }
+
+  public void pause() {
+    playing = false;
+    host.changed();
+  }
+
+  /** Doubles the speed, or halves it. */
+  public void changeSpeed(boolean faster) {
+    speed = Math.max(SLOWEST, Math.min(FASTEST, faster ? 2 * speed : speed / 2));
+    host.changed();
+  }
+
+  /** Advances by the real time since the last frame. */
+  public void tick(double seconds) {
+    if (!playing) {
+      return;
+    }
+    Motion motion = run.motion();
+    double next = motion.atSecond(motion.secondsAt(now) + seconds * speed).micros();
+    if (isBehind()) {
+      double left = validUntil - now.micros();
+      next = Math.min(next, validUntil - left * Math.exp(-seconds / COASTING));
+    }
+    playing = next < pauseAt;
+    goTo(Math.min(next, pauseAt));
+  }
+
+  /** Goes to a virtual time, or as near as the run is known. */
+  public void goTo(double micros) {
+    double limit = isBehind() ? validUntil : run.end();
+    show(run.motion().atTime(Math.max(0, Math.min(micros, limit))));
+  }
+
+  public void goToEvent(int index) {
+    if (index != now.index()) {
+      show(run.motion().atEvent(index));
+    }
+  }
+
+  private void show(Moment moment) {
+    now = moment;
+    seen = Math.max(seen, now.micros());
+    playing &= !isAtEnd();
+    if (!endsHere() && run.end() - now.micros() < AHEAD / 2.0) {
+      compute();
+    }
+    host.changed();
+  }
+
+  private boolean endsHere() {
+    return !isBehind() && (session == null || run.timeline().trace().failure().isPresent());
+  }
+
+  private boolean isAtEnd() {
+    return endsHere() && now.micros() >= run.end();
+  }
+
+  /** Pauses at the next or previous headline or message, skipping routine messages. */
+  public void step(boolean forwards) {
+    whenComputed(
+        () -> {
+          NavigableSet<Double> stops = headlines();
+          stops.addAll(run.motion().stops());
+          playing = false;
+          Double stop = forwards ? stops.higher(now.micros()) : stops.lower(now.micros());
+          double otherwise = forwards ? now.micros() + QUIET_STEP : 0;
+          goTo(stop == null ? otherwise : stop);
+        });
+  }
+
+  /** Plays up to the next headline, or jumps back to the previous one: a remote's two keys. */
+  public void turnPage(boolean forwards) {
+    whenComputed(
+        () -> {
+          Double stop = forwards ? headlines().higher(now.micros()) : headlines().lower(now.micros());
+          if (!forwards) {
+            playing = false;
+            goTo(stop == null ? 0 : stop);
+          } else if (playing && stop != null && stop == pauseAt) {
+            playing = false;
+            goTo(stop);
+          } else if (!isAtEnd()) {
+            play();
+            pauseAt = stop == null ? Double.POSITIVE_INFINITY : stop;
+          }
+        });
+  }
+
+  private NavigableSet<Double> headlines() {
+    Timeline timeline = run.timeline();
+    NavigableSet<Double> times = new TreeSet<>();
+    News.of(timeline).forEach(item -> times.add((double) timeline.time(item.index())));
+    return times;
+  }
+
+  // ---- commands ----
+
+  /** Does something once the last command shows, so that no key is lost or acts on old state. */
+  public void whenComputed(Runnable action) {
+    waiting.add(action);
+    runWaiting();
+  }
+
+  private void runWaiting() {
+    while (!isBehind() && !waiting.isEmpty()) {
+      waiting.remove().run();
+    }
+  }
+
+  /**
+   * Continues from the present with another session.
+   *
+   * @param coasts true if the messages on the screen may move on until it is computed
+   */
+  void branch(LiveSession next, boolean coasts) {
+    undo.push(new Branch(session().orElseThrow(), micros(), seen));
+    validUntil = micros();
+    if (coasts && playing) {
+      Timeline timeline = run.timeline();
+      int coming = now.index() + 1;
+      double nextEvent = coming < timeline.size() ? timeline.time(coming) : run.end();
+      double limit = Math.min(nextEvent - 1, now.micros() + Latency.DEFAULT_MICROS / 2.0);
+      validUntil = Math.max(validUntil, limit);
+    }
+    seen = micros();
+    switchTo(next, micros());
+  }
+
+  /** Takes the last command back, and with it returns the commands that it had discarded. */
+  public void undo() {
+    whenComputed(
+        () -> {
+          if (!undo.isEmpty()) {
+            Branch last = undo.pop();
+            playing = false;
+            validUntil = last.micros();
+            seen = last.seen();
+            switchTo(last.session(), last.micros());
+          }
+        });
+  }
+
+  private void switchTo(LiveSession next, double micros) {
+    session = next;
+    pauseAt = Double.POSITIVE_INFINITY;
+    now = run.motion().atTime(micros);
+    compute();
+    host.changed();
+  }
+
+  /** One computation runs at a time. If a command comes meanwhile, its result is not used. */
+  private void compute() {
+    LiveSession wanted = session;
+    if (computing || wanted == null) {
+      return;
+    }
+    computing = true;
+    long until = (long) seen + AHEAD;
+    host.background().execute(() -> host.foreground().execute(outcome(wanted, until)));
+  }
+
+  /** Runs in the background, and returns what the window's thread has to do. */
+  private Runnable outcome(LiveSession wanted, long until) {
+    try {
+      Trace trace = wanted.run(until);
+      PreparedRun prepared = PreparedRun.of(trace, root);
+      return () -> adopt(wanted, prepared);
+    } catch (RuntimeException | OutOfMemoryError e) {
+      String reason = e instanceof SolutionException ? e.getMessage() : e.toString();
+      return () -> fail("The run can't continue: " + reason);
+    }
+  }
+
+  private void adopt(LiveSession wanted, PreparedRun prepared) {
+    computing = false;
+    if (wanted != session) {
+      compute();
+      return;
+    }
+    run = prepared;
+    computed = wanted;
+    seen = Math.min(seen, run.end());
+    goTo(now.micros());
+    runWaiting();
+  }
+
+  /** Returns to the last session that worked. */
+  private void fail(String problem) {
+    computing = false;
+    playing = false;
+    waiting.clear();
+    session = computed;
+    host.say(problem);
+    host.changed();
+  }
+}

@@ -1,0 +1,68 @@
+package paxoslab.visualizer.cluster.live;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.UserError;
+import paxoslab.course.CourseException;
+import paxoslab.diagnose.Hints;
+import paxoslab.explore.LiveScript;
+import paxoslab.runner.LessonMethod;
+import paxoslab.solution.SolutionException;
+import paxoslab.store.Assignment;
+import paxoslab.trace.Header;
+import paxoslab.trace.Trace;
+import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.News;
+import paxoslab.visualizer.cluster.ViolationText;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.source.Code;
+
+/**
+ * A run whose analyses are all computed, so that no frame has to wait for one.
+ *
+ * @param end the virtual microsecond up to which it is known
+ * @param violation null if it has none
+ */
+public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText violation) {
+  /** Analyses a run. Too slow for the window's thread. */
+  public static PreparedRun of(Trace trace, Path root) {
+    Timeline run = new Timeline(trace);
+    Motion.of(run);
+    News.of(run);
+    for (int lane = 0; lane < run.laneNames().size(); lane++) {
+      Protocol.of(run).node(run.size() - 1, lane);
+    }
+    long last = run.size() == 0 ? 0 : run.time(run.size() - 1);
+    if (trace.failure().isEmpty()) {
+      return new PreparedRun(run, Math.max(last, LiveScript.end(trace.choiceValues())), null);
+    }
+    Header header = trace.header();
+    ViolationText text = ViolationText.of(run, Code.find(header), hints(header, root)).orElse(null);
+    return new PreparedRun(run, last, text);
+  }
+
+  /** The window reports a broken course file when it opens, and a run can lack its lab. */
+  private static Hints hints(Header header, Path root) {
+    try {
+      return CourseFile.in(root).hints(test(header, root));
+    } catch (IOException | CourseException | UserError reported) {
+      return Hints.FULL;
+    }
+  }
+
+  private static List<LessonMethod> test(Header header, Path root) {
+    try {
+      return Assignment.of(header, root).lesson(header.scenario(), root).stream().toList();
+    } catch (SolutionException labIsMissing) {
+      return List.of();
+    }
+  }
+
+  public Motion motion() {
+    return Motion.of(timeline);
+  }
+}

@@ -1,0 +1,284 @@
+package paxoslab.visualizer.view;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import javafx.application.Platform;
+import javafx.scene.input.KeyEvent;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.FileTrouble;
+import paxoslab.config.ProjectRoot;
+import paxoslab.explore.LiveScript;
+import paxoslab.report.Shell;
+import paxoslab.store.LiveCluster;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceWriter;
+import paxoslab.visualizer.cluster.live.ClusterPlayer;
+import paxoslab.visualizer.cluster.live.LiveSession;
+import paxoslab.visualizer.cluster.live.PreparedRun;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.view.cluster.ClusterView;
+import paxoslab.visualizer.view.cluster.ClusterWindow;
+import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.widgets.Background;
+import paxoslab.visualizer.view.widgets.BackgroundRunner;
+
+/** Connects the cluster view to the window: it starts, saves and resumes runs, and switches views. */
+final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
+  private final LabPane window;
+  private final Settings settings;
+  private final Path root = ProjectRoot.ofProcess();
+  final BackgroundRunner work;
+
+  /** The solution that the user named for saved runs. */
+  @Nullable String solution;
+
+  /** The view that was shown last. */
+  private @Nullable ClusterView view;
+
+  /** The last live run. It is kept while the user looks at other runs. */
+  private @Nullable ClusterView live;
+
+  /** The live run as the diagram shows it. */
+  private @Nullable RunScreen liveDiagram;
+
+  /** The commands of the live run when it was last saved or resumed. */
+  private Map<String, Long> saved = Map.of();
+
+  private record Started(LiveSession session, PreparedRun run) {}
+
+  ClusterScreen(LabPane window, Settings settings) {
+    this.window = window;
+    this.settings = settings;
+    this.work = new BackgroundRunner("cluster", window::progress, window::say);
+  }
+
+  boolean isShown() {
+    return view != null && window.screen() == view;
+  }
+
+  /** The player of the view that was shown last. */
+  ClusterPlayer player() {
+    if (view == null) {
+      throw new IllegalStateException("no cluster has been shown");
+    }
+    return view.player();
+  }
+
+  boolean press(KeyEvent key) {
+    return view != null && isShown() && view.press(key);
+  }
+
+  /** Shows the last view again. */
+  void show() {
+    if (view != null) {
+      show(view);
+    }
+  }
+
+  private void show(ClusterView next) {
+    view = next;
+    window.player.pause();
+    window.say("");
+    window.put(next);
+    next.update();
+  }
+
+  // ---- live runs ----
+
+  /** Starts new servers, and lets time pass. */
+  void start(LiveSession.Setup setup) {
+    work.play(
+        "Starting the servers of lab " + setup.lab() + " …",
+        () -> started(LiveSession.start(setup, root), 0),
+        started -> showLive(started).play());
+  }
+
+  private Started started(LiveSession session, long until) {
+    return new Started(session, PreparedRun.of(session.run(until), root));
+  }
+
+  private ClusterPlayer showLive(Started started) {
+    keepUnsaved();
+    ClusterPlayer player = new ClusterPlayer(started.run(), started.session(), root, this);
+    saved = started.session().choices();
+    liveDiagram = null;
+    live = new ClusterView(player, this);
+    show(live);
+    return player;
+  }
+
+  @Override
+  public boolean canResume(ClusterPlayer player) {
+    String scenario = player.run().timeline().trace().header().scenario();
+    return player.session().isEmpty() && LiveCluster.isId(scenario);
+  }
+
+  @Override
+  public void resume() {
+    if (canResume(player())) {
+      resume(player().run().timeline().trace(), player().now().micros());
+    }
+  }
+
+  /** Continues the live run that the diagram shows, from its end. */
+  void continueOpenRun() {
+    if (showsLiveDiagram()) {
+      showOpenRun();
+    } else {
+      resume(window.run().timeline().trace(), Double.POSITIVE_INFINITY);
+    }
+  }
+
+  private boolean showsLiveDiagram() {
+    return liveDiagram != null && window.run().playhead() == liveDiagram.playhead();
+  }
+
+  /** Continues a saved run with the present code, at a virtual time or else at its end. */
+  private void resume(Trace trace, double micros) {
+    long end = Math.max(LiveScript.end(trace.choiceValues()), lastTime(trace));
+    work.play(
+        "Running the saved commands again …",
+        () -> started(LiveSession.resume(trace, solution, root), end),
+        started -> {
+          showLive(started).goTo(Math.min(micros, end));
+          if (!started.session().solution().sha256().equals(trace.header().solutionSha256())) {
+            say("The code has changed since this run was saved. It gets the same commands.");
+          }
+        });
+  }
+
+  private static long lastTime(Trace trace) {
+    return trace.events().isEmpty() ? 0 : trace.events().get(trace.events().size() - 1).t();
+  }
+
+  @Override
+  public void save() {
+    ClusterPlayer player = player();
+    LiveSession session = player.session().orElseThrow();
+    long seen = (long) player.seen();
+    work.play("Saving …", () -> write(session, seen), this::say);
+    saved = session.choices();
+  }
+
+  /** Writes a run to a new file, and returns the notice about that. */
+  private String write(LiveSession session, long until) {
+    String id = session.cluster().test().id();
+    Path file = settings.file(id + "-1.jsonl");
+    for (int number = 2; Files.exists(file); number++) {
+      file = settings.file(id + "-" + number + ".jsonl");
+    }
+    try {
+      TraceWriter.write(file, session.run(until));
+      settings.addRecent(file);
+      Path shown = file.toAbsolutePath().startsWith(root) ? root.relativize(file.toAbsolutePath()) : file;
+      Shell shell = Shell.ofProcess();
+      return "Saved. To continue later: %s view --live %s".formatted(shell.launcher(), shell.path(shown));
+    } catch (IOException e) {
+      return "can't save " + file + ": " + FileTrouble.inWords(e);
+    }
+  }
+
+  /** Saves the last live run if it has unsaved commands; the start screen then offers it. */
+  void keepUnsaved() {
+    LiveSession session = live == null ? null : live.player().session().orElse(null);
+    if (live != null && session != null && !session.choices().equals(saved)) {
+      long seen = (long) live.player().seen();
+      saved = session.choices();
+      // Not a daemon, so that it outlives a window that is closing.
+      Thread writer = new Thread(() -> write(session, seen), "cluster writer");
+      writer.setDaemon(false);
+      writer.start();
+    }
+  }
+
+  // ---- between the two views ----
+
+  /** Shows the run of the diagram as a cluster, at the same event. */
+  void showOpenRun() {
+    RunScreen open = window.run();
+    int index = open.index();
+    if (live != null && showsLiveDiagram()) {
+      live.player().goToEvent(index);
+      show(live);
+      return;
+    }
+    work.play(
+        "Preparing the cluster view …",
+        () -> PreparedRun.of(open.timeline().trace(), root),
+        run -> {
+          if (window.run() == open) {
+            ClusterPlayer player = new ClusterPlayer(run, null, root, this);
+            player.goToEvent(index);
+            show(new ClusterView(player, this));
+          }
+        });
+  }
+
+  @Override
+  public void showDiagram(boolean debugger) {
+    ClusterPlayer player = player();
+    int index = Math.max(0, player.now().index());
+    LiveSession session = player.session().orElse(null);
+    if (session == null) {
+      window.showDiagram(index, debugger);
+      return;
+    }
+    // The player's trace includes the future, which the diagram would give away.
+    long seen = (long) player.seen();
+    work.play(
+        "Preparing the diagram …",
+        () -> RunScreen.of(new Timeline(session.run(seen))),
+        run -> {
+          window.show(run);
+          liveDiagram = window.run();
+          window.showDiagram(index, debugger);
+        });
+  }
+
+  // ---- the window's services ----
+
+  @Override
+  public Executor background() {
+    return new Background("cluster");
+  }
+
+  @Override
+  public Executor foreground() {
+    return Platform::runLater;
+  }
+
+  @Override
+  public void changed() {
+    if (view != null) {
+      view.update();
+    }
+  }
+
+  @Override
+  public void say(String text) {
+    window.say(text);
+  }
+
+  @Override
+  public void showStart() {
+    window.toggleStart();
+  }
+
+  @Override
+  public void showKeys() {
+    window.screens.toggleHelp();
+  }
+
+  @Override
+  public void toggleFullScreen() {
+    window.toggleFullScreen();
+  }
+
+  @Override
+  public void otherTheme() {
+    window.otherTheme();
+  }
+}

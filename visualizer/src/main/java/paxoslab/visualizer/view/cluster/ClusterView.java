@@ -1,0 +1,244 @@
+package paxoslab.visualizer.view.cluster;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalInt;
+import javafx.animation.AnimationTimer;
+import javafx.scene.Cursor;
+import javafx.scene.control.Button;
+import javafx.scene.control.Label;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.BorderPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.VBox;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Header;
+import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.Flight;
+import paxoslab.visualizer.cluster.TrackDrawing;
+import paxoslab.visualizer.cluster.live.ClusterCommands;
+import paxoslab.visualizer.cluster.live.ClusterPlayer;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.view.run.RunTitles;
+import paxoslab.visualizer.view.widgets.CanvasPainter;
+import paxoslab.visualizer.view.widgets.CanvasView;
+import paxoslab.visualizer.view.widgets.Icon;
+import paxoslab.visualizer.view.widgets.Styles;
+
+/** The screen of the cluster view: one player's ring, with its controls above and below. */
+public final class ClusterView extends BorderPane {
+  /** After a stall, the run continues where it was instead of jumping ahead. */
+  private static final double LONGEST_FRAME_SECONDS = 0.2;
+
+  private final ClusterPlayer player;
+  private final ClusterCommands commands;
+  private final ClusterWindow window;
+  private final TextMeasure measure = CanvasPainter.measure();
+  private final CanvasView ring = new CanvasView("The servers and their messages");
+  private final CanvasView track = Styles.growing(new CanvasView("The run so far"));
+  private final KeyButtons keys = new KeyButtons(this::requestFocus);
+  private final Label clock = Styles.label("", "clock");
+  private final Label speed = Styles.label("", "quiet", "speed");
+  private final Button play;
+  private final Button debug;
+  private final @Nullable CommandBar commandBar;
+  private @Nullable ClusterDrawing drawn;
+
+  private final AnimationTimer frames =
+      new AnimationTimer() {
+        private long last;
+
+        @Override
+        public void start() {
+          last = 0;
+          super.start();
+        }
+
+        @Override
+        public void handle(long nanos) {
+          double seconds = last == 0 ? 0 : (nanos - last) / 1e9;
+          last = nanos;
+          player.tick(Math.min(seconds, LONGEST_FRAME_SECONDS));
+        }
+      };
+
+  private boolean animating;
+
+  public ClusterView(ClusterPlayer player, ClusterWindow window) {
+    this.player = player;
+    this.window = window;
+    this.commands = new ClusterCommands(player);
+    this.play = keys.button("Play", "Space", "Play or pause", this::playOrPause);
+    this.debug = keys.button("Debug", "D", "The code and variables now", () -> diagram(true));
+    this.commandBar =
+        player.session().isEmpty() ? null : new CommandBar(player, commands, keys, window);
+    getStyleClass().add("cluster");
+    setTop(topBar());
+    setCenter(ring);
+    setBottom(commandBar == null ? playerBar() : new VBox(commandBar, playerBar()));
+    ring.setFocusTraversable(true);
+    ring.setOnMousePressed(this::click);
+    ring.setOnMouseMoved(e -> ring.setCursor(isTarget(e) ? Cursor.HAND : Cursor.DEFAULT));
+    ring.paint(this::draw);
+    track.paint(frame -> track().draw(frame, player.now().micros()));
+    track.setOnMousePressed(
+        e -> {
+          player.pause();
+          player.goTo(track().microsAt(e.getX(), track.getWidth()));
+        });
+    track.setOnMouseDragged(track.getOnMousePressed());
+    // Another screen has replaced it.
+    parentProperty().addListener((o, was, is) -> player.pause());
+    update();
+  }
+
+  public ClusterPlayer player() {
+    return player;
+  }
+
+  private HBox topBar() {
+    Header header = player.run().timeline().trace().header();
+    String code = header.solution() == null ? "" : header.solution().replace("skeleton", "your code");
+    HBox bar =
+        new HBox(
+            Styles.button(Icon.HOME, "", "The start screen (G)", window::showStart),
+            Styles.label(RunTitles.withId(header), "strong"),
+            Styles.label(code, "quiet"),
+            Styles.space());
+    if (window.canResume(player)) {
+      bar.getChildren().add(keys.button("Take control", "L", "Continue this run", window::resume));
+    }
+    bar.getChildren()
+        .addAll(
+            keys.button("Diagram", "K", "The space-time diagram now", () -> diagram(false)),
+            debug,
+            Styles.button(Icon.PRESENT, "", "Full screen (F11)", window::toggleFullScreen),
+            Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme),
+            Styles.button(null, "?", "All keys (?)", window::showKeys));
+    return Styles.styled(bar, "below", "bar", "top-bar");
+  }
+
+  private HBox playerBar() {
+    play.getStyleClass().addAll("now", "play");
+    HBox bar =
+        new HBox(
+            play,
+            keys.button("Back", "←", "The previous message or event", () -> player.step(false)),
+            keys.button("Step", "→", "The next message or event", () -> player.step(true)),
+            track,
+            clock,
+            keys.button("Slower", "−", "Half the speed", () -> player.changeSpeed(false)),
+            speed,
+            keys.button("Faster", "+", "Double the speed", () -> player.changeSpeed(true)));
+    return Styles.styled(bar, "bar", "cluster-bar");
+  }
+
+  private TrackDrawing track() {
+    return new TrackDrawing(player.run().timeline(), player.seen());
+  }
+
+  /** Shows the player's present state. */
+  public void update() {
+    if (animating != player.isPlaying()) {
+      animating = player.isPlaying();
+      if (animating) {
+        frames.start();
+      } else {
+        frames.stop();
+      }
+    }
+    play.setText(player.isPlaying() ? "Pause" : "Play");
+    Styles.toggle(debug, "urgent", player.isAtViolation());
+    clock.setText(String.format(Locale.ROOT, "%,.1f ms", player.now().micros() / 1e3));
+    double factor = player.speed();
+    speed.setText(factor < 1 ? "1/" + Math.round(1 / factor) : Math.round(factor) + "×");
+    if (commandBar != null) {
+      commandBar.update();
+    }
+    ring.repaint();
+    track.repaint();
+  }
+
+  private Drawing draw(DrawingOptions frame) {
+    ClusterDrawing drawing = new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
+    drawn = drawing;
+    if (!player.takesCommands()) {
+      return drawing.draw(ClusterDrawing.Overlay.of(player.run().violation()));
+    }
+    int message = commands.message().map(flight -> flight.arrow().start()).orElse(-1);
+    return drawing.draw(
+        new ClusterDrawing.Overlay(commands.server(), message, commands.advice(), null));
+  }
+
+  private void playOrPause() {
+    if (player.isPlaying()) {
+      player.pause();
+    } else {
+      player.play();
+    }
+  }
+
+  private void diagram(boolean debugger) {
+    player.pause();
+    player.whenComputed(() -> window.showDiagram(debugger));
+  }
+
+  private boolean isTarget(MouseEvent mouse) {
+    return drawn != null
+        && player.takesCommands()
+        && (drawn.serverAt(mouse.getX(), mouse.getY()).isPresent()
+            || drawn.messageAt(mouse.getX(), mouse.getY()).isPresent());
+  }
+
+  private void click(MouseEvent mouse) {
+    requestFocus();
+    if (drawn == null || !player.takesCommands()) {
+      return;
+    }
+    OptionalInt server = drawn.serverAt(mouse.getX(), mouse.getY());
+    Optional<Flight> message = drawn.messageAt(mouse.getX(), mouse.getY());
+    if (server.isPresent()) {
+      commands.selectServer(server.getAsInt());
+    } else {
+      message.ifPresent(commands::selectMessage);
+    }
+    update();
+  }
+
+  /** Does what a key asks for; false if it asks for nothing on this screen. */
+  public boolean press(KeyEvent key) {
+    if (commandBar != null && commandBar.press(key)) {
+      update();
+      return true;
+    } else if (key.isShortcutDown() || key.isAltDown()) {
+      return false;
+    }
+    switch (key.getCode()) {
+      case SPACE -> playOrPause();
+      case LEFT -> player.step(false);
+      case RIGHT -> player.step(true);
+      case PAGE_UP -> player.turnPage(false);
+      case PAGE_DOWN -> player.turnPage(true);
+      case HOME -> player.goTo(0);
+      case END -> player.goTo(player.seen());
+      case PLUS, ADD, EQUALS, CLOSE_BRACKET -> player.changeSpeed(true);
+      case MINUS, SUBTRACT, OPEN_BRACKET -> player.changeSpeed(false);
+      case K -> diagram(false);
+      case D -> diagram(true);
+      case L -> window.resume();
+      case F5, P -> window.toggleFullScreen();
+      default -> {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  @Override
+  public void requestFocus() {
+    ring.requestFocus();
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * The screen of the cluster view: its buttons, keys and animation.
+ *
+ * <p>Imports {@code store}, {@code trace}, {@code visualizer.cluster}, {@code
+ * visualizer.cluster.live}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
+ * visualizer.view.run}, {@code visualizer.view.widgets}.
+ *
+ * <pre>{@code
+ * ClusterView view = new ClusterView(player, window);
+ * }</pre>
+ */
+package paxoslab.visualizer.view.cluster;
