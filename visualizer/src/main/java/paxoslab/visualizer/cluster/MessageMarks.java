@@ -26,6 +26,8 @@ final class MessageMarks {
   /** The vertical offsets that a label tries, in multiples of its height. */
   private static final double[] SHIFTS = {0, -0.55, 0.55, -1.1, 1.1, -1.65, 1.65, -2.2, 2.2};
 
+  private static final double[] NO_SHIFT = {0};
+
   /** A click may miss a message by this much. */
   private static final double REACH = 24;
 
@@ -60,7 +62,10 @@ final class MessageMarks {
     for (Flight flight : flights) {
       placed.add(place(flight, flight.arrow().start() == selected));
     }
-    placed.forEach(this::arrow);
+    // Backwards, so that a heartbeat's arrow doesn't cover an important one on the same link.
+    for (int i = placed.size() - 1; i >= 0; i--) {
+      arrow(placed.get(i));
+    }
     for (Placed message : placed) {
       if (message.label() != null) {
         label(message.flight(), message.label(), message.flight().arrow().start() == selected);
@@ -120,7 +125,7 @@ final class MessageMarks {
     Label label = null;
     for (String text : texts) {
       label = labelBehind(flight, text + suffix, from, tip);
-      Optional<Label> moved = free(label);
+      Optional<Label> moved = free(label, tip, flight.routine() ? NO_SHIFT : SHIFTS);
       if (moved.isPresent()) {
         return new Placed(flight, from, tip, moved.get());
       }
@@ -142,11 +147,12 @@ final class MessageMarks {
     return new Label(text, new Box(x, centre.y() - height / 2, width, height));
   }
 
-  private Optional<Label> free(Label label) {
+  private Optional<Label> free(Label label, Point tip, double[] shifts) {
     Box box = label.box();
-    for (double shift : SHIFTS) {
+    for (double shift : shifts) {
       Box moved = new Box(box.x(), box.y() + shift * box.height(), box.width(), box.height());
-      if (!ring.hidesNode(moved) && !hidesLabel(moved)) {
+      boolean hidesHead = shift != 0 && moved.overlaps(Box.around(tip, 4, 4));
+      if (!hidesHead && !ring.hidesNode(moved) && !hidesLabel(moved)) {
         return Optional.of(new Label(label.text(), moved));
       }
     }

@@ -19,7 +19,10 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
 import paxoslab.trace.WholeFile;
+import paxoslab.visualizer.cluster.ViolationText;
+import paxoslab.visualizer.cluster.live.PreparedRun;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.image.ClusterExporter;
 import paxoslab.visualizer.image.EventRange;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
@@ -55,6 +58,7 @@ import picocli.CommandLine.Spec;
       "  ./lab export target/lab/A07-42.jsonl --to a07.html",
       "  ./lab export target/lab/A07-42.jsonl --to bug.html --story",
       "  ./lab export target/lab/A07-42.jsonl --to a07.gif --from 20 --until 51",
+      "  ./lab export target/lab/A07-42.jsonl --to ring.gif --cluster",
       "",
       "An .html page shows at most 1,000 events and a .gif at most 300. Of a longer run",
       "they show the events around --at, else around the violation, else the end;",
@@ -80,6 +84,11 @@ final class ExportCommand implements Callable<Integer> {
           "For an .html page: explain the first violation in a few steps, with the student's"
               + " lines, instead of replaying the run.")
   private boolean story;
+
+  @Option(
+      names = "--cluster",
+      description = "For a .png, .svg or .gif: draw the cluster view instead of the diagram.")
+  private boolean cluster;
 
   @Option(
       names = "--at",
@@ -145,6 +154,9 @@ final class ExportCommand implements Callable<Integer> {
       throw new UserError(
           "--story writes a page, and " + to + " is none; use a name that ends in .html");
     }
+    if (cluster && !ClusterExporter.KINDS.contains(kind)) {
+      throw new UserError("--cluster can't write " + to + "; use .png, .svg or .gif");
+    }
     try {
       EventRange range = new EventRange(from, until);
       // Each frame of a GIF is a whole picture, so they are smaller unless told.
@@ -160,6 +172,9 @@ final class ExportCommand implements Callable<Integer> {
       // First, as this loads the run's lab.
       Code code = Code.find(file.trace().header());
       Timeline run = new Timeline(file.trace(), notes);
+      if (cluster) {
+        return writeCluster(run, code, options, kind);
+      }
       return hints(file.trace()) == Hints.NONE
           ? write(new RunExporter(CourseHints.withoutLines(run), options), Code.NONE, kind)
           : write(new RunExporter(run, options), code, kind);
@@ -193,18 +208,40 @@ final class ExportCommand implements Callable<Integer> {
     }
   }
 
+  private int writeCluster(Timeline run, Code code, SnapshotOptions options, ExportKind kind) {
+    Hints level = hints != null ? hints : PreparedRun.hints(run.trace().header(), ProjectRoot.ofProcess());
+    ViolationText violation = ViolationText.of(run, code, level).orElse(null);
+    return write(
+        percent -> {
+          new ClusterExporter(run, violation, options).write(kind, to, percent);
+          return Optional.empty();
+        });
+  }
+
   private int write(RunExporter run, Code code, ExportKind kind) {
+    return write(
+        percent -> {
+          if (!story) {
+            return run.write(code, kind, to, percent);
+          }
+          WholeFile.write(to, StoryPage.text(run.timeline(), code, Shell.POSIX.path(trace)));
+          return Optional.empty();
+        });
+  }
+
+  /** Writes the file, reports its progress in percent, and returns a line on what it left out. */
+  private interface Export {
+    Optional<String> write(IntConsumer percent) throws IOException;
+  }
+
+  private int write(Export export) {
     boolean terminal = Boolean.getBoolean("lab.terminal.err");
     try (Progress progress = new Progress(spec.commandLine().getErr(), terminal)) {
       progress.now("writing " + to);
-      if (story) {
-        WholeFile.write(to, StoryPage.text(run.timeline(), code, Shell.POSIX.path(trace)));
-      } else {
-        IntConsumer done = percent -> progress.now(() -> "writing " + to + ": " + percent + " %");
-        Optional<String> leftOut = run.write(code, kind, to, done);
-        progress.clear();
-        leftOut.ifPresent(this::warn);
-      }
+      Optional<String> leftOut =
+          export.write(percent -> progress.now(() -> "writing " + to + ": " + percent + " %"));
+      progress.clear();
+      leftOut.ifPresent(this::warn);
     } catch (IOException e) {
       throw new UserError("can't write " + to + " (" + e + "); name a place that can be written");
     }

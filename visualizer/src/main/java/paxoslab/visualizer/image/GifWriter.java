@@ -7,6 +7,7 @@ import java.awt.image.DataBufferInt;
 import java.awt.image.IndexColorModel;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -21,12 +22,12 @@ import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /**
- * Writes an endless animation. All frames share 256 colours: the JDK would look for others in each
+ * Writes an endless animation. All frames share 255 colours: the JDK would look for others in each
  * frame, which takes ten times as long as to draw it.
  */
 final class GifWriter implements AutoCloseable {
   private static final String FORMAT = "javax_imageio_gif_image_1.0";
-  private static final int SIZE = 256;
+  private static final int SIZE = 255;
 
   /** Of each part of a colour the bits that tell it apart: letters have edges of many greys. */
   private static final int TELLING = 0xf8f8f8;
@@ -39,6 +40,9 @@ final class GifWriter implements AutoCloseable {
   private final ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
   private final ImageOutputStream out;
 
+  /** The pixels that the last call of {@link #changes} left on the screen. */
+  private byte[] previous = {};
+
   /**
    * Begins an animation.
    *
@@ -49,7 +53,9 @@ final class GifWriter implements AutoCloseable {
     writer.setOutput(this.out);
     writer.prepareWriteSequence(null);
     int[] rgb = mostSeen(examples);
-    colours = new IndexColorModel(8, rgb.length, rgb, 0, false, -1, DataBuffer.TYPE_BYTE);
+    // One more colour is transparent.
+    int[] all = Arrays.copyOf(rgb, rgb.length + 1);
+    colours = new IndexColorModel(8, all.length, all, 0, false, rgb.length, DataBuffer.TYPE_BYTE);
   }
 
   /** The colours that are seen most in some images; of those that are nearly alike the first. */
@@ -87,11 +93,34 @@ final class GifWriter implements AutoCloseable {
 
   /** Adds a frame, which is shown for a while. */
   void frame(BufferedImage picture, int millis) throws IOException {
+    previous = new byte[0];
+    write(inTheseColours(picture), millis);
+  }
+
+  /** The same, but stores only the pixels that have changed, which is smaller for smooth motion. */
+  void changes(BufferedImage picture, int millis) throws IOException {
     BufferedImage image = inTheseColours(picture);
+    byte[] pixels = ((DataBufferByte) image.getRaster().getDataBuffer()).getData();
+    byte[] whole = pixels.clone();
+    for (int i = 0; i < previous.length; i++) {
+      if (pixels[i] == previous[i]) {
+        pixels[i] = (byte) colours.getTransparentPixel();
+      }
+    }
+    previous = whole;
+    write(image, millis);
+  }
+
+  private void write(BufferedImage image, int millis) throws IOException {
     IIOMetadata about = writer.getDefaultImageMetadata(new ImageTypeSpecifier(image), null);
     IIOMetadataNode root = (IIOMetadataNode) about.getAsTree(FORMAT);
-    ((IIOMetadataNode) root.getElementsByTagName("GraphicControlExtension").item(0))
-        .setAttribute("delayTime", String.valueOf(millis / 10));
+    IIOMetadataNode control =
+        (IIOMetadataNode) root.getElementsByTagName("GraphicControlExtension").item(0);
+    control.setAttribute("delayTime", String.valueOf(millis / 10));
+    control.setAttribute("disposalMethod", "doNotDispose");
+    // Interlacing would break up the runs of transparent pixels.
+    ((IIOMetadataNode) root.getElementsByTagName("ImageDescriptor").item(0))
+        .setAttribute("interlaceFlag", "FALSE");
     // Netscape's extension, which all readers follow: zero rounds mean no end.
     IIOMetadataNode loop = new IIOMetadataNode("ApplicationExtension");
     loop.setAttribute("applicationID", "NETSCAPE");

@@ -123,13 +123,17 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     }
   }
 
-  /** Continues the live run that the diagram shows, from its end. */
-  void continueOpenRun() {
-    if (showsLiveDiagram()) {
+  /** Continues the live cluster whose diagram is open; false if that shows another kind of run. */
+  boolean continueOpenRun() {
+    Trace open = window.run().timeline().trace();
+    if (!window.watches() || !LiveCluster.isId(open.header().scenario())) {
+      return false;
+    } else if (showsLiveDiagram()) {
       showOpenRun();
     } else {
-      resume(window.run().timeline().trace(), Double.POSITIVE_INFINITY);
+      resume(open, Double.POSITIVE_INFINITY);
     }
+    return true;
   }
 
   private boolean showsLiveDiagram() {

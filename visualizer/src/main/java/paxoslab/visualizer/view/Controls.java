@@ -6,8 +6,6 @@ import javafx.scene.control.TextInputControl;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
-import paxoslab.store.LiveCluster;
-import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
@@ -111,10 +109,7 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Goes on with a run that is played by hand, or shows how to start one. */
   void playByHand() {
-    Trace open = window.run().timeline().trace();
-    if (window.watches() && LiveCluster.isId(open.header().scenario())) {
-      window.cluster.continueOpenRun();
-    } else if (!window.branches.resume(window.starts()) && !window.starts()) {
+    if (!window.cluster.continueOpenRun() && !window.branches.resume(window.starts()) && !window.starts()) {
       window.toggleStart();
     }
   }

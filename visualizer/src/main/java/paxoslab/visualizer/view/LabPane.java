@@ -101,7 +101,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     setTop(new VBox(top, news));
     Copying.offerIn(this);
     setCenter(new StackPane(screens, notice));
-    StackPane.setMargin(notice, new Insets(16, 24, 60, 24));
+    placeNotice();
     setBottom(new VBox(notes, bar));
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
     screens.desk.lanes.setOnMouseClicked(
@@ -125,6 +125,11 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     return scene;
   }
 
+  /** Above the screen's own buttons, of which the cluster view has two rows. */
+  private void placeNotice() {
+    StackPane.setMargin(notice, new Insets(16, 24, cluster.isShown() ? 100 : 60, 24));
+  }
+
   /** In a small window texts are smaller, in a large one larger. */
   private void small() {
     Styles.toggle(this, "small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
@@ -139,6 +144,12 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     opener.open(path, TraceEvent.NONE);
   }
 
+  /** The same, but a saved live cluster continues. */
+  private void openOrContinue(Path path) {
+    whenOpened = cluster::continueOpenRun;
+    open(path);
+  }
+
   /** Reads the run and its code again. A new test run opens at its violation, like any run. */
   void reload() {
     if (file != null) {
@@ -149,6 +160,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public void opened(Path path, boolean anywhere) {
+    cluster.keepUnsaved();
     file = path;
     lecture.answered.clear();
     lecture.open(path);
@@ -288,6 +300,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   void switched() {
     boolean toClass = screens.wantsAll();
     Styles.shown(top, !toClass && !cluster.isShown());
+    placeNotice();
     news.allow(!toClass && watches());
     top.show(watches() ? run().timeline().trace().header() : null);
     Styles.shown(bar, !toClass && watches() && !(branches.isOn() && branches.hasChosen()));
@@ -352,7 +365,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
               gallery,
               settings.file("results.json"),
               settings.recent(),
-              this::open,
+              this::openOrContinue,
               branches,
               cluster::start,
               background));

@@ -3,6 +3,7 @@ package paxoslab.visualizer.cluster.live;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.TraceEvent;
@@ -195,12 +196,22 @@ public final class ClusterCommands {
     if (selected.isPresent()) {
       return "Selected: %s. X drops it, L delays it by a second, and Space continues."
           .formatted(News.describe(selected.get().arrow(), run()));
-    } else if (!session().script(player.micros()).steps().isEmpty()) {
-      String state = player.isPlaying() ? "No invariant is violated." : "Paused: Space continues.";
-      return state + " Click a server or a message to select it.";
     }
-    return proposes()
-        ? "Try this: propose a value (R), then click another peer and propose there too."
-        : "Try this: send a request (R), and crash the leader (C) while it replicates the request.";
+    String state = player.isPlaying() ? "No invariant is violated. " : "Paused: Space continues. ";
+    return state + suggestion();
+  }
+
+  /** Leads a newcomer through one request and one fault. */
+  private String suggestion() {
+    List<LiveScript.Planned> steps = session().script(player.micros()).steps();
+    if (steps.isEmpty()) {
+      return proposes() ? "Try this: propose a value (R)." : "Try this: send a request (R).";
+    } else if (steps.size() == 1 && steps.get(0).step().kind() == LiveStep.Kind.START) {
+      return "Now click another peer, and propose there before the first value is chosen.";
+    } else if (steps.stream().allMatch(it -> it.step().kind() == LiveStep.Kind.REQUEST)
+        && Protocol.of(run()).node(player.now().index(), server()).leads()) {
+      return "Now crash %s (C) while it sends a request on to the others.".formatted(name());
+    }
+    return "Click a server or a message to select it.";
   }
 }

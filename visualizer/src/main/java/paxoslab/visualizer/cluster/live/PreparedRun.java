@@ -45,8 +45,8 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
     return new PreparedRun(run, last, text);
   }
 
-  /** The window reports a broken course file when it opens, and a run can lack its lab. */
-  private static Hints hints(Header header, Path root) {
+  /** The course's setting for a run. The window reports a broken course file when it opens. */
+  public static Hints hints(Header header, Path root) {
     try {
       return CourseFile.in(root).hints(test(header, root));
     } catch (IOException | CourseException | UserError reported) {

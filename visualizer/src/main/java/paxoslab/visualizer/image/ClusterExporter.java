@@ -1,0 +1,94 @@
+package paxoslab.visualizer.image;
+
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.function.IntConsumer;
+import javax.imageio.ImageIO;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.WholeFile;
+import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.Moment;
+import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.ViolationText;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.playback.Timeline;
+
+/** Writes the cluster view of a run as an image or an animation; needs no screen. */
+public record ClusterExporter(
+    Timeline run, @Nullable ViolationText violation, SnapshotOptions options) {
+  public static final Set<ExportKind> KINDS = Set.of(ExportKind.PNG, ExportKind.SVG, ExportKind.GIF);
+
+  private static final int FRAME_MILLIS = 80;
+  private static final int LAST_FRAME_MILLIS = 2_500;
+  private static final int LONGEST_SECONDS = 90;
+
+  /** The palette comes from this many frames, spread over the animation. */
+  private static final int SAMPLES = 12;
+
+  /**
+   * Writes a file of one of the {@link #KINDS}, whole or not at all.
+   *
+   * @param percent is told how much of an animation is done
+   * @throws IllegalArgumentException if the options choose no events, or too many
+   */
+  public void write(ExportKind kind, Path file, IntConsumer percent) throws IOException {
+    Moment still = Motion.of(run).atEvent(index(options.at(), end()));
+    switch (kind) {
+      case PNG -> WholeFile.write(file, out -> ImageIO.write(image(still), "png", out));
+      case SVG ->
+          WholeFile.write(file, SvgPainter.paint(draw(still, SvgPainter.measure()), run.title()));
+      case GIF -> WholeFile.write(file, out -> animate(out, percent));
+      default -> throw new IllegalArgumentException("the cluster view can't be written as " + kind);
+    }
+  }
+
+  private int end() {
+    return run.trace().failure().map(run::indexOf).orElse(run.size() - 1);
+  }
+
+  private int index(int event, int otherwise) {
+    return event == TraceEvent.NONE ? otherwise : run.indexAtOrBefore(event);
+  }
+
+  private void animate(OutputStream out, IntConsumer percent) throws IOException {
+    Motion motion = Motion.of(run);
+    int last = index(options.range().until(), end());
+    double from = motion.secondsAt(index(options.range().from(), 0));
+    double length = motion.secondsAt(last) - from;
+    double seconds = length * options.frameMillis() / SnapshotOptions.FRAME_MILLIS;
+    if (seconds > LONGEST_SECONDS) {
+      throw new IllegalArgumentException(
+          "the animation would last %.0f s; choose at most %d s with --from and --until"
+              .formatted(seconds, LONGEST_SECONDS));
+    }
+    BufferedImage[] samples = new BufferedImage[SAMPLES];
+    for (int i = 0; i < SAMPLES; i++) {
+      samples[i] = image(motion.atSecond(from + length * i / (SAMPLES - 1)));
+    }
+    samples[SAMPLES - 1] = image(motion.atEvent(last));
+    int frames = (int) (seconds * 1_000 / FRAME_MILLIS);
+    try (GifWriter gif = new GifWriter(out, samples)) {
+      for (int i = 0; i < frames; i++) {
+        gif.changes(image(motion.atSecond(from + length * i / frames)), FRAME_MILLIS);
+        percent.accept(100 * i / frames);
+      }
+      gif.changes(samples[SAMPLES - 1], LAST_FRAME_MILLIS);
+    }
+  }
+
+  private BufferedImage image(Moment moment) {
+    return ImagePainter.paint(draw(moment, ImagePainter.measure()));
+  }
+
+  private Drawing draw(Moment moment, TextMeasure measure) {
+    DrawingOptions frame = new DrawingOptions(options.width(), options.height(), options.theme(), 1);
+    return new ClusterDrawing(run, moment, frame, measure)
+        .draw(ClusterDrawing.Overlay.of(violation));
+  }
+}
