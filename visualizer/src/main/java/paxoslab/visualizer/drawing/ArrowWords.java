@@ -132,9 +132,14 @@ final class ArrowWords extends Marks {
         : Stream.empty();
   }
 
-  /** A shorter label for a message whose text has no room. */
-  String brief(Arrow arrow) {
-    return isYes(arrow) ? YES : plan.instance(arrow) + MessageLabel.of(arrow, timeline).brief();
+  /** Shorter labels for a message whose text has no room, the longest first. */
+  List<String> shorter(Arrow arrow) {
+    MessageLabel label = MessageLabel.of(arrow, timeline);
+    String brief = isYes(arrow) ? YES : plan.instance(arrow) + label.brief();
+    // A declared label may be long, and its first word still names its phase.
+    boolean phased =
+        label.kind() == MessageLabel.Kind.REQUEST && protocol.phase(arrow) != Phase.STORE;
+    return phased ? List.of(brief, brief.split("[ :,]", 2)[0]) : List.of(brief);
   }
 
   /** A client's lost request stands for those after it that are lost, and aren't drawn. */

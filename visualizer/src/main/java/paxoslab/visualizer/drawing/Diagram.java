@@ -232,15 +232,14 @@ public final class Diagram {
     return sketch.finish();
   }
 
-  /** For a narrow page: time runs down, each peer is a column, and its state stands at its foot. */
+  /** For a narrow page: time runs down, each peer is a column, and their state stands above. */
   public Drawing drawColumns(DrawingOptions frame, int present, ViewFilter wanted) {
     Set<Integer> proof = framing.proof(present, wanted);
     boolean all = wanted.isForClass() || proof.isEmpty();
     ViewFilter look = all ? wanted : wanted.keeping(Selection.of(timeline).only(proof));
     Sketch page = new Sketch(frame, measure);
-    double head = page.px(ColumnWords.HEAD);
-    double foot = page.px(ColumnWords.FOOT);
-    Box lanes = new Box(head, 0, frame.height() - head - foot, frame.width());
+    double head = page.px(ColumnWords.tableHeight(timeline) + ColumnWords.HEAD);
+    Box lanes = new Box(head, 0, frame.height() - head - page.px(8), frame.width());
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, lanes.grown(page.px(4)), true);
     Viewport view = framing.view(frame, lanes, present, look);
@@ -281,7 +280,7 @@ public final class Diagram {
     lanes.forEach(new LaneMarks(plan)::drawLane);
     new ArrowMarks(plan).draw();
     new EventMarks(plan).drawPoints();
-    new ColumnWords(plan).drawNames();
+    new ColumnWords(plan).drawNames(0);
     labels.write(placements);
     return page.finish();
   }

@@ -31,9 +31,7 @@ record HeldLine(String kind, String text, boolean strong, boolean muted) {
     store.replaceAll((key, value) -> key + " = " + stores.quoted(value, LaneHeads.VALUE));
     // The trace shows what a server has learned, and not whether it has applied that.
     store.values().forEach(text -> lines.add(new HeldLine("log", text, false, false)));
-    if (!store.isEmpty()) {
-      plan.notes().add("log: computed from the chosen operations");
-    }
+
     Protocol protocol = Protocol.of(timeline);
     for (Disks.Entry entry : Disks.of(timeline).at(index, lane)) {
       boolean changed = entry.changed() >= plan.present();

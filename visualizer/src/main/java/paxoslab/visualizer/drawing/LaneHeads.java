@@ -41,6 +41,9 @@ final class LaneHeads extends Marks {
 
   private static final double[] LOG = {0, 112, 138, 178, 178, 200};
 
+  /** A whole log may take this share of the width. */
+  private static final double LOG_SHARE = 0.24;
+
   /** So many events are searched for what a run has to show there. */
   private static final int EARLY = 2_000;
 
@@ -125,7 +128,12 @@ final class LaneHeads extends Marks {
     var sizes =
         run.peerLanes().stream().map(lane -> ServerTable.of(run).log().at(run.size(), lane).size());
     int most = sketch.frame().width() < sketch.px(WITH_LOG) ? 1 : LOG.length - 1;
-    return sketch.px(LOG[Math.min(most, sizes.reduce(0, Math::max))]);
+    double usual = sketch.px(LOG[Math.min(most, sizes.reduce(0, Math::max))]);
+    // A short log is what its diagram is about, so even a narrow one has room for all of it.
+    double whole = LogBoxes.wholeWidth(sketch, run) + sketch.px(14);
+    boolean fits =
+        whole <= Math.min(sketch.px(LOG[LOG.length - 1]), LOG_SHARE * sketch.frame().width());
+    return usual > 0 && fits ? Math.max(usual, whole) : usual;
   }
 
   static boolean isNarrow(Sketch sketch) {
@@ -168,7 +176,7 @@ final class LaneHeads extends Marks {
   }
 
   /** True if words such as "forgotten" replace the ballots in every row. */
-  boolean hasOnlyWords() {
+  private boolean hasOnlyWords() {
     return holdings.hasBallots()
         && view.lanes().stream().allMatch(l -> timeline.isClient(l) || rowWords(l).isPresent());
   }
@@ -193,7 +201,7 @@ final class LaneHeads extends Marks {
     // A trace has no server's memory, so the columns say where their contents come from.
     double above = baseline - sketch.px(LINE);
     if (above - font.size() >= view.area().y() - sketch.px(Sizes.STRIP / 4) && !look.isForClass()) {
-      // The legend says it too, so a cut phrase would add nothing.
+      // A cut phrase would mislead.
       if (columns > 0 && sketch.width(holdings.source(), font) <= logs - firstColumn) {
         sketch.words(firstColumn, above, holdings.source(), font, theme.muted());
       }
@@ -216,7 +224,7 @@ final class LaneHeads extends Marks {
     for (int i = 0; i < columns; i++) {
       String cell = holdings.at(index, lane, i);
       if (cell.equals(Holdings.UNKNOWN)) {
-        plan.notes().add(Holdings.UNKNOWN + ": the trace doesn't show it");
+        plan.notes().add(Holdings.UNKNOWN + ": unknown");
       }
       boolean changed =
           holdings.changes(plan.present(), lane, i)
@@ -310,9 +318,7 @@ final class LaneHeads extends Marks {
       held(lane);
     } else if (second && !stopped && !look.isForClass() && look.strip() == null) {
       String written = Disks.of(timeline).unreported(moment.index(), lane);
-      if (!written.isEmpty() && next < bottom) {
-        plan.notes().add("wrote: unsynced, or nothing sent since the sync");
-      }
+
       line("wrote", written, false, theme.text());
     }
   }

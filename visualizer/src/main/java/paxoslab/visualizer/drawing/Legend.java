@@ -17,6 +17,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -48,10 +49,7 @@ final class Legend extends Marks {
     if (rows != null) {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + rows.parts().declared().word(), faint, 0);
-      // A server may have dropped a part without a handover, or lost an operation.
-      note("value without ?: in a reply or hand-over from the group during that span");
-      note("with ?: a guess");
-      note("moves as sent; a server may hold others");
+      note("?: a guess");
       crashesInGroups(rows);
       omitted();
       return;
@@ -130,7 +128,7 @@ final class Legend extends Marks {
     if (!log.isEmpty()) {
       String filled = alone || look.strip() != null ? LogBoxes.decided(log) : "";
       if (table) {
-        note("log: " + LogBoxes.source(timeline));
+
         filled = new LaneHeads(plan, view.area().x()).entries.filled();
       }
       if (!filled.isEmpty()) {
@@ -138,9 +136,12 @@ final class Legend extends Marks {
       }
     }
     if (look.strip() == null) {
-      sources(table, alone);
+      Holdings holdings = plan.holdings();
+      if (table && holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
+        note("#%d: instance %<d".formatted(plan.lastInstance()));
+      }
       // A report writes a request's opId in the same way, but after the request.
-      if (timeline.hasClients() && namesInstances(drawn)) {
+      if (!Operations.of(timeline).all().isEmpty() && namesInstances(drawn)) {
         note("#n before a label: instance n");
       }
       plan.notes().forEach(this::note);
@@ -177,30 +178,6 @@ final class Legend extends Marks {
     return names.size() <= NAMES + 2
         ? String.join(", ", names)
         : String.join(", ", names.subList(0, NAMES)) + " and " + (names.size() - NAMES) + " more";
-  }
-
-  /**
-   * A trace has no server's memory, so the legend says where the state that is drawn comes from.
-   */
-  private void sources(boolean table, boolean alone) {
-    Holdings holdings = plan.holdings();
-    boolean columns = table && !holdings.heads().isEmpty();
-    List<Roles.Role> bands = new LaneMarks(plan).roles();
-    if (alone ? view.ribbon() > 0 : !bands.isEmpty()) {
-      Roles roles = Roles.of(timeline);
-      note((columns ? "bands, table: " : "bands: " + roles.time() + " ") + roles.source());
-      // A leader that gives up without a write or a message leaves no event.
-      if (alone || bands.stream().anyMatch(Roles.Role::leads)) {
-        note("frame: seen in charge, may have stepped down");
-      }
-    } else if (columns) {
-      if (alone || !new LaneHeads(plan, view.area().x()).hasOnlyWords()) {
-        note("table: " + holdings.source());
-      }
-      if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
-        note("#%d: instance %<d".formatted(plan.lastInstance()));
-      }
-    }
   }
 
   private void crashesInGroups(GroupRows rows) {

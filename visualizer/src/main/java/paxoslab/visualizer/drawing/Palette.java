@@ -12,18 +12,19 @@ import paxoslab.visualizer.playback.state.Roles;
 public record Palette(Timeline run, Theme theme) {
   /** The colour of a rejection, else of the message's phase, else of its term. */
   public int arrow(Arrow arrow) {
-    Phase phase = Protocol.of(run).phase(arrow);
+    Protocol protocol = Protocol.of(run);
+    Phase phase = protocol.phase(arrow);
     if (arrow.rejected()) {
       return theme.reject();
     } else if (phase != Phase.STORE) {
       return theme.phase(phase);
     }
     int term = Roles.of(run).numberOf(arrow.start(), run);
-    if (term >= 0 && !Protocol.of(run).hasPhases()) {
+    if (term >= 0) {
       return number(term);
     }
     // Where no colour means a phase, one is free to make a duplicate stand out.
-    return arrow.copy() && !Protocol.of(run).hasPhases() ? theme.accept() : theme.phase(phase);
+    return arrow.copy() && !protocol.hasPhases() ? theme.accept() : theme.phase(phase);
   }
 
   public int cell(NodeState.Cell cell) {
@@ -38,6 +39,6 @@ public record Palette(Timeline run, Theme theme) {
     if (number < 0) {
       return theme.muted();
     }
-    return Protocol.of(run).hasPhases() ? theme.prepare() : TermColours.of(run).ink(number, theme);
+    return Protocol.of(run).hasPhases() ? theme.second() : TermColours.of(run).ink(number, theme);
   }
 }

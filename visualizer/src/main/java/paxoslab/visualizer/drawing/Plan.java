@@ -95,6 +95,24 @@ record Plan(
         new TreeSet<>());
   }
 
+  /** The same plan for what stands upright on a page whose time runs down. */
+  Plan upright() {
+    return new Plan(
+        sketch.upright(),
+        view,
+        labels,
+        timeline,
+        present,
+        look,
+        shown,
+        manyInstances,
+        focus,
+        proof,
+        told,
+        routes,
+        notes);
+  }
+
   /** True unless the event is to be dimmed, because somebody looks at others. */
   boolean isLit(int index) {
     return look.lit() == null || look.lit().get(index);

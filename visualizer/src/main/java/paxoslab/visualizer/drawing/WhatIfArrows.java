@@ -352,7 +352,11 @@ final class WhatIfArrows extends Marks {
   private void name(Arrow arrow, Line way, String fate) {
     Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
     String text = name(arrow);
-    boolean tells = !fate.isEmpty() || timeline.bringsValue(arrow.start()) || arrow.copy();
+    boolean tells =
+        !fate.isEmpty()
+            || timeline.bringsValue(arrow.start())
+            || arrow.copy()
+            || (look.parts() && isTwin(arrow));
     // The words on terms and steps come before those on replies.
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
     if (isChosen(arrow)) {
@@ -433,6 +437,17 @@ final class WhatIfArrows extends Marks {
         && plan.isNumbered(arrow.end());
   }
 
+  private boolean answersHeartbeat(Arrow reply) {
+    Record request = timeline.carries(timeline.matter().sentAt(reply.start()));
+    return request != null && ServerTable.of(timeline).isHeartbeat(request);
+  }
+
+  /** True for another message that takes the chosen one's way at the same time. */
+  private boolean isTwin(Arrow arrow) {
+    return plan.isWith(strip.message(), arrow.start())
+        && timeline.arrows().leaving(strip.message()).anyMatch(chosen -> chosen.to() == arrow.to());
+  }
+
   private String name(Arrow arrow) {
     return arrow.copy() ? protocol.duplicate(original(arrow)) : original(arrow);
   }
@@ -442,7 +457,7 @@ final class WhatIfArrows extends Marks {
     // The label of a promise may stand at another lane, so it names its sender.
     String sender = plan.instance(arrow) + timeline.laneName(arrow.from());
     if (ServerTable.of(timeline).isAck(arrow.start())) {
-      return "ack";
+      return answersHeartbeat(arrow) ? "heartbeat ack" : "ack";
     } else if (reportsNothing(arrow)) {
       return sender + " reports no value";
     }

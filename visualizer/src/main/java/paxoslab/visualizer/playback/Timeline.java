@@ -180,6 +180,11 @@ public final class Timeline {
     return Labs.declaration(trace.header().lab());
   }
 
+  /** The declaration of the lab that replicates this run's service, if it has one. */
+  public Optional<Lab> baseLab() {
+    return Labs.declaration(trace.header().params().getOrDefault(Header.ON, ""));
+  }
+
   /** True if a lane is that of a client of a store: it has no vote, and no acceptor. */
   public boolean isClient(int lane) {
     return lane >= 0 && trace.header().nodes().get(lane).role().equals(Header.Node.CLIENT);

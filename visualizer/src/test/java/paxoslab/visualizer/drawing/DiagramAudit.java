@@ -317,7 +317,7 @@ final class DiagramAudit {
     boolean leads =
         IntStream.rangeClosed(0, Math.min(run.size() - 1, begins + 1))
             .flatMap(i -> termsLed(node, i).stream().mapToInt(term -> term))
-            .anyMatch(term -> TermColours.of(run).ink(term, theme) == frame.ink());
+            .anyMatch(term -> new Palette(run, theme).number(term) == frame.ink());
     require(
         leads,
         "leader: %s is framed from %s on, and doesn't lead then",

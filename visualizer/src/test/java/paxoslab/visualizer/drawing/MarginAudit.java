@@ -20,6 +20,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -98,21 +99,20 @@ final class MarginAudit {
       case "too late" -> arrows.anyMatch(arrow -> Route.isTooLate(arrow, run));
       case "rejected" -> arrows.anyMatch(Arrow::rejected);
       case "time passes" -> view.axis().pauses().stream().anyMatch(p -> view.shows(p.before()));
-      default -> !LINES.containsKey(entry) || arrows.anyMatch(a -> a.phase() == LINES.get(entry));
+      default ->
+          !LINES.containsKey(entry)
+              || arrows.anyMatch(a -> Protocol.of(run).phase(a) == LINES.get(entry));
     };
   }
 
   /** The legend explains each sign of the table if, and only if, it is drawn. */
   private void checkExplained() {
-    for (String sign : List.of(Holdings.UNKNOWN, "wrote")) {
+    for (String sign : List.of(Holdings.UNKNOWN)) {
       boolean drawn =
           words.stream().anyMatch(w -> w.text().equals(sign) && w.left().x() < layout.left());
       require(drawn == isExplained(sign), "legend: '%s' and its entry don't go together", sign);
     }
-    boolean values =
-        run.isPaxos()
-            && words.stream().anyMatch(w -> w.text().equals("log") && w.left().x() < layout.left());
-    require(!values || isExplained("log"), "legend: a store's values are not called computed");
+
     boolean framed =
         layout.drawing().marks(Mark.Path.class).stream()
             .anyMatch(
@@ -126,9 +126,7 @@ final class MarginAudit {
                         && p.points().stream().allMatch(at -> at.x() < layout.left() - 10)
                         && p.points().size() == 5);
     require(holes == isExplained("dashed box"), "legend: a dashed box and its entry don't agree");
-    require(
-        framed == isExplained("entry in a thick frame"),
-        "legend: an entry's frame is not as explained");
+    require(framed == isExplained("thick frame"), "legend: an entry's frame is not as explained");
   }
 
   private boolean isExplained(String sign) {
@@ -260,7 +258,7 @@ final class MarginAudit {
     if (numbered || !leads.find()) {
       return;
     }
-    int term = TermColours.of(run).ink(Integer.parseInt(leads.group(1)), theme);
+    int term = new Palette(run, theme).number(Integer.parseInt(leads.group(1)));
     for (Mark.Box band : layout.drawing().marks(Mark.Box.class)) {
       boolean beside =
           band.height() == view.ribbon()

@@ -51,12 +51,11 @@ class RowWordsTest {
   }
 
   @Test
-  void theLegendNamesNoSourceOfBallotsIfNoRowHasAny() throws IOException {
+  void theTableHasNoHeadsIfNoRowHasBallots() throws IOException {
     Trace run = gallery("17-all-crash");
-    String source = "table: " + new Holdings.Votes(new Timeline(run), 0).source();
 
-    assertThat(texts(run, 50)).contains("promised", source);
-    assertThat(texts(run, 57)).doesNotContain("promised", source);
+    assertThat(texts(run, 50)).contains("promised");
+    assertThat(texts(run, 57)).doesNotContain("promised");
   }
 
   /** The same run, at whose end a peer still holds a value. */

@@ -1,7 +1,5 @@
 package paxoslab.visualizer.playback.narration;
 
-import java.util.List;
-import java.util.Locale;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.diagnose.Question;
 import paxoslab.rules.Rules;
@@ -22,14 +20,6 @@ public final class FindingCaptions {
                 Question.of(
                     finding, timeline.run(), "line " + line.number() + " of " + line.file()))
         .orElseGet(() -> Question.of(finding, timeline.run()));
-  }
-
-  /** The parts of messages that a question or its steps name, such as {@code prevLogIndex}. */
-  public static List<String> partsAsked(Timeline run, int index) {
-    return Evidence.about(run, index).stream()
-        .flatMap(one -> one.facts().fields().stream())
-        .filter(field -> !field.equals(field.toLowerCase(Locale.ROOT)))
-        .toList();
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
@@ -27,8 +28,14 @@ import paxoslab.wire.Value;
 final class LabProtocol extends Protocol {
   private static final int SUMMARY_VALUE = 8;
 
+  /** The Paxos that replicates the lab's service; null if it has none. */
+  private final @Nullable Protocol paxos;
+
   LabProtocol(Timeline run) {
     super(run);
+    boolean proposes = run.trace().events().stream().anyMatch(PaxosProtocol::isStart);
+    boolean onPaxos = run.baseLab().isEmpty() && !run.trace().header().groups().isEmpty();
+    this.paxos = proposes || onPaxos ? new StoreProtocol(run) : null;
   }
 
   @Override
@@ -38,10 +45,13 @@ final class LabProtocol extends Protocol {
 
   @Override
   NodeState server(int index, int lane, boolean down) {
+    if (paxos != null) {
+      return paxos.server(index, lane, down);
+    }
     Roles.Role role = Roles.of(run).at(index, lane);
-    ServerTable table = ServerTable.of(run);
+    ServerTable table = ServerTable.ofReplication(run);
     String state = role.number() < 0 ? "" : role.time() + " " + role.number();
-    String words = role.title();
+    String words = Roles.of(run).title(index, lane);
     for (int place = 1; place < table.heads().size() && words.isEmpty(); place++) {
       String cell = table.at(index, lane, place);
       if (!cell.equals(Holdings.NOTHING) && !cell.equals(Holdings.UNKNOWN)) {
@@ -68,7 +78,10 @@ final class LabProtocol extends Protocol {
 
   @Override
   public Optional<LogTerms> log() {
-    ServerLog log = ServerTable.of(run).log();
+    if (paxos != null) {
+      return paxos.log();
+    }
+    ServerLog log = ServerTable.ofReplication(run).log();
     String time = Roles.of(run).time();
     if (log.head().isEmpty()) {
       return Optional.empty();
@@ -131,19 +144,22 @@ final class LabProtocol extends Protocol {
 
   @Override
   public boolean hasPhases() {
-    return ServerTable.of(run).log().hasSlots();
+    return paxos != null || ServerTable.ofReplication(run).log().hasSlots();
   }
 
-  /** A log of slots has the two phases of Paxos, and its other messages spread decisions. */
+  /** A log of slots has the two phases of Paxos. */
   @Override
   public Phase phase(Arrow arrow) {
-    ServerTable table = ServerTable.of(run);
-    if (!hasPhases() || arrow.phase() != Phase.STORE || arrow.isOfClient(run)) {
+    ServerTable table = ServerTable.ofReplication(run);
+    if (!table.log().hasSlots() || arrow.phase() != Phase.STORE || arrow.isOfClient(run)) {
       return arrow.phase();
     } else if (table.isOfElection(arrow.start())) {
       return Phase.PREPARE;
     }
-    return table.isOfPhase2(arrow.start()) ? Phase.ACCEPT : Phase.DECIDE;
+    if (table.isOfPhase2(arrow.start())) {
+      return Phase.ACCEPT;
+    }
+    return table.isOfDecision(arrow.start()) ? Phase.DECIDE : Phase.STORE;
   }
 
   @Override
@@ -173,9 +189,12 @@ final class LabProtocol extends Protocol {
 
   @Override
   String serverProgress(int index, int lane) {
+    if (paxos != null) {
+      return paxos.serverProgress(index, lane);
+    }
     String name = run.laneName(lane);
     Roles.Role role = Roles.of(run).at(index, lane);
-    ServerTable table = ServerTable.of(run);
+    ServerTable table = ServerTable.ofReplication(run);
     if (role.leads() && !role.equals(Roles.of(run).at(index - 1, lane))) {
       return role.of(name);
     } else if (table.beginsElection(index)) {

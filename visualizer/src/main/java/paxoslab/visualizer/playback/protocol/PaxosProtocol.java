@@ -48,7 +48,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     }
   }
 
-  private static boolean isStart(TraceEvent event) {
+  static boolean isStart(TraceEvent event) {
     return event instanceof TraceEvent.Call call && call.op().equals("start");
   }
 

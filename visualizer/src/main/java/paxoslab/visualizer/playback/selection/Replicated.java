@@ -14,6 +14,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
@@ -78,6 +79,20 @@ record Replicated(Timeline timeline) {
         .map(value -> value instanceof Value.Text text ? text.text() : "")
         .filter(text -> !text.isEmpty())
         .toList();
+  }
+
+  /** The two phases of a log of slots up to an event: a class counts their messages. */
+  BitSet phases(int last) {
+    Protocol protocol = Protocol.of(timeline);
+    Set<Phase> counted = Set.of(Phase.PREPARE, Phase.ACCEPT);
+    return timeline
+        .arrows()
+        .events(
+            a ->
+                !a.loopback()
+                    && a.end() >= 0
+                    && a.end() <= last
+                    && counted.contains(protocol.phase(a)));
   }
 
   /** The refusals that a server hears at some events, with the requests that were refused. */

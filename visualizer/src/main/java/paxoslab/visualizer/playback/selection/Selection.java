@@ -304,7 +304,9 @@ public final class Selection {
       return complete(shown);
     }
     if (new Replicated(timeline).isAbout(topic)) {
-      return only(topic);
+      BitSet few = only(topic);
+      few.or(new Replicated(timeline).phases(few.length() - 1));
+      return complete(few);
     }
     List<Integer> leads =
         Roles.of(timeline).begins(timeline).filter(i -> i <= last).boxed().toList();

@@ -80,6 +80,22 @@ final class LeaderFields {
             its -> sentences.getOrDefault(Records.simpleName(its), Optional.empty()).isPresent());
   }
 
+  /** In a record that names the leader, the other field that names this server. */
+  Optional<String> post(String server, @Nullable Record message) {
+    for (Value.Struct record : Records.within(Records.body(message), Value.Struct.class).toList()) {
+      Sentence sentence =
+          sentences.getOrDefault(Records.simpleName(record), Optional.empty()).orElse(null);
+      for (Value.Field field : record.fields()) {
+        if (sentence != null
+            && !field.name().equals(sentence.who())
+            && field.value().equals(new Value.Text(server))) {
+          return Optional.of(field.name());
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
   private static Optional<Sentence> sentence(String words) {
     Matcher parts = Sentences.LEADER.matcher(words);
     if (!parts.matches()) {

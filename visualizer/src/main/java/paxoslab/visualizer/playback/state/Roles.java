@@ -13,8 +13,6 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.lab.Labs;
-import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
@@ -27,6 +25,7 @@ import paxoslab.wire.Value;
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
+  private final ChangingValues<Integer, Post> posts = new ChangingValues<>(Post.NONE);
   private final LeaderFields charge;
   private final String time;
   private final @Nullable SavedField saved;
@@ -60,15 +59,15 @@ public final class Roles {
       return server + " " + predicate;
     }
 
-    /** The role without its number, such as {@code primary}; "" unless it is in charge. */
-    public String title() {
-      return words.replaceFirst("( of)? " + Pattern.quote(time + " " + number) + "$", "");
-    }
-
     /** True if the server is in charge. */
     public boolean leads() {
       return !words.isEmpty();
     }
+  }
+
+  /** A role other than the leader's, such as {@code backup}, in one view. */
+  private record Post(String title, int number) {
+    static final Post NONE = new Post("", -1);
   }
 
   public static Roles of(Timeline timeline) {
@@ -77,13 +76,10 @@ public final class Roles {
 
   private Roles(Timeline timeline) {
     // The leaders of a replicated service are those of its base.
-    String base = timeline.trace().header().params().getOrDefault(Header.ON, "");
+
     charge =
         new LeaderFields(
-            timeline
-                .lab()
-                .filter(lab -> !lab.leaders().isEmpty())
-                .or(() -> Labs.declaration(base)));
+            timeline.lab().filter(lab -> !lab.leaders().isEmpty()).or(timeline::baseLab));
     SortedMap<Integer, Value> sent = new TreeMap<>();
     String counted = "";
     // Backwards, because without a declaration only a leader's message shows what is counted.
@@ -122,6 +118,7 @@ public final class Roles {
       int lane = timeline.lane(i);
       if (event instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
+        posts.set(i, lane, Post.NONE);
       } else if (event instanceof TraceEvent.Note note) {
         scripted.addAll(note.scripted());
       } else if (lane >= 0
@@ -153,6 +150,8 @@ public final class Roles {
     Record message = timeline.carries(sent);
     Role known = at(index, lane);
     Role next = charge.after(known, name, sender, message);
+    int view = charge.after(Role.NONE, name, sender, message).number();
+    charge.post(name, message).ifPresent(title -> posts.set(index, lane, new Post(title, view)));
     if (sent == own) {
       Role said = charge.after(Role.NONE, name, sender, message);
       roles.set(index, lane, falls(timeline, index, said) ? said : next);
@@ -261,6 +260,17 @@ public final class Roles {
   /** The role that a server believes it has right after an event. */
   public Role at(int index, int lane) {
     return roles.at(index, lane);
+  }
+
+  /** A server's role without its number, such as {@code primary} or {@code backup}; "" for none. */
+  public String title(int index, int lane) {
+    Role role = at(index, lane);
+    if (role.leads()) {
+      return role.words()
+          .replaceFirst("( of)? " + Pattern.quote(role.time() + " " + role.number()) + "$", "");
+    }
+    Post post = posts.at(index, lane);
+    return post.number() == role.number() ? post.title() : "";
   }
 
   /**

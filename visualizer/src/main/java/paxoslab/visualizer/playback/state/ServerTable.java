@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
+import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
@@ -62,15 +63,24 @@ public final class ServerTable {
   }
 
   public static ServerTable of(Timeline timeline) {
-    return timeline.cached(ServerTable.class, () -> new ServerTable(timeline));
+    return timeline.cached(ServerTable.class, () -> new ServerTable(timeline, timeline.lab()));
   }
 
-  private ServerTable(Timeline timeline) {
+  /** For a service that declares no columns, the table of the lab that replicates it. */
+  public static ServerTable ofReplication(Timeline timeline) {
+    Optional<Lab> base = timeline.baseLab();
+    if (base.isEmpty() || !of(timeline).columns.isEmpty() || !of(timeline).log.head().isEmpty()) {
+      return of(timeline);
+    }
+    return timeline.cached(
+        List.of(ServerTable.class, Header.ON), () -> new ServerTable(timeline, base));
+  }
+
+  private ServerTable(Timeline timeline, Optional<Lab> lab) {
     this.timeline = timeline;
     this.slots = new SlotColumns(timeline);
 
-    Map<Class<? extends Record>, String> declared =
-        timeline.lab().map(Lab::columns).orElse(Map.of());
+    Map<Class<? extends Record>, String> declared = lab.map(Lab::columns).orElse(Map.of());
     String time = Roles.of(timeline).time();
     if (!declared.isEmpty() && !time.isEmpty()) {
       heads.add(time);
@@ -174,7 +184,7 @@ public final class ServerTable {
   /** Such as {@code voted for s2}: what a server does at an event; "" if no column tells. */
   public String told(int index) {
     // Each frame of a page or an animation asks again.
-    return timeline.cached(List.of(ServerTable.class, index), () -> describe(index));
+    return timeline.cached(List.of(this, index), () -> describe(index));
   }
 
   private String describe(int index) {
@@ -225,6 +235,11 @@ public final class ServerTable {
     return log.hasSlots() && slots.proposes((Record) timeline.matter().asked(index));
   }
 
+  /** True for a request that announces chosen slots, and for all that becomes of it. */
+  public boolean isOfDecision(int index) {
+    return slots.announces((Record) timeline.matter().asked(index));
+  }
+
   /** True for a column that holds a server's vote, which lasts for one term. */
   private boolean isVoteColumn(int place) {
     return allColumns().anyMatch(its -> its.place() == place && its.isVote());
@@ -249,7 +264,7 @@ public final class ServerTable {
    * it asks itself.
    */
   public String votes(int index, int lane) {
-    return timeline.cached(List.of(ServerTable.class, index, lane), () -> voters(index, lane));
+    return timeline.cached(List.of(this, index, lane), () -> voters(index, lane));
   }
 
   private String voters(int index, int lane) {

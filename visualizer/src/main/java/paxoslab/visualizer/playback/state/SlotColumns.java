@@ -72,6 +72,10 @@ final class SlotColumns {
     return slots(message).stream().anyMatch(slot -> !slot.chosen());
   }
 
+  boolean announces(@Nullable Record message) {
+    return slots(message).stream().anyMatch(Slot::chosen);
+  }
+
   /** True for a message that has room for slots, but carries none. */
   boolean isEmpty(@Nullable Record message) {
     Value.Struct body = Records.body(message);
