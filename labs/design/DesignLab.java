@@ -1,0 +1,54 @@
+package design;
+
+import design.api.Replica;
+import design.api.Store;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import paxoslab.lab.Lab;
+import paxoslab.lab.Role;
+
+/** A key-value store with any protocol. It has no invariants, because it knows no message. */
+public final class DesignLab implements Lab {
+  @Override
+  public List<Role> servers() {
+    return List.of(new Role("StoreServer", Replica.class));
+  }
+
+  @Override
+  public Role client() {
+    return new Role("StoreClient", Store.class);
+  }
+
+  @Override
+  public Record model() {
+    return new Values(Map.of());
+  }
+
+  @Override
+  public boolean needsOnlyMajority() {
+    return true;
+  }
+
+  record Values(Map<String, String> all) {
+    After get(String key) {
+      return After.of(this, all.getOrDefault(key, ""));
+    }
+
+    After put(String key, String value) {
+      return After.of(with(key, value));
+    }
+
+    After append(String key, String value) {
+      String longer = all.getOrDefault(key, "") + value;
+      return After.of(with(key, longer), longer);
+    }
+
+    private Values with(String key, String value) {
+      Map<String, String> next = new TreeMap<>(all);
+      next.put(key, value);
+      next.values().removeIf(String::isEmpty); // A key without a value reads as "".
+      return new Values(next);
+    }
+  }
+}
