@@ -17,8 +17,8 @@ import paxoslab.wire.Value;
 /**
  * Finds where a server applied a client's operation, by the values of the client's request.
  *
- * <p>That is the first call of {@code StateMachine.apply} with these values. Where servers have no
- * such machine, it is the last method before the reply that got these values and changed a field.
+ * <p>That is the first call of {@code StateMachine.apply} with these values. For servers without a
+ * state machine, it is the last method before the reply that got these values and changed a field.
  */
 final class OperationSearch {
   private final Trace trace;
@@ -63,7 +63,7 @@ final class OperationSearch {
         .map(send -> new OperationSearch(trace, List.of(send)));
   }
 
-  /** Where the server's machine last applied the request between its arrival and the reply. */
+  /** Finds where the state machine last applied the request between its arrival and the reply. */
   Optional<Applied> before(TraceEvent.Reply reply, Recording server) {
     int arrived =
         trace.events().stream()
@@ -102,7 +102,7 @@ final class OperationSearch {
     return value instanceof Value.Sequence ? Stream.of() : Stream.of(value.toString());
   }
 
-  /** The servers to look at: those that the client asked, the latest first, then their replicas. */
+  /** The servers to search: those that the client asked, latest first, then their replicas. */
   List<Integer> servers() {
     List<Integer> asked = new ArrayList<>();
     requests.forEach(send -> asked.add(0, send.to()));
@@ -131,7 +131,7 @@ final class OperationSearch {
     Applied reading = null;
     for (Turn turn : server.turns()) {
       for (int i = 0; turn.event > requests.get(0).id() && i < turn.lines.size(); i++) {
-        Ran line = turn.lines.get(i);
+        RecordedLine line = turn.lines.get(i);
         if (line.entry() && arguments(line).anyMatch(this::hasValues)) {
           boolean exact = line.method().applies() && arguments(line).anyMatch(this::isRequest);
           Applied here = new Applied(server.node(), turn.event, line.place(), exact);
@@ -146,11 +146,13 @@ final class OperationSearch {
         }
       }
     }
-    return Optional.ofNullable(
-        byMachine != null ? byMachine : changing != null ? changing : reading);
+    if (byMachine != null) {
+      return Optional.of(byMachine);
+    }
+    return Optional.ofNullable(changing != null ? changing : reading);
   }
 
-  private static Stream<HeapValue> arguments(Ran line) {
+  private static Stream<HeapValue> arguments(RecordedLine line) {
     return line.arguments().filter(value -> value.has(Shape.RECORD));
   }
 
@@ -158,7 +160,9 @@ final class OperationSearch {
     return argument.type().name().equals(type) && argument.leaves().equals(leaves);
   }
 
-  /** A request of the same type is this one only if it is equal; another record may add values. */
+  /**
+   * True if an argument holds the request's values. A record of another type may have extra ones.
+   */
   private boolean hasValues(HeapValue argument) {
     List<String> own = new ArrayList<>(argument.leaves());
     if (argument.type().name().equals(type) && own.size() == leaves.size()) {
@@ -168,10 +172,10 @@ final class OperationSearch {
   }
 
   /** True if the call that begins at a line, or one that it makes, changes a field. */
-  private static boolean changesFields(List<Ran> lines, int entry) {
+  private static boolean changesFields(List<RecordedLine> lines, int entry) {
     int depth = lines.get(entry).depth();
     for (int i = entry; i < lines.size(); i++) {
-      Ran line = lines.get(i);
+      RecordedLine line = lines.get(i);
       if (i > entry && (line.depth() < depth || (line.depth() == depth && line.entry()))) {
         return false;
       } else if (!line.writes().isEmpty()) {

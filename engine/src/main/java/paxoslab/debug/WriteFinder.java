@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape.Shape;
 
 /**
- * Names what has changed in an object: its paths from the node's roots, and the parts that differ.
+ * Turns a new version of an object into writes: finds the object's paths from the node's roots, and
+ * the parts that differ.
  */
 final class WriteFinder {
-  /** More changes of one collection by one call are shown as one. */
+  /** If one call changes more parts of a collection than this, they are shown as one change. */
   private static final int MOST_PARTS = 4;
 
   private static final int MOST_PATHS = 4;
@@ -31,7 +32,7 @@ final class WriteFinder {
    * The writes of a new version, which has kept {@code head} and {@code tail} slots of the old one.
    */
   static List<Write> writes(
-      Turn turn, @Nullable Ran line, HeapValue old, HeapValue now, int head, int tail) {
+      Turn turn, @Nullable RecordedLine line, HeapValue old, HeapValue now, int head, int tail) {
     List<String> paths = paths(now, turn.roots);
     return paths.isEmpty()
         ? List.of()
@@ -76,8 +77,8 @@ final class WriteFinder {
   }
 
   /**
-   * Searches from an object up to the roots. An object that only a task holds goes by its class; a
-   * collection that only a task holds has no path, and shows as a local variable.
+   * Searches from an object up to the roots. An object that only a task holds is named by its
+   * class; a collection that only a task holds has no path, and appears as a local variable.
    */
   static List<String> paths(HeapValue object, List<Turn.Root> roots) {
     Heap heap = object.heap();
@@ -103,6 +104,9 @@ final class WriteFinder {
         }
       }
     }
+    if (paths.isEmpty() && ofTask != null) {
+      return List.of(ofTask);
+    }
     List<String> shown =
         paths.stream()
             .filter(
@@ -113,7 +117,7 @@ final class WriteFinder {
                                 isHeld(root, roots, heap)
                                     && HeapValue.contains(root.label(), path)))
             .toList();
-    return paths.isEmpty() && ofTask != null ? List.of(ofTask) : shown.isEmpty() ? paths : shown;
+    return shown.isEmpty() ? paths : shown;
   }
 
   /** True for a root that is also a field of another root, and is shown there. */

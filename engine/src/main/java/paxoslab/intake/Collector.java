@@ -11,8 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Takes the entries of one submission as they are read: the same for directories, zips and tars.
- * Only Java sources and archives are opened; {@link Selection} judges the sources.
+ * Collects the entries of one submission, whether it is a directory, a zip or a tar, and enforces
+ * the {@link Limits}. It opens only Java sources and archives; {@link Selection} chooses among the
+ * sources.
  */
 final class Collector {
   private static final int MOST_NAMED = 3;
@@ -37,7 +38,7 @@ final class Collector {
     DIRECTORY,
     /** A symbolic link, or a hard link in an archive. */
     LINK,
-    /** A pipe, a socket, a device. */
+    /** A pipe, a socket or a device. */
     SPECIAL
   }
 
@@ -54,15 +55,15 @@ final class Collector {
   }
 
   interface Content {
-    /** The first bytes of the content, at most this many. */
+    /** Reads at most this many bytes from the start of the content. */
     byte[] read(int most) throws IOException;
   }
 
-  /** Judges an entry, and reads it if it may count. */
+  /** Checks an entry, and reads it if it may be part of the solution. */
   void offer(String rawPath, EntryType type, Content content) throws IOException {
     if (++entries > Limits.MAX_ENTRIES) {
       throw new RefusedException(
-          "more than " + Limits.MAX_ENTRIES + " files and directories; " + wanted.alone());
+          "more than " + Limits.MAX_ENTRIES + " files and directories; " + wanted.sizeRemedy());
     }
     String path = prefix + EntryPath.of(rawPath);
     Optional<String> hiddenPart = EntryPath.hidden(path, type == EntryType.DIRECTORY);
@@ -102,16 +103,19 @@ final class Collector {
         archives.add(new Inner(path, format.get(), packed));
       }
     }
-    leaveOut(path, NoSource.reason(path));
+    leaveOut(path, NonSourceFiles.reason(path));
   }
 
-  /** Sizes are counted while reading: those given in a submission can be wrong. */
+  /** Counts bytes while reading, because the sizes that a submission declares can be wrong. */
   private byte[] read(Content content, int most) throws IOException {
     byte[] bytes = content.read(most + 1);
     read += bytes.length;
     if (read > Limits.MAX_READ) {
       throw new RefusedException(
-          "more than " + Limits.MAX_READ / 1_000_000 + " MB of Java sources; " + wanted.alone());
+          "more than "
+              + Limits.MAX_READ / 1_000_000
+              + " MB of Java sources; "
+              + wanted.sizeRemedy());
     }
     return bytes;
   }
@@ -127,15 +131,16 @@ final class Collector {
       leaveOut(path, "in package " + Printable.of(declared) + ", not " + packageName);
       return;
     }
-    boolean isPeer = wanted.isMain(candidate);
-    sourceBytes += declared.isEmpty() && !isPeer ? 0 : content.length;
+    boolean isMain = wanted.isMain(candidate);
+    sourceBytes += declared.isEmpty() && !isMain ? 0 : content.length;
     if (sourceBytes > Limits.MAX_BYTES) {
       throw new RefusedException(
-          "more than " + Limits.MAX_BYTES / 1_000_000 + " MB of sources; " + wanted.alone());
+          "more than " + Limits.MAX_BYTES / 1_000_000 + " MB of sources; " + wanted.sizeRemedy());
     }
     sources += declared.isEmpty() ? 0 : 1;
     if (sources > Limits.MAX_FILES) {
-      throw new RefusedException("more than " + Limits.MAX_FILES + " sources; " + wanted.alone());
+      throw new RefusedException(
+          "more than " + Limits.MAX_FILES + " sources; " + wanted.sizeRemedy());
     }
     if (content.length > Limits.MAX_BYTES) {
       leaveOut(path, "too big, and without a package line");
@@ -151,43 +156,43 @@ final class Collector {
     alike.put(Printable.of(path), reason);
   }
 
-  private boolean hasPeer() {
+  private boolean hasMainSource() {
     return candidates.stream().anyMatch(wanted::isMain);
   }
 
   /**
-   * Opens an archive inside, if the peer can only be there. Archives in that one stay closed.
+   * Opens a nested archive if the main source can only be there. Deeper archives stay closed.
    *
-   * @throws RefusedException if it can't be read, or several hold a peer
+   * @throws RefusedException if it can't be read, or several archives hold the main source
    */
   void openArchive() {
-    if (hasPeer() || archives.isEmpty()) {
+    if (hasMainSource() || archives.isEmpty()) {
       return;
     }
     boolean alone = archives.size() == 1;
-    List<Inner> withPeer = archives.stream().filter(each -> alone || hasPeer(each)).toList();
-    if (withPeer.size() > 1) {
+    List<Inner> withMain = archives.stream().filter(each -> alone || hasMainSource(each)).toList();
+    if (withMain.size() > 1) {
       throw new RefusedException(
           "%s and %s both hold a %s; leave one out"
               .formatted(
-                  Printable.of(withPeer.get(0).path()),
-                  Printable.of(withPeer.get(1).path()),
+                  Printable.of(withMain.get(0).path()),
+                  Printable.of(withMain.get(1).path()),
                   wanted.main()));
     }
-    for (Inner archive : withPeer) {
+    for (Inner archive : withMain) {
       othersLeftOut.remove(Printable.of(archive.path()));
       prefix = archive.path() + "/";
       open(archive, this);
     }
   }
 
-  private boolean hasPeer(Inner archive) {
+  private boolean hasMainSource(Inner archive) {
     Collector probe = new Collector(wanted, true);
     try {
       open(archive, probe);
-      return probe.hasPeer();
+      return probe.hasMainSource();
     } catch (RefusedException e) {
-      // Another archive may hold the peer; if none does, this one is named as not opened.
+      // Another archive may hold the main source. If none does, this one is reported as unopened.
       return false;
     }
   }
@@ -201,16 +206,16 @@ final class Collector {
   }
 
   /**
-   * The accepted part of all entries offered.
+   * Returns the accepted sources, with notes on the other entries.
    *
-   * @throws RefusedException if there is no peer, or it isn't clear which sources count
+   * @throws RefusedException if the main source is missing, or the choice of sources is ambiguous
    */
   Intake.Accepted accepted() {
     Optional<String> renamed = renamed();
     if (renamed.isPresent()) {
       throw new RefusedException(renamed.get());
     }
-    if (!hasPeer()) {
+    if (!hasMainSource()) {
       String hint = near();
       throw new RefusedException(
           "no "
@@ -237,8 +242,8 @@ final class Collector {
   }
 
   /**
-   * What is wrong with a file that has the peer's name, but declares another class; empty if the
-   * peer is there.
+   * Returns an error for a file that has the main source's name but declares another class; empty
+   * if the main class exists.
    */
   private Optional<String> renamed() {
     String peer = wanted.main().replace(".java", "");
@@ -256,7 +261,7 @@ final class Collector {
         .formatted(Printable.of(file.path()), Printable.of(type), peer);
   }
 
-  /** A hint at a file that may be meant for the peer; empty if there is none. */
+  /** Returns a hint about a file that may be meant as the main source; empty if there is none. */
   private String near() {
     for (Map.Entry<String, String> java : javaLeftOut.entrySet()) {
       if (java.getKey().toLowerCase(Locale.ROOT).endsWith(wanted.main().toLowerCase(Locale.ROOT))) {
@@ -265,14 +270,14 @@ final class Collector {
       }
     }
     for (String path : othersLeftOut.keySet()) {
-      if (NoSource.isArchive(path)) {
+      if (NonSourceFiles.isArchive(path)) {
         return "; " + path + " was not opened: unpack it";
       }
     }
     return "";
   }
 
-  /** The files that were found instead of the peer. */
+  /** Lists the files that were found instead of the main source. */
   private String content() {
     List<String> found = new ArrayList<>();
     candidates.forEach(each -> found.add(Printable.of(each.path())));

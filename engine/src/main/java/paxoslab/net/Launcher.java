@@ -31,22 +31,22 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /**
- * A run: starts a process for each server, causes the faults that the user asks for, and makes one
- * trace in the end. Closing it ends all processes.
+ * Manages a run of real processes: starts one for each server, injects the faults that the user
+ * asks for, and merges their records into one trace. Closing it ends all processes.
  */
 public final class Launcher implements AutoCloseable {
   private final Path folder;
   private final Solution solution;
   private final boolean store;
   final String token = UUID.randomUUID().toString();
-  private final Consumer<String> news;
+  private final Consumer<String> notices;
   private final long begun = System.nanoTime();
   private final List<Merger.Moment> moments = new ArrayList<>();
   private final List<Server> servers = new ArrayList<>();
   private int lives;
   private boolean over;
 
-  /** A server, and its present process. */
+  /** A server and its current process. */
   private static final class Server {
     private final int node;
     private final String name;
@@ -64,32 +64,33 @@ public final class Launcher implements AutoCloseable {
     }
   }
 
-  private Launcher(Path folder, Solution solution, boolean store, Consumer<String> news) {
+  private Launcher(Path folder, Solution solution, boolean store, Consumer<String> notices) {
     this.folder = folder;
     this.solution = solution;
     this.store = store;
-    this.news = news;
+    this.notices = notices;
   }
 
   /**
    * Starts the servers, and waits until all are up.
    *
    * @param folder for the run's files; must not exist
-   * @param store true for servers of a store, false for peers alone
-   * @param port the first server's for HTTP, the others have the next ones; 0 for any free ones
-   * @param news hears what a server does unasked, one line each
+   * @param store true for a store's servers, false for plain Paxos peers
+   * @param port the first server's HTTP port, followed by the others'; 0 for any free ones
+   * @param notices receives one-line notices, such as that a server has stopped
    * @throws IOException if they don't come up; the message says why
    */
   public static Launcher start(
-      Path folder, Solution solution, boolean store, int count, int port, Consumer<String> news)
+      Path folder, Solution solution, boolean store, int count, int port, Consumer<String> notices)
       throws IOException {
     for (int taken = port; port != 0 && taken < port + count; taken++) {
       requireFree(taken);
     }
-    Launcher launcher = new Launcher(folder, solution, store, news);
+    Launcher launcher = new Launcher(folder, solution, store, notices);
     Files.createDirectories(folder);
     Files.write(RunFolder.solution(folder), HostCodecs.SOLUTION.bytes(solution));
-    for (String name : new Incarnation(count, store, 0, 0, 0).cast(Incarnation.SERVER).names()) {
+    for (String name :
+        new Incarnation(count, store, 0, 0, 0).knownNodes(Incarnation.SERVER).names()) {
       int node = launcher.servers.size();
       launcher.servers.add(new Server(node, name, port == 0 ? 0 : port + node));
     }
@@ -123,8 +124,8 @@ public final class Launcher implements AutoCloseable {
     link();
   }
 
-  void tell(String line) {
-    news.accept(line);
+  void announce(String line) {
+    notices.accept(line);
   }
 
   public List<String> names() {
@@ -141,7 +142,7 @@ public final class Launcher implements AutoCloseable {
 
   // ---- processes ----
 
-  /** Prepares a new life of a server, in which it knows nothing. */
+  /** Prepares a new incarnation of a server, with empty memory. */
   private void begin(Server server, Stimulus first) throws IOException {
     server.life = lives++;
     long seed = new SecureRandom().nextLong();
@@ -170,11 +171,11 @@ public final class Launcher implements AutoCloseable {
   private synchronized void hasStopped(Server server, ServerProcess process, String why) {
     if (server.process == process && server.port != 0 && !over) {
       ended(server);
-      news.accept(server.name + " has stopped" + why);
+      notices.accept(server.name + " has stopped" + why);
     }
   }
 
-  /** A server's process has ended, whoever ended it. */
+  /** Records that a server's process has ended, for whatever reason. */
   private void ended(Server server) {
     server.process = null;
     server.port = 0;
@@ -182,7 +183,7 @@ public final class Launcher implements AutoCloseable {
     try {
       link();
     } catch (IOException e) {
-      news.accept(String.valueOf(e.getMessage()));
+      notices.accept(String.valueOf(e.getMessage()));
     }
   }
 
@@ -190,7 +191,7 @@ public final class Launcher implements AutoCloseable {
     moments.add(new Merger.Moment(now(), event));
   }
 
-  // ---- faults: each returns what happened, in words ----
+  // ---- faults: each returns a description of what happened ----
 
   private void link() throws IOException {
     for (Server from : servers) {
@@ -213,7 +214,7 @@ public final class Launcher implements AutoCloseable {
                     "no server %s; there are %s".formatted(name, String.join(", ", names()))));
   }
 
-  /** Ends a server's process at once, as if its machine had lost power. */
+  /** Kills a server's process immediately, as if its machine had lost power. */
   public synchronized String kill(String name) {
     Server server = server(name);
     ServerProcess process = server.process;
@@ -229,8 +230,8 @@ public final class Launcher implements AutoCloseable {
   /**
    * Cuts the links between groups of servers.
    *
-   * @param groups such as {@code s0 | s1 s2}; those that are not named are one more group
-   * @return all groups, in this form, with a word if none of them can decide anything
+   * @param groups such as {@code s0 | s1 s2}; unnamed servers form one more group
+   * @return all groups in the same format, with a warning if none is a majority
    */
   public synchronized String cut(String groups) throws IOException {
     String[] sides = groups.split("\\|");
@@ -250,17 +251,17 @@ public final class Launcher implements AutoCloseable {
     }
     servers.forEach(server -> server.group = group[server.node]);
     link();
-    String told = all.stream().map(Launcher::names).collect(Collectors.joining(" | "));
-    happened((id, t) -> new TraceEvent.Partition(id, t, told.replaceAll("[sp]", "")));
+    String description = all.stream().map(Launcher::names).collect(Collectors.joining(" | "));
+    happened((id, t) -> new TraceEvent.Partition(id, t, description.replaceAll("[sp]", "")));
     boolean majority = all.stream().anyMatch(side -> 2 * side.size() > servers.size());
-    return majority ? told : told + "; none of these groups is a majority";
+    return majority ? description : description + "; none of these groups is a majority";
   }
 
   private static String names(List<Server> servers) {
     return servers.stream().map(server -> server.name).collect(Collectors.joining(" "));
   }
 
-  /** Makes each message to and from a server take so much longer; returns that in words. */
+  /** Delays each message to and from a server by this time; returns a description. */
   synchronized String slow(String name, long millis) throws IOException {
     server(name).slowMicros = TimeUnit.MILLISECONDS.toMicros(millis);
     link();
@@ -280,10 +281,10 @@ public final class Launcher implements AutoCloseable {
   }
 
   /**
-   * Starts a server again; kills it first if it is alive. A peer that uses its disk, as in part D,
-   * gets what it had synced.
+   * Restarts a server, killing it first if it is alive. A peer that uses its disk, as in part D,
+   * recovers what it had synced.
    *
-   * @param memory true if it knows what it knew, as if it had only been very slow
+   * @param memory true to keep its in-memory state, as if it had only been very slow
    */
   public synchronized String restart(String name, boolean memory) throws IOException {
     Server server = server(name);
@@ -303,13 +304,18 @@ public final class Launcher implements AutoCloseable {
     start(server);
     awaitUp(server);
     link();
-    String knows = remembers ? "what it knew" : disk.isPresent() ? "what its disk held" : "nothing";
+    String knows = "nothing";
+    if (remembers) {
+      knows = "what it knew";
+    } else if (disk.isPresent()) {
+      knows = "what its disk held";
+    }
     return "%s is up again, and knows %s".formatted(name, knows);
   }
 
   // ---- the end ----
 
-  /** Ends all processes, and makes the trace of the run. */
+  /** Ends all processes, and returns the trace of the run. */
   public synchronized Trace end() throws IOException {
     close();
     return Merger.merge(

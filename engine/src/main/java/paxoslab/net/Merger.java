@@ -23,8 +23,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 
 /**
- * Makes one trace of the turns of all processes. They come in the order of the machine's clock, but
- * none before its cause.
+ * Merges the turns of all processes into one trace. Turns are ordered by the machine's clock, but
+ * none precedes its cause.
  */
 final class Merger {
   private final List<Source> sources = new ArrayList<>();
@@ -38,7 +38,7 @@ final class Merger {
   /** An event that no server causes. */
   record Moment(long t, Journal.Making<?> event) {}
 
-  /** A call as the trace knows it. */
+  /** An RPC's events in the trace. */
   private static final class Sent {
     private final TraceEvent.Send event;
     private int reply = TraceEvent.NONE;
@@ -48,15 +48,15 @@ final class Merger {
     }
   }
 
-  /** A request that has arrived, at an event. */
+  /** A delivered request, and the event of its delivery. */
   private record Delivery(CallId call, int at) {}
 
-  /** A host as the trace knows it. */
+  /** A host's node in the trace, and its pending timers, syncs and requests. */
   private static final class Actor {
     private final int node;
     private final Map<Integer, Integer> timers = new HashMap<>();
 
-    /** By timer: the sync that ends with it. */
+    /** Maps a timer to the disk sync that it completes. */
     private final Map<Integer, Integer> syncs = new HashMap<>();
 
     private final Map<Integer, Delivery> deliveries = new HashMap<>();
@@ -67,7 +67,7 @@ final class Merger {
     }
   }
 
-  /** The turns of one life, of which the first is not in the trace yet. */
+  /** The remaining turns of one incarnation; {@code head} is the next one to merge. */
   private static final class Source {
     private final TurnFile.Reader in;
     private final Map<Integer, Actor> actors = new HashMap<>();
@@ -87,7 +87,7 @@ final class Merger {
     this.moments = new ArrayDeque<>(moments);
   }
 
-  /** Merges the turns of a run, and the faults that were caused, in their order. */
+  /** Merges the turns of a run and its injected faults, in time order. */
   static Trace merge(Path folder, List<Moment> moments, Function<List<Node>, Header> header)
       throws IOException {
     Merger merger = new Merger(moments);
@@ -100,7 +100,7 @@ final class Merger {
 
   private void all() throws IOException {
     Incarnation any = sources.get(0).in.life;
-    for (String name : any.cast(Incarnation.SERVER).names()) {
+    for (String name : any.knownNodes(Incarnation.SERVER).names()) {
       nodes.add(new Node(name, any.store() ? Node.SERVER : Node.PEER));
     }
     for (Source next = earliest(); next != null || !moments.isEmpty(); next = earliest()) {
@@ -163,14 +163,14 @@ final class Merger {
   // ---- turns ----
 
   private void turn(Source source, TurnFile.Turn turn) {
-    Stimulus told = turn.stimulus();
+    Stimulus stimulus = turn.stimulus();
     Incarnation life = source.in.life;
     Actor actor = source.actors.computeIfAbsent(turn.host(), host -> actor(life, host));
-    TraceEvent event = event(actor, told, turn.call());
+    TraceEvent event = event(actor, stimulus, turn.call());
     int cause = event == null ? TraceEvent.NONE : event.id();
-    if (told instanceof Stimulus.Deliver d) {
+    if (stimulus instanceof Stimulus.Deliver d) {
       actor.deliveries.put(d.delivery(), new Delivery(Objects.requireNonNull(turn.call()), cause));
-    } else if (told instanceof Stimulus.Invoke operation) {
+    } else if (stimulus instanceof Stimulus.Invoke operation) {
       actor.operation = operation;
     }
     for (Effect effect : turn.effects()) {
@@ -186,30 +186,30 @@ final class Merger {
     return new Actor(nodes.size() - 1);
   }
 
-  private @Nullable TraceEvent event(Actor actor, Stimulus told, @Nullable CallId call) {
+  private @Nullable TraceEvent event(Actor actor, Stimulus stimulus, @Nullable CallId call) {
     int node = actor.node;
     if (call != null) {
       Sent sent = sent(call);
       TraceEvent.Send s = sent.event;
-      if (told instanceof Stimulus.Deliver) {
+      if (stimulus instanceof Stimulus.Deliver) {
         return journal.write(
             (id, t) -> new TraceEvent.Deliver(id, t, s.rpc(), s.from(), s.to(), s.id()));
-      } else if (told instanceof Stimulus.ReplyArrived) {
+      } else if (stimulus instanceof Stimulus.ReplyArrived) {
         return journal.write(
             (id, t) -> new TraceEvent.DeliverReply(id, t, s.rpc(), s.to(), s.from(), sent.reply));
       }
       return journal.write((id, t) -> new TraceEvent.Timeout(id, t, s.rpc(), s.from(), s.id()));
-    } else if (told instanceof Stimulus.TimerFired f && actor.syncs.containsKey(f.timer())) {
+    } else if (stimulus instanceof Stimulus.TimerFired f && actor.syncs.containsKey(f.timer())) {
       int sync = Objects.requireNonNull(actor.syncs.remove(f.timer()));
       return journal.write(
           (id, t) -> new TraceEvent.Disk(id, t, node, DiskOp.SYNCED, null, null, sync, null));
-    } else if (told instanceof Stimulus.TimerFired f) {
+    } else if (stimulus instanceof Stimulus.TimerFired f) {
       int setBy = Objects.requireNonNull(actor.timers.remove(f.timer()));
       return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
-    } else if (told instanceof Stimulus.Start s) {
+    } else if (stimulus instanceof Stimulus.Start s) {
       return journal.write(
           (id, t) -> new TraceEvent.Call(id, t, node, "start", s.seq(), s.value()));
-    } else if (told instanceof Stimulus.Invoke i) {
+    } else if (stimulus instanceof Stimulus.Invoke i) {
       return journal.write(
           (id, t) ->
               new TraceEvent.Call(
