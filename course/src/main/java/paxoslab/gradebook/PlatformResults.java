@@ -21,7 +21,7 @@ import paxoslab.course.scores.Grade;
 import paxoslab.report.PricedMistake;
 import paxoslab.report.ResultsFile;
 
-/** One grade in the formats of learning systems. */
+/** Formats one grade for an autograding platform: Gradescope, GitHub Classroom or Autolab. */
 record PlatformResults(CourseRubric rubric) {
   private static final Gson ONE_LINE = new GsonBuilder().serializeNulls().create();
 
@@ -31,11 +31,11 @@ record PlatformResults(CourseRubric rubric) {
    * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">its pages</a>
    */
   String gradescope(Grade given) {
-    // Gradescope needs a score, so a date that can't be read costs nothing there.
+    // Gradescope requires a score, so an unreadable date causes no late penalty there.
     Grade grade = given.unreadDates().isEmpty() ? given : given.withoutLateDays();
-    Grade shown = atOnce(grade);
+    Grade shown = visibleParts(grade);
     JsonObject all = new JsonObject();
-    // As 10, not as 1E+1.
+    // Parse the text so that JSON has 10, not 1E+1.
     all.addProperty("score", new BigDecimal(grade.scoreText()));
     all.addProperty("output", summary(shown) + late(shown) + changes(shown));
     all.addProperty("output_format", "text");
@@ -48,7 +48,7 @@ record PlatformResults(CourseRubric rubric) {
       Visibility when = visibility(part);
       tests.add(
           gradescopeTest(
-              grade.result().withoutOthers(part, p -> isShownAtOnce(p) || visibility(p) == when)));
+              grade.result().withoutOthers(part, p -> isVisible(p) || visibility(p) == when)));
     }
     all.add("tests", tests);
     JsonArray leaderboard = new JsonArray();
@@ -83,7 +83,7 @@ record PlatformResults(CourseRubric rubric) {
   }
 
   private String summary(Grade grade) {
-    return GradeText.mistakes(grade.result(), rubric.hints()) + notes(grade);
+    return GradeText.bugs(grade.result(), rubric.hints()) + notes(grade);
   }
 
   private static String notes(Grade grade) {
@@ -122,13 +122,14 @@ record PlatformResults(CourseRubric rubric) {
    * status, points and one entry for each test. The reporter sums the entries' scores.
    */
   String classroom(Grade whole) {
-    Grade grade = atOnce(whole);
+    Grade grade = visibleParts(whole);
     boolean graded = grade.result().status() == Status.GRADED;
     List<PartResult> shown = grade.result().parts();
     boolean all = shown.stream().allMatch(PartResult::passed);
     JsonObject result = new JsonObject();
     result.addProperty("version", 1);
-    result.addProperty("status", graded ? (all ? "pass" : "fail") : "error");
+    String verdict = all ? "pass" : "fail";
+    result.addProperty("status", graded ? verdict : "error");
     result.addProperty("max_score", grade.result().points());
     JsonArray tests = new JsonArray();
     shown.forEach(part -> tests.add(classroomTest(grade, part, graded)));
@@ -136,7 +137,7 @@ record PlatformResults(CourseRubric rubric) {
     return ONE_LINE.toJson(result) + "\n";
   }
 
-  /** The same as the line of a step's output: {@code cat} it to {@code $GITHUB_OUTPUT}. */
+  /** The same result as a workflow step's output line: {@code cat} it to {@code $GITHUB_OUTPUT}. */
   String classroomOutput(Grade grade) {
     byte[] json = classroom(grade).strip().getBytes(StandardCharsets.UTF_8);
     return "result=" + Base64.getEncoder().encodeToString(json) + "\n";
@@ -145,7 +146,8 @@ record PlatformResults(CourseRubric rubric) {
   private JsonObject classroomTest(Grade grade, PartResult part, boolean graded) {
     JsonObject test = new JsonObject();
     test.addProperty("name", part.label() + " " + title(part));
-    test.addProperty("status", part.passed() ? "pass" : graded || part.played() ? "fail" : "error");
+    String failure = graded || part.played() ? "fail" : "error";
+    test.addProperty("status", part.passed() ? "pass" : failure);
     test.addProperty("score", part.earned());
     test.addProperty("max_score", part.points());
     String message = part.played() ? GradeText.inFull(part, rubric.hints()) : notes(grade);
@@ -163,11 +165,11 @@ record PlatformResults(CourseRubric rubric) {
     return digits.matches("\\d+") ? Integer.parseInt(digits) : 0;
   }
 
-  private Grade atOnce(Grade grade) {
-    return grade.only(this::isShownAtOnce, rubric);
+  private Grade visibleParts(Grade grade) {
+    return grade.only(this::isVisible, rubric);
   }
 
-  private boolean isShownAtOnce(PartResult part) {
+  private boolean isVisible(PartResult part) {
     return visibility(part) == Visibility.VISIBLE;
   }
 
@@ -175,9 +177,9 @@ record PlatformResults(CourseRubric rubric) {
     return rubric.visibility(part.lesson(), part.part());
   }
 
-  /** A report whose last line is for Autolab: a score for each of its problems. */
+  /** A text report whose last line is for Autolab, with a score per topic (its "problems"). */
   String autolab(Grade whole) {
-    Grade grade = atOnce(whole);
+    Grade grade = visibleParts(whole);
     StringBuilder out = new StringBuilder(summary(grade)).append('\n');
     Map<String, Integer> scores = new LinkedHashMap<>();
     for (PartResult part : grade.result().parts()) {

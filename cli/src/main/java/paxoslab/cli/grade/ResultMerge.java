@@ -14,9 +14,9 @@ import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.ResultInputs;
 
-/** Results of several folders, combined in one, and the folder with those that they replaced. */
+/** Merges several results folders into one, and holds the merged names and the replaced results. */
 record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
-  /** Copies all results; {@code known} are the ids of all lessons that the course may grade. */
+  /** Copies all results; {@code known} has the ids of all tests that the course may grade. */
   static ResultMerge into(ResultFolder target, List<ResultFolder> parts, List<String> known)
       throws IOException {
     Map<String, ResultFolder> from = new TreeMap<>();
@@ -49,7 +49,7 @@ record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
       target.requireOnly(graded);
     }
     if (!isUndo(target, parts)) {
-      requireOneWay(results);
+      requireSameInputs(results);
       target.requireNoFewer(results.get(0).basis().lessonIds(), known);
     }
     try (Replacement place = new Replacement(target, from.keySet())) {
@@ -61,8 +61,9 @@ record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
   }
 
   /**
-   * True if the merge restores results that the target has replaced. They return as they were,
-   * whatever version, tests and rubric made them, and the target already knows their students.
+   * True if the merge restores results that the target replaced earlier. They are restored
+   * unchanged, whichever version, tests and rubric produced them, and the target already knows
+   * their students.
    */
   static boolean isUndo(ResultFolder target, List<ResultFolder> parts) throws IOException {
     for (ResultFolder part : parts) {
@@ -73,7 +74,7 @@ record ResultMerge(List<String> names, Optional<ResultFolder> replaced) {
     return true;
   }
 
-  private static void requireOneWay(List<GradeResult> results) {
+  private static void requireSameInputs(List<GradeResult> results) {
     ResultInputs first = results.get(0).basis();
     for (GradeResult result : results) {
       if (!result.basis().differencesTo(first).isEmpty()) {

@@ -24,17 +24,17 @@ import paxoslab.course.results.Replacement;
 import paxoslab.course.results.ResultFolder;
 
 /**
- * Grades many submissions, several at a time, each in a process of its own.
+ * Grades many submissions in parallel, each in its own worker process.
  *
- * <p>Finished results are on the disk; so after any interruption the next round continues there:
- * submissions with a complete result of the same {@link paxoslab.course.results.ResultInputs} are
- * not graded again.
+ * <p>Finished results are saved immediately, so the next round resumes after an interruption. A
+ * submission is skipped if it has a complete result for the same {@link
+ * paxoslab.course.results.ResultInputs}.
  */
 public final class GradingRound {
-  /** A worker that runs out of time ends by itself, after the lesson that it plays. */
+  /** Extra time before a worker is killed. A worker that times out exits after its current test. */
   private static final int GRACE_SECONDS = 60;
 
-  /** The JVM's exit codes after Ctrl-C, and after a request to end from outside. */
+  /** The JVM's exit codes after SIGINT (Ctrl-C) and SIGTERM. */
   private static final Set<Integer> INTERRUPTED = Set.of(130, 143);
 
   private final GradingSettings job;
@@ -54,10 +54,10 @@ public final class GradingRound {
   }
 
   /**
-   * The submissions that have no valid result yet. A crash may be the machine's fault, so the
-   * submission is tried again.
+   * The submissions that have no valid result yet. Crashed ones are retried, because the machine
+   * may have caused the crash.
    *
-   * @param again names of submissions to grade again in any case
+   * @param again names of submissions to regrade in any case
    */
   public List<Submission> open(List<Submission> submissions, Set<String> again) throws IOException {
     List<Submission> open = new ArrayList<>();
@@ -78,11 +78,11 @@ public final class GradingRound {
   }
 
   /**
-   * Grades submissions.
+   * Grades the submissions.
    *
-   * @param jobs the number graded at a time, 1 or more
-   * @return true if all are graded, false if the round was stopped
-   * @throws CourseException if workers can't play peers on this machine
+   * @param jobs how many to grade in parallel, at least 1
+   * @return true if all were graded, false if the round was stopped
+   * @throws CourseException if workers can't run peers on this machine
    */
   public boolean grade(List<Submission> submissions, int jobs)
       throws IOException, InterruptedException {
@@ -121,7 +121,7 @@ public final class GradingRound {
     return Optional.ofNullable(replaced);
   }
 
-  /** Ends all workers; the next round grades their submissions. */
+  /** Kills all workers. The next round grades their submissions. */
   public void stop() {
     synchronized (workers) {
       stopped = true;
@@ -149,7 +149,7 @@ public final class GradingRound {
       throws IOException, InterruptedException {
     long began = System.nanoTime();
     Path file = ResultFolder.fileIn(place.begin(submission.name()));
-    tell(() -> listener.begins(submission));
+    notifyListener(() -> listener.begins(submission));
     Worker worker = start(submission, file, slot);
     if (worker == null) {
       return;
@@ -170,12 +170,12 @@ public final class GradingRound {
       ResultFolder.write(file, result);
     }
     place.put(submission.name());
-    GradeResult told = result;
+    GradeResult finished = result;
     Duration took = Duration.ofNanos(System.nanoTime() - began);
-    tell(() -> listener.ended(told, took));
+    notifyListener(() -> listener.ended(finished, took));
   }
 
-  /** The worker; null if the round was stopped. */
+  /** Starts a worker; returns null if the round was stopped. */
   private @Nullable Worker start(Submission submission, Path file, int slot) throws IOException {
     synchronized (workers) {
       if (stopped) {
@@ -185,7 +185,7 @@ public final class GradingRound {
           new Worker(
               launcher.start(submission, file, slot),
               job.secret() == null ? "" : job.secret(),
-              (done, of) -> tell(() -> listener.plays(submission, done, of)));
+              (done, of) -> notifyListener(() -> listener.progresses(submission, done, of)));
       workers.add(worker);
       return worker;
     }
@@ -195,20 +195,20 @@ public final class GradingRound {
     if (!inTime) {
       String reason = "one test did not end within %d s; the worker was killed";
       int seconds = job.limitSeconds() + GRACE_SECONDS;
-      return job.unplayed(submission, Status.OUT_OF_TIME, reason.formatted(seconds));
+      return job.notRun(submission, Status.OUT_OF_TIME, reason.formatted(seconds));
     }
-    String words = worker.lastWords();
-    if (worker.exitStatus() == WorkerLauncher.CANNOT_PLAY) {
-      throw new CourseException(words.lines().reduce("the grader can't run peers", (a, b) -> b));
+    String errors = worker.errorTail();
+    if (worker.exitStatus() == WorkerLauncher.CANNOT_RUN_PEERS) {
+      throw new CourseException(errors.lines().reduce("the grader can't run peers", (a, b) -> b));
     }
     String reason = "the worker ended with status " + worker.exitStatus();
-    return job.unplayed(
-        submission, Status.CRASHED, words.isEmpty() ? reason : reason + ": " + words);
+    return job.notRun(
+        submission, Status.CRASHED, errors.isEmpty() ? reason : reason + ": " + errors);
   }
 
-  private void tell(Runnable news) {
+  private void notifyListener(Runnable notification) {
     synchronized (listener) {
-      news.run();
+      notification.run();
     }
   }
 }

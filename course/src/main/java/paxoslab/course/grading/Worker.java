@@ -9,21 +9,21 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
-/** A process that grades one submission. */
+/** Supervises the process that grades one submission, reading its progress and error output. */
 final class Worker {
   private static final int LONGEST_LINE = 200;
-  private static final int MOST_WORDS = 4_000;
+  private static final int MOST_ERROR_CHARS = 4_000;
   private static final int MOST_MILLIS_TO_READ = 5_000;
 
   private final Process process;
-  private final StringBuilder lastWords = new StringBuilder();
-  private final Thread errors = new Thread(this::keepLastWords, "lab-grade-errors");
+  private final StringBuilder errorTail = new StringBuilder();
+  private final Thread errors = new Thread(this::readErrors, "lab-grade-errors");
 
   /**
-   * Takes over a process.
+   * Takes over a started process.
    *
-   * @param secret goes to its input, because everybody can see a command line
-   * @param progress receives the number of parts played, and of all parts
+   * @param secret is sent to its input, because other users can see a command line
+   * @param progress receives the number of finished test parts and their total
    */
   Worker(Process process, String secret, BiConsumer<Integer, Integer> progress) {
     this.process = process;
@@ -37,7 +37,7 @@ final class Worker {
       in.write((secret + "\n").getBytes(StandardCharsets.UTF_8));
       in.flush();
     } catch (IOException e) {
-      // It has ended already; await finds the reason.
+      // The process has already exited, and await will find out why.
       process.destroy();
     }
   }
@@ -46,42 +46,42 @@ final class Worker {
     try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
       String line = lines.readLine();
       while (line != null) {
-        String[] words = line.substring(0, Math.min(line.length(), LONGEST_LINE)).split(" ", 4);
-        if (words.length == 4 && words[0].equals("lesson")) {
-          progress.accept(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+        String[] fields = line.substring(0, Math.min(line.length(), LONGEST_LINE)).split(" ", 4);
+        if (fields.length == 4 && fields[0].equals("lesson")) {
+          progress.accept(Integer.parseInt(fields[1]), Integer.parseInt(fields[2]));
         }
         line = lines.readLine();
       }
     } catch (IOException | NumberFormatException e) {
-      // The process ended in the middle of a line, and reports no more.
+      // The process exited in the middle of a line, so there is no more progress to read.
     }
   }
 
-  private void keepLastWords() {
+  private void readErrors() {
     try (Reader text = process.errorReader(StandardCharsets.UTF_8)) {
       char[] some = new char[1024];
       int read = text.read(some);
       while (read >= 0) {
-        synchronized (lastWords) {
-          lastWords.append(some, 0, read);
-          lastWords.delete(0, Math.max(0, lastWords.length() - MOST_WORDS));
+        synchronized (errorTail) {
+          errorTail.append(some, 0, read);
+          errorTail.delete(0, Math.max(0, errorTail.length() - MOST_ERROR_CHARS));
         }
         read = text.read(some);
       }
     } catch (IOException e) {
-      synchronized (lastWords) {
-        lastWords.append("(its errors could not be read)");
+      synchronized (errorTail) {
+        errorTail.append("(its errors could not be read)");
       }
     }
   }
 
-  /** Waits for its end; false if it had to be killed because it ran out of time. */
+  /** Waits for the process to exit; returns false if it timed out and was killed. */
   boolean await(long seconds) throws InterruptedException {
     boolean ended = process.waitFor(seconds, TimeUnit.SECONDS);
     if (!ended) {
       kill();
     }
-    // Its last output may still be in the pipe; a process that it left behind may hold that open.
+    // Output may still be in the pipe, but an orphaned child could hold the pipe open forever.
     errors.join(MOST_MILLIS_TO_READ);
     return ended;
   }
@@ -95,9 +95,9 @@ final class Worker {
     return process.exitValue();
   }
 
-  String lastWords() {
-    synchronized (lastWords) {
-      return lastWords.toString().strip();
+  String errorTail() {
+    synchronized (errorTail) {
+      return errorTail.toString().strip();
     }
   }
 }
