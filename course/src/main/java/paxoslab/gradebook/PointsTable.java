@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.course.results.GradedMistake;
+import paxoslab.course.results.GradedBug;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LatePolicy;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
 
-/** The sum that makes a grade: all lessons, minus each mistake, minus late days. */
+/** Renders how a grade adds up: the points of all tests, minus each bug and the late penalty. */
 final class PointsTable {
   private final CourseRubric rubric;
   private final Hints hints;
@@ -31,18 +31,18 @@ final class PointsTable {
   }
 
   /**
-   * The table.
+   * Renders the table.
    *
-   * @param members the grades of all who handed it in together; each has a sum if they differ
-   * @param last the name of the sum
+   * @param members the grades of the submission's authors; each gets a sum if they differ
+   * @param last the label of the sum
    */
   String of(List<Grade> members, String last) {
     GradeResult result = members.get(0).result();
     int all = result.lessons();
     row("", all == 1 ? "The test" : "All " + all + " tests", result.points());
     int number = 1;
-    for (GradedMistake mistake : result.mistakes()) {
-      mistake(number++, mistake);
+    for (GradedBug bug : result.bugs()) {
+      bug(number++, bug);
     }
     List<PartResult> open = result.parts().stream().filter(part -> !part.played()).toList();
     if (!open.isEmpty()) {
@@ -70,19 +70,19 @@ final class PointsTable {
     row("sum", last, grade.scoreText());
   }
 
-  private void mistake(int number, GradedMistake mistake) {
-    String where = mistake.line(hints);
-    String lessons = counted(mistake.lessonIds().size(), "test");
-    String more = mistake.isUnwritten() ? "See the tests" : "See how it happened";
+  private void bug(int number, GradedBug bug) {
+    String where = bug.line(hints);
+    String lessons = counted(bug.lessonIds().size(), "test");
+    String more = bug.isUnwritten() ? "See the tests" : "See how it happened";
     row(
         "cause",
         "<span class=\"no\">%d</span><span class=\"short\">%s</span><small>%s. %s</small>"
             .formatted(
                 number,
-                Html.text(mistake.failure().text()),
+                Html.text(bug.failure().text()),
                 lessons + (where.isEmpty() ? "" : ", " + Html.text(where)),
-                MistakeHtml.link(number, more)),
-        minus(mistake.lost()));
+                BugHtml.link(number, more)),
+        minus(bug.lost()));
   }
 
   static String lateCost(Grade grade) {
@@ -105,7 +105,10 @@ final class PointsTable {
         minus(cost));
   }
 
-  /** Such as {@code 2 days − 1 free day = 1 day, at 10% a day: 10% of 570 is 57.} */
+  /**
+   * Explains the penalty, as in {@code 2 days − 1 free day = 1 day, at 10% a day: 10% of 570 is
+   * 57.}
+   */
   private String price(Grade grade, String cost) {
     LatePolicy late = rubric.late();
     int days = grade.daysLate();
@@ -127,7 +130,7 @@ final class PointsTable {
     return "−&nbsp;" + points;
   }
 
-  /** The name is HTML: the caller must have escaped its texts. */
+  /** Adds a row. The name is HTML, so the caller must escape its text. */
   private void row(String kind, String name, Object points) {
     rows.append(
         "<tr class=\"%s\"><th scope=\"row\">%s</th><td class=\"points\">%s</td></tr>\n"

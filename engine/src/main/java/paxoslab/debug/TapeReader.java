@@ -16,13 +16,14 @@ import paxoslab.recorder.Tape;
 import paxoslab.solution.bytecode.TracedClasses;
 
 /**
- * Turns a tape into turns and a heap. It trusts nothing, because the tape may come from a child.
+ * Parses a tape into turns and a heap. It validates everything, because the tape may come from an
+ * untrusted child JVM.
  */
 final class TapeReader {
   private static final Tape.Op[] OPS = Tape.Op.values();
   private static final Tape.Role[] ROLES = Tape.Role.values();
 
-  /** A step shows the lines before so many waits of its task. */
+  /** The number of a task's past waits whose preceding lines a step still shows. */
   private static final int EARLIER_PIECES = 3;
 
   /** Bounds the memory that the versions of huge collections take. */
@@ -44,8 +45,8 @@ final class TapeReader {
     final int number;
     final @Nullable String request;
 
-    /** The lines between its latest waits; a sleep begins a new piece of work, and clears them. */
-    final List<List<Ran>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
+    /** The lines between its latest waits. A sleep begins a new unit of work, so it clears them. */
+    final List<List<RecordedLine>> pieces = new ArrayList<>(List.of(new ArrayList<>()));
 
     @Nullable Waiting waiting;
 
@@ -60,7 +61,7 @@ final class TapeReader {
   final List<Turn> turns = new ArrayList<>();
   final List<Waiting> waits = new ArrayList<>();
 
-  /** True if the node sent other requests alone than in the run. */
+  /** True if the node, replayed alone, sent different requests than in the run. */
   boolean differs;
 
   private final IntBuffer words;
@@ -69,14 +70,14 @@ final class TapeReader {
   private final List<Replay.Received> input;
   private final List<Heap.Type> types = new ArrayList<>();
   private final List<Task> tasks = new ArrayList<>();
-  private final List<Ran> lines = new ArrayList<>();
+  private final List<RecordedLine> lines = new ArrayList<>();
   private final Map<Integer, Place> places = new HashMap<>();
   private List<Turn.Root> roots = List.of();
   private @Nullable Turn turn;
   private Task task = new Task(Tape.NONE, null);
   private boolean asked;
 
-  /** {@code mainClass} is the simple name of the class whose fields go by their own names. */
+  /** {@code mainClass} is the simple name of the class whose fields are shown without a prefix. */
   TapeReader(Tape tape, TracedClasses code, String mainClass, List<Replay.Received> input) {
     this.words = tape.words().duplicate();
     this.heap = new Heap(tape.texts().stream().map(TapeReader::printable).toList());
@@ -86,21 +87,21 @@ final class TapeReader {
     this.input = input;
   }
 
-  /** A student's strings must not move the cursor of a terminal. */
+  /** Escapes control characters, so that a student's strings can't move a terminal's cursor. */
   static String printable(String text) {
     if (text.chars().noneMatch(Character::isISOControl)) {
       return text;
     }
     StringBuilder shown = new StringBuilder();
-    text.chars()
-        .forEach(
-            c ->
-                shown.append(
-                    c == '\n'
-                        ? "\\n"
-                        : Character.isISOControl(c)
-                            ? "\\u%04x".formatted(c)
-                            : String.valueOf((char) c)));
+    for (char c : text.toCharArray()) {
+      if (c == '\n') {
+        shown.append("\\n");
+      } else if (Character.isISOControl(c)) {
+        shown.append("\\u%04x".formatted((int) c));
+      } else {
+        shown.append(c);
+      }
+    }
     return shown.toString();
   }
 
@@ -167,7 +168,9 @@ final class TapeReader {
     }
   }
 
-  /** The run may lack the last requests of a turn, because a crash or its end came between. */
+  /**
+   * The run may lack the last requests of a turn, because a crash or the run's end cut it short.
+   */
   private void end(int[] receivers) {
     List<Integer> inRun = input.get(turns.size()).receivers();
     differs = inRun.size() > receivers.length;
@@ -224,8 +227,8 @@ final class TapeReader {
   }
 
   private void line(int site, int caller, int depth, boolean entry) {
-    Ran line =
-        new Ran(
+    RecordedLine line =
+        new RecordedLine(
             turn(),
             method(site),
             place(site),
@@ -246,12 +249,12 @@ final class TapeReader {
     task.pieces.get(task.pieces.size() - 1).add(line);
   }
 
-  private void local(Ran line, String name, int value, Tape.Role role, int owner) {
+  private void local(RecordedLine line, String name, int value, Tape.Role role, int owner) {
     heap.check(value);
     if (owner != Tape.NONE) {
       heap.check(owner);
     }
-    line.values().add(new Ran.Held(name, heap.now(value), role, owner));
+    line.values().add(new RecordedLine.Held(name, heap.now(value), role, owner));
   }
 
   private void type(Tape.Shape shape, String name, int[] fields) {
@@ -267,7 +270,7 @@ final class TapeReader {
         now.slots().length,
         (now.hasFields() ? now.type().fields().size() : 2 * Tape.MOST_ITEMS) + 1);
     if (isChange) {
-      Ran ran = line == Tape.NONE ? null : lines.get(line);
+      RecordedLine ran = line == Tape.NONE ? null : lines.get(line);
       List<Write> writes = WriteFinder.writes(turn(), ran, old, now, head, tail);
       turn().writes.addAll(writes);
       if (ran != null) {
@@ -282,8 +285,10 @@ final class TapeReader {
     }
     String name = heap.type(id).name();
     long like = roots.stream().filter(root -> heap.type(root.id()).name().equals(name)).count();
-    String label =
-        like > 0 ? "." + name + "#" + (like + 1) : name.equals(mainClass) ? "" : "." + name;
+    String label = name.equals(mainClass) ? "" : "." + name;
+    if (like > 0) {
+      label = "." + name + "#" + (like + 1);
+    }
     List<Turn.Root> more = new ArrayList<>(roots);
     more.add(label.isEmpty() ? 0 : more.size(), new Turn.Root(label, id));
     roots = List.copyOf(more);

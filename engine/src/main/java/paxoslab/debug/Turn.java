@@ -3,21 +3,25 @@ package paxoslab.debug;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A step as the tape has it. {@link TapeReader} fills it in, and it never changes afterwards. */
+/**
+ * A step as recorded on the tape. {@link TapeReader} fills it in, and it never changes afterwards.
+ */
 final class Turn {
-  /** An object that the lab holds; its label is "" if its fields go by their own names. */
+  /**
+   * An object that the simulator holds; its label is "" if its fields are shown without a prefix.
+   */
   record Root(String label, int id) {}
 
   final int index;
   final int event;
   final List<Integer> events;
   final boolean constructs;
-  final List<Ran> earlier = new ArrayList<>(0);
-  final List<Ran> lines = new ArrayList<>(0);
+  final List<RecordedLine> earlier = new ArrayList<>(0);
+  final List<RecordedLine> lines = new ArrayList<>(0);
   final List<Write> writes = new ArrayList<>(0);
   List<Root> roots = List.of();
 
-  /** The heap's time at its end. */
+  /** The heap's time at the end of the turn. */
   int time;
 
   boolean cut;

@@ -26,11 +26,11 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
 /**
- * The votes in the instance of a finding, up to the event at which it shows: the quorums, and the
- * acceptor that two of them share ("Paxos Made Simple", section 2.2: any two majorities have a
+ * Describes the votes in a violation's instance, up to the violating event: the quorums, and the
+ * acceptors that two of them share ("Paxos Made Simple", section 2.2: any two majorities have a
  * member in common).
  */
-record QuorumStory(EventText words, int majority) {
+record QuorumStory(EventText eventText, int majority) {
   private static final Set<String> WHERE_QUORUMS_MATTER =
       Set.of(
           Rules.QUORUM_BEFORE_ACCEPT.id(),
@@ -43,12 +43,12 @@ record QuorumStory(EventText words, int majority) {
   private static final int MOST_SHARED = 2;
 
   /**
-   * The votes for one proposer at one ballot, which another one may use as well: for each acceptor
-   * the answer with which it gave its own.
+   * The votes for one proposer's ballot, as a map from each acceptor to its reply. Another proposer
+   * may have used the same ballot number.
    */
   private record Votes(
       int ballot, Round round, Map<Integer, Reply> promised, Map<Integer, Reply> accepted) {
-    /** The promises that have reached the proposer. */
+    /** The acceptors whose promises reached the proposer. */
     Set<Integer> heard() {
       Set<Integer> heard = new TreeSet<>(promised.keySet());
       heard.retainAll(round.promisers());
@@ -56,9 +56,12 @@ record QuorumStory(EventText words, int majority) {
     }
   }
 
-  /** A line for each ballot, then some on the shared acceptors; none where quorums don't matter. */
-  static List<String> of(Finding finding, Trace trace, EventText words) {
-    TraceIndex index = words.index;
+  /**
+   * Returns a line per ballot, then lines on the shared acceptors; empty if the rule isn't about
+   * quorums.
+   */
+  static List<String> of(Finding finding, Trace trace, EventText eventText) {
+    TraceIndex index = eventText.index;
     Optional<TraceEvent> at = index.event(finding.at());
     if (!WHERE_QUORUMS_MATTER.contains(finding.rule()) || at.isEmpty()) {
       return List.of();
@@ -68,7 +71,8 @@ record QuorumStory(EventText words, int majority) {
     InstanceRecord instance = book.instance(instance(at.get(), index));
     return instance == null
         ? List.of()
-        : new QuorumStory(words, book.majority()).lines(instance.ballots(), trace.header().peers());
+        : new QuorumStory(eventText, book.majority())
+            .lines(instance.ballots(), trace.header().peers());
   }
 
   private static int instance(TraceEvent event, TraceIndex index) {
@@ -112,7 +116,7 @@ record QuorumStory(EventText words, int majority) {
   private String line(Votes votes) {
     Round round = votes.round;
     String proposer = name(round.proposer);
-    // A proposer that calls its own handler leaves no trace of what it answered.
+    // If a proposer calls its own handler directly, the trace doesn't show that reply.
     boolean unseen = !round.asksItself();
     String promised =
         "%s's ballot %d: %s promised"
@@ -134,7 +138,9 @@ record QuorumStory(EventText words, int majority) {
     return promised + (votes.accepted.isEmpty() ? "" : accepted) + (unseen ? own : "");
   }
 
-  /** The members of the last two majorities of different ballots, and what each of them said. */
+  /**
+   * Describes the overlap of the last two ballots with majorities, and those acceptors' replies.
+   */
   private List<String> shared(List<Votes> shown) {
     for (int high = shown.size() - 1; high > 0; high--) {
       for (int low = high - 1; low >= 0; low--) {
@@ -166,15 +172,15 @@ record QuorumStory(EventText words, int majority) {
                 name(earlier.round.proposer),
                 later.ballot,
                 name(later.round.proposer)));
-    both.stream().limit(MOST_SHARED).forEach(a -> lines.add(said(a, earlier, later)));
+    both.stream().limit(MOST_SHARED).forEach(a -> lines.add(describeReplies(a, earlier, later)));
     return lines;
   }
 
-  private String said(int acceptor, Votes earlier, Votes later) {
+  private String describeReplies(int acceptor, Votes earlier, Votes later) {
     return Stream.of(earlier.accepted, later.promised, later.accepted)
         .flatMap(votes -> Stream.ofNullable(votes.get(acceptor)))
         .sorted(Comparator.comparingInt(Reply::id))
-        .map(reply -> "at event %d %s".formatted(reply.id(), words.sentence(reply)))
+        .map(reply -> "at event %d %s".formatted(reply.id(), eventText.sentence(reply)))
         .collect(Collectors.joining("; "));
   }
 
@@ -183,6 +189,6 @@ record QuorumStory(EventText words, int majority) {
   }
 
   private String name(int peer) {
-    return words.index.name(peer);
+    return eventText.index.name(peer);
   }
 }

@@ -4,12 +4,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A Java source that may count.
+ * A Java source that may be part of the solution.
  *
- * @param fileName the name under which a compiler takes it: that of its public type
+ * @param fileName the name under which it is compiled: that of its public type
  * @param library its first import of a package that neither the lab nor the JDK has
- * @param note what was made of it on the way; empty if nothing was
- * @param stranger the reason why it may be no part of the solution; empty if it clearly is one
+ * @param note the adjustments made while reading it; empty if there were none
+ * @param exclusionReason the reason why it may not be part of the solution; empty if it clearly is
  */
 record Candidate(
     String path,
@@ -18,17 +18,17 @@ record Candidate(
     JavaOutline outline,
     Optional<JavaOutline.Import> library,
     String note,
-    String stranger) {
+    String exclusionReason) {
   private static final String JAVA = ".java";
 
-  /** Windows hides the end of {@code PaxosPeer.java.txt}. */
+  /** Windows hides the last extension of {@code PaxosPeer.java.txt}. */
   private static final Pattern JAVA_END =
       Pattern.compile("\\.java(\\.txt)?\\z", Pattern.CASE_INSENSITIVE);
 
   private static final Pattern JDK =
       Pattern.compile("(java|javax|jdk|sun|com\\.sun|org\\.w3c\\.dom|org\\.xml\\.sax)\\..*");
 
-  /** Libraries that only tests use; the lab's own packages are such ones. */
+  /** Libraries that only tests use, including Paxos Lab's own packages. */
   private static final Pattern FOR_TESTS =
       Pattern.compile("(paxoslab|junit|org\\.(junit|testng|assertj|hamcrest|mockito))\\..*");
 
@@ -48,20 +48,23 @@ record Candidate(
     }
     String text = decoded.text();
     if (outline.packageName.isEmpty()) {
-      // In the same line, so that all others keep their numbers.
+      // Prepend it to the first line, so that line numbers don't change.
       text = "package " + packageName + "; " + text;
       add(note, "has no package line; read as package " + packageName);
     }
     Optional<JavaOutline.Import> library = library(outline, wanted);
-    String stranger = stranger(path, outline, library, packageName);
-    return new Candidate(path, name, text, outline, library, note.toString(), stranger);
+    String exclusionReason = exclusionReason(path, outline, library, packageName);
+    return new Candidate(path, name, text, outline, library, note.toString(), exclusionReason);
   }
 
   private static void add(StringBuilder note, String more) {
     note.append(note.isEmpty() ? "" : "; ").append(more);
   }
 
-  /** Undoes {@code PaxosPeer (1).java}, {@code PaxosPeer-2.java} and the like. */
+  /**
+   * Recovers the type's name from {@code PaxosPeer (1).java}, {@code PaxosPeer-2.java} and the
+   * like.
+   */
   private static String typeName(String stem, JavaOutline outline) {
     boolean isName = stem.equals("package-info") || stem.matches("\\p{javaJavaIdentifierPart}+");
     Optional<String> type =
@@ -77,7 +80,7 @@ record Candidate(
         .findFirst();
   }
 
-  private static String stranger(
+  private static String exclusionReason(
       String path, JavaOutline outline, Optional<JavaOutline.Import> library, String packageName) {
     String imported = library.map(JavaOutline.Import::name).orElse("");
     if (("/" + path).contains("/src/test/") || FOR_TESTS.matcher(imported).matches()) {

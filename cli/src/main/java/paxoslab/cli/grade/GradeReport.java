@@ -39,22 +39,22 @@ import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 
 /**
- * Ends a grading: writes all forms, and prints a summary.
+ * Finishes a grading run by exporting the grades in every format and printing a summary.
  *
- * @param inCourse true for one lab of a course, whose table follows and names the files
+ * @param inCourse true for one lab of a course; the course's report then lists the files
  */
 record GradeReport(
     Surroundings surroundings,
     ResultFolder results,
     CourseRubric rubric,
-    Set<ExportFormat> forms,
+    Set<ExportFormat> formats,
     Instant now,
     boolean publish,
     List<Worksheet> worksheets,
     boolean inCourse) {
 
-  /** Explains for submissions that already have a result why it doesn't count. */
-  void tellWhyAgain(ResultFolder folder, List<Submission> open, GradingSettings job)
+  /** Prints why submissions that already have a result are being regraded. */
+  void printRegradeReasons(ResultFolder folder, List<Submission> open, GradingSettings job)
       throws IOException {
     Map<String, Integer> reasons = new TreeMap<>();
     for (Submission submission : open) {
@@ -74,16 +74,16 @@ record GradeReport(
   }
 
   /**
-   * The outcome for the command.
+   * The outcome of the export.
    *
    * @param status the exit status
-   * @param grades one for each student with a result in the folder
-   * @param later those of which students may not see all parts yet
-   * @param changed the scores that differ from those that were written before
+   * @param grades one per student with a result in the folder
+   * @param later the grades that have parts still hidden from students
+   * @param changed the scores that differ from the previous export
    */
   record Written(int status, List<Grade> grades, List<Grade> later, List<ScoreChange> changed) {}
 
-  /** Writes all forms, of all results in the folder. */
+  /** Exports every result in the folder, not only this run's, and prints the summary. */
   Written write(
       List<String> submissions,
       Roster roster,
@@ -111,11 +111,11 @@ record GradeReport(
                 .toList());
     ScoreHistory history = ScoreHistory.of(results, replaced.orElse(null));
     Gradebook book = new Gradebook(results, rubric, now, publish, closes, worksheets);
-    List<Path> written = book.write(forms, students);
+    List<Path> written = book.write(formats, students);
     List<ScoreChange> changed =
         history.add(students, rubric.zone().at(now), System.getProperty("user.name"));
     if (old == null) {
-      tellOtherDates(changed);
+      printRaisedByDates(changed);
     } else {
       compare(ScoreComparison.between(old, students));
     }
@@ -127,20 +127,20 @@ record GradeReport(
       note("nothing new; " + Numbers.counted(all.size(), "earlier result"));
     } else {
       surroundings.out().println("\n" + summary(grades));
-      tellOthers(graded, all.stream().filter(r -> !asked.contains(r.submission())).toList());
+      printOtherResults(graded, all.stream().filter(r -> !asked.contains(r.submission())).toList());
     }
     if (graded.size() == 1 && graded.get(0).status() == Status.NEEDS_A_LOOK) {
       note("Does it hold several submissions? Name it with --in to grade each.");
     }
     List<String> damaged = results.damaged();
-    GradeWarnings warnings = new GradeWarnings(surroundings, rubric, forms, now, publish);
+    GradeWarnings warnings = new GradeWarnings(surroundings, rubric, formats, now, publish);
     if (!inCourse) {
       sandboxes(grades).forEach(this::note);
-      warnings.tellMissing(roster, every, damaged);
+      warnings.warnAboutMissing(roster, every, damaged);
     }
-    // A course says this once for each lab, and not again whenever another lab is graded.
+    // In a course, don't repeat a lab's warnings when only other labs were graded.
     if (!inCourse || !grades.isEmpty()) {
-      warnings.tell(students, worksheets, closes);
+      warnings.print(students, worksheets, closes);
     }
     for (Path path : inCourse ? List.<Path>of() : written) {
       note(surroundings.named(path));
@@ -149,7 +149,7 @@ record GradeReport(
         checks(sheet, path, false).forEach(line -> note("  " + line));
       }
       if (path.endsWith("grades.csv")
-          && !forms.contains(ExportFormat.EXCEL)
+          && !formats.contains(ExportFormat.EXCEL)
           && hasMoreThanAscii(students)) {
         note("  Excel garbles names such as Zo\u00eb in it; --format excel writes a table for it");
       }
@@ -162,15 +162,15 @@ record GradeReport(
         .ifPresent(folder -> note(folder + "  the replaced results; --compare " + folder));
     List<Grade> look = grades.stream().filter(g -> g.result().status().needsStaff()).toList();
     for (Grade grade : look) {
-      lookAt(grade.name(), GradeProgress.line(grade.remark()));
+      printReviewNote(grade.name(), GradeProgress.line(grade.remark()));
     }
     for (String name : damaged) {
-      lookAt(
+      printReviewNote(
           name,
           "%s is damaged, so the files above lack this submission; grade it again with --regrade %s"
               .formatted(surroundings.named(results.file(name)), GradeProgress.shown(name)));
     }
-    boolean hasOpenDates = warnings.tellUnreadDates(students);
+    boolean hasOpenDates = warnings.warnAboutUnreadableDates(students);
     return new Written(
         look.isEmpty() && damaged.isEmpty() && !hasOpenDates
             ? ExitStatus.PASSED
@@ -180,7 +180,7 @@ record GradeReport(
         changed);
   }
 
-  /** What kept the peers of some submissions from doing harm, or why nothing did. */
+  /** Describes the sandboxes that the submissions ran in, or why there was none. */
   static List<String> sandboxes(List<Grade> grades) {
     return grades.stream()
         .flatMap(grade -> Stream.ofNullable(grade.result().sandbox()))
@@ -196,13 +196,13 @@ record GradeReport(
     surroundings.out().println("  " + line);
   }
 
-  private void lookAt(String name, String why) {
+  private void printReviewNote(String name, String why) {
     surroundings.out().println("look at " + GradeProgress.shown(name) + ": " + why);
   }
 
-  /** The way to upload a form to its platform. */
+  /** Instructions for uploading an exported file to its learning platform. */
   static Optional<String> upload(Path file) {
-    // The files of several labs together have their names in between.
+    // A file for several labs has their names after the platform's, as in moodle-B+D.csv.
     return Optional.ofNullable(
         switch (file.getFileName()
             .toString()
@@ -217,9 +217,9 @@ record GradeReport(
   }
 
   /**
-   * What to check about an upload, if a file is this worksheet filled in.
+   * Lists what the staff should check when uploading a file, if it is this worksheet filled in.
    *
-   * @param isTotal true for a total, which changes with each lab
+   * @param isTotal true for a course total, which is expected to change with each lab
    */
   static List<String> checks(Worksheet sheet, Path file, boolean isTotal) throws IOException {
     boolean isTable = upload(file).isPresent() && file.toString().endsWith(".csv");
@@ -250,7 +250,7 @@ record GradeReport(
                     Collectors.counting()));
     String kinds =
         counts.entrySet().stream()
-            .map(kind -> kind.getValue() + " " + words(kind.getKey(), kind.getValue()))
+            .map(kind -> kind.getValue() + " " + statusLabel(kind.getKey(), kind.getValue()))
             .collect(Collectors.joining(", "));
     return grades.isEmpty()
         ? "no submissions"
@@ -261,14 +261,14 @@ record GradeReport(
                 Grade.median(grades).map(points -> "; median " + points).orElse(""));
   }
 
-  private static String words(Status status, long n) {
+  private static String statusLabel(Status status, long n) {
     return status == Status.NEEDS_A_LOOK && n != 1
         ? "need a look"
         : status.name().toLowerCase(Locale.ROOT).replace('_', ' ');
   }
 
-  /** Reports results of other submissions, because the forms contain them too. */
-  private void tellOthers(List<GradeResult> graded, List<GradeResult> others) {
+  /** Mentions the folder's other results, because the exported files include them too. */
+  private void printOtherResults(List<GradeResult> graded, List<GradeResult> others) {
     if (others.isEmpty()) {
       return;
     }
@@ -293,8 +293,10 @@ record GradeReport(
     list(changes);
   }
 
-  /** Lists grades that rise by other dates; those that fall are listed at the command's end. */
-  private void tellOtherDates(List<ScoreChange> changes) {
+  /**
+   * Lists the grades that rose because dates changed. {@link LoweredGrades} lists those that fell.
+   */
+  private void printRaisedByDates(List<ScoreChange> changes) {
     List<ScoreComparison> late =
         changes.stream()
             .filter(one -> one.cause() == ScoreChange.Cause.DATES && !one.isLoss())

@@ -22,36 +22,36 @@ import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
 import paxoslab.gradebook.ExportFormat;
 
-/** Warns of grades that would be wrong, or missing, in a gradebook. */
+/** Warns about grades that would be wrong or missing in a learning platform's gradebook. */
 record GradeWarnings(
     Surroundings surroundings,
     CourseRubric rubric,
-    Set<ExportFormat> forms,
+    Set<ExportFormat> formats,
     Instant now,
     boolean publish) {
   /**
-   * Prints all warnings.
+   * Prints the warnings about the exported grades.
    *
-   * @param grades one for each student
-   * @param worksheets the platforms' own tables
-   * @param closes the time after which nobody can submit; null if that isn't known
+   * @param grades one per student
+   * @param worksheets the tables exported from the platforms
+   * @param closes the time after which nobody can submit, or null if unknown
    */
-  void tell(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
-    tellAnonymous(grades);
-    // Of the others the staff must say first who they are.
+  void print(List<Grade> grades, List<Worksheet> worksheets, @Nullable Instant closes) {
+    warnAboutAnonymous(grades);
+    // Skip students whose identity the staff must confirm first.
     List<Grade> known = grades.stream().filter(g -> g.student().doubt().isEmpty()).toList();
-    tellUnknown(known);
-    tellNoTimes(known);
-    worksheets.forEach(sheet -> tellMisfits(sheet, known));
-    tellHidden(grades, closes);
+    warnAboutUnidentified(known);
+    warnAboutMissingTimes(known);
+    worksheets.forEach(sheet -> warnAboutMismatches(sheet, known));
+    warnAboutHiddenResults(grades, closes);
   }
 
   private void warn(String line, Object... values) {
     surroundings.tell("lab grade: " + line.formatted(values));
   }
 
-  /** Warns of students in the roster whose submission isn't there. */
-  void tellMissing(Roster roster, List<Grade> grades, List<String> damaged) {
+  /** Warns about students in the roster who have no submission. */
+  void warnAboutMissing(Roster roster, List<Grade> grades, List<String> damaged) {
     Set<String> there = new HashSet<>(damaged);
     grades.forEach(grade -> there.add(grade.name()));
     List<String> missing =
@@ -60,14 +60,14 @@ record GradeWarnings(
             .map(student -> student.submission().isEmpty() ? student.name() : student.submission())
             .distinct()
             .toList();
-    // Of hidden names nobody can tell who is missing.
+    // With anonymous grading there is no way to know who is missing.
     if (!missing.isEmpty() && grades.stream().noneMatch(g -> g.student().isAnonymous())) {
       warn("in the roster, but not submitted: %s", GradeProgress.some(missing));
     }
   }
 
-  /** Warns where a platform's own table lacks students, or counts to another maximum. */
-  private void tellMisfits(Worksheet sheet, List<Grade> grades) {
+  /** Warns if a platform's worksheet lacks students or has a different maximum. */
+  private void warnAboutMismatches(Worksheet sheet, List<Grade> grades) {
     String platform = sheet.platform().title();
     Set<String> rows = new HashSet<>(sheet.table().rows().stream().map(sheet::id).toList());
     List<String> without =
@@ -82,7 +82,7 @@ record GradeWarnings(
           platform, String.join("; ", without));
     }
     if (sheet.platform() == Platform.CANVAS) {
-      tellGroups(grades);
+      warnAboutGroups(grades);
     }
     int points = grades.stream().mapToInt(grade -> grade.result().points()).max().orElse(0);
     String most = sheet.maximum().stripTrailingZeros().toPlainString();
@@ -108,8 +108,10 @@ record GradeWarnings(
     }
   }
 
-  /** Warns that Canvas's table names the members of a group, and its download only one of them. */
-  private void tellGroups(List<Grade> grades) {
+  /**
+   * Warns that only one member of a group gets a grade, because Canvas's download names only one.
+   */
+  private void warnAboutGroups(List<Grade> grades) {
     Map<String, List<Student>> members =
         grades.stream()
             .map(Grade::student)
@@ -128,10 +130,10 @@ record GradeWarnings(
     }
   }
 
-  /** Warns that no table of Canvas's can name the students in anonymous grading. */
-  private void tellAnonymous(List<Grade> grades) {
+  /** Warns that anonymously graded students can't be matched to rows in Canvas's table. */
+  private void warnAboutAnonymous(List<Grade> grades) {
     long hidden = grades.stream().filter(g -> g.student().isAnonymous()).count();
-    if (hidden > 0 && forms.contains(ExportFormat.CANVAS)) {
+    if (hidden > 0 && formats.contains(ExportFormat.CANVAS)) {
       warn(
           "canvas.csv has no grade for %d of %d students, whose names Canvas hides until their"
               + " grades are posted. canvas-feedback.zip still reaches them: re-upload it, and"
@@ -141,11 +143,11 @@ record GradeWarnings(
   }
 
   /**
-   * Names the dates that can't be read, whether they keep a grade open or not.
+   * Lists the unreadable dates, whether or not they put a grade on hold.
    *
-   * @return true if a grade is open because of them
+   * @return true if they put a grade on hold
    */
-  boolean tellUnreadDates(List<Grade> grades) {
+  boolean warnAboutUnreadableDates(List<Grade> grades) {
     PrintWriter out = surroundings.out();
     List<String> open =
         grades.stream()
@@ -176,8 +178,10 @@ record GradeWarnings(
     return !open.isEmpty();
   }
 
-  /** Lateness can cost nothing where nobody knows when a submission came. */
-  private void tellNoTimes(List<Grade> grades) {
+  /**
+   * Warns if the late policy can't be applied because due dates or submission times are missing.
+   */
+  private void warnAboutMissingTimes(List<Grade> grades) {
     List<Student> without =
         grades.stream()
             .map(Grade::student)
@@ -201,7 +205,7 @@ record GradeWarnings(
   }
 
   /** Warns that scores in a gradebook include parts that students can't see yet. */
-  private void tellHidden(List<Grade> grades, @Nullable Instant closes) {
+  private void warnAboutHiddenResults(List<Grade> grades, @Nullable Instant closes) {
     boolean open = closes == null || !now.isAfter(closes);
     boolean early =
         grades.stream()
@@ -213,22 +217,23 @@ record GradeWarnings(
                         || (when == Visibility.AFTER_DUE_DATE && open));
     if (early
         && !publish
-        && (forms.contains(ExportFormat.CANVAS) || forms.contains(ExportFormat.MOODLE))) {
+        && (formats.contains(ExportFormat.CANVAS) || formats.contains(ExportFormat.MOODLE))) {
       warn("scores for Canvas and Moodle include results that students can't see yet");
     }
   }
 
-  /** Warns of rows that a gradebook's import will skip, because it can't identify the student. */
-  private void tellUnknown(List<Grade> grades) {
-    if (forms.contains(ExportFormat.CANVAS)) {
-      tellUnknown("canvas.csv", "id, sis_id or login", grades, s -> s.id() + s.sisId() + s.login());
+  /** Warns about rows that a gradebook's import will skip because it can't identify the student. */
+  private void warnAboutUnidentified(List<Grade> grades) {
+    if (formats.contains(ExportFormat.CANVAS)) {
+      warnAboutUnidentified(
+          "canvas.csv", "id, sis_id or login", grades, s -> s.id() + s.sisId() + s.login());
     }
-    if (forms.contains(ExportFormat.MOODLE)) {
-      tellUnknown("moodle.csv", "id", grades, Student::id);
+    if (formats.contains(ExportFormat.MOODLE)) {
+      warnAboutUnidentified("moodle.csv", "id", grades, Student::id);
     }
   }
 
-  private void tellUnknown(
+  private void warnAboutUnidentified(
       String file, String columns, List<Grade> grades, Function<Student, String> known) {
     long without =
         grades.stream()

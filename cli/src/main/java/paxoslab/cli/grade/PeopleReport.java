@@ -7,22 +7,22 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
 
-/** Tells the staff whose grade waits for a decision, and how to make it. */
+/** Reports whose grade is on hold until the staff decide something, and how to decide it. */
 final class PeopleReport {
   private static final int MOST_NAMED = 5;
 
   private PeopleReport() {}
 
   /**
-   * Prints it.
+   * Prints the report.
    *
-   * @param status the exit status of a grading in which everybody is known
+   * @param status the exit status to return if nothing needs a decision
    * @return the exit status
    */
   static int print(
       Surroundings surroundings, ResultFolder results, CoursePeople people, int status) {
     List<String> open = people.open();
-    List<String> twice = people.twice();
+    List<String> duplicates = people.duplicates();
     print(
         surroundings.out(),
         ("The grader can't tell some students apart, so they have no grade yet. Write yes or no"
@@ -34,7 +34,7 @@ final class PeopleReport {
         "Some students have several submissions, so they have no grade yet. Run this command again"
             + System.lineSeparator()
             + "with --regrade and the name of the one that counts:",
-        twice);
+        duplicates);
     List<String> mixedUp = people.mixedUp();
     print(
         surroundings.out(),
@@ -42,12 +42,12 @@ final class PeopleReport {
             + System.lineSeparator()
             + "They have no grade until you grade their submissions again:",
         mixedUp);
-    return open.isEmpty() && twice.isEmpty() && mixedUp.isEmpty()
+    return open.isEmpty() && duplicates.isEmpty() && mixedUp.isEmpty()
         ? status
         : Math.max(status, ExitStatus.FAILED);
   }
 
-  /** Prints the first few lines below a heading; nothing if there are none. */
+  /** Prints a heading and the first few lines; prints nothing if there are no lines. */
   static void print(PrintWriter out, String head, List<String> lines) {
     if (!lines.isEmpty()) {
       out.printf("%n%s%n", head);

@@ -25,28 +25,30 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
- * The news of done that peers send each other. min can't rise at a peer before it has heard from
- * all others, and they tell by {@code updateDoneSeqs} alone.
+ * Explains why min() doesn't rise at a peer, by following the done numbers that peers exchange. A
+ * peer needs a number from every other peer, and only {@code updateDoneSeqs} carries them.
  */
 public final class DonePropagation {
-  /** A peer that tries again sooner than this can't have missed a bound by its pauses. */
+  /** A peer that retries within this time can't have missed a deadline because of its pauses. */
   private static final long PAUSE_MICROS = 2_000_000;
 
-  /** A message that says how far its sender is done. */
-  private record News(Send send, SeqArgs told) {
-    static Stream<News> of(Send send) {
-      return send.msg() instanceof SeqArgs told ? Stream.of(new News(send, told)) : Stream.of();
+  /** A message that carries its sender's done number. */
+  private record DoneMessage(Send send, SeqArgs args) {
+    static Stream<DoneMessage> of(Send send) {
+      return send.msg() instanceof SeqArgs args
+          ? Stream.of(new DoneMessage(send, args))
+          : Stream.of();
     }
 
     boolean covers(int sender, int seq) {
-      return told.sender() == sender && told.seq() >= seq;
+      return args.sender() == sender && args.seq() >= seq;
     }
   }
 
-  /** News that arrived. */
-  private record Heard(Deliver event, News news) {
+  /** A done number that was delivered. */
+  private record ReceivedDone(Deliver event, DoneMessage message) {
     int number() {
-      return news.told.seq();
+      return message.args.seq();
     }
   }
 
@@ -63,15 +65,16 @@ public final class DonePropagation {
     this.run = new RunIndex(events);
   }
 
-  /** Why a peer may not know that all are done up to an instance. */
+  /** Explains why a peer may not know that all peers are done up to an instance. */
   public Diagnosis missingAt(int peer, int seq) {
     List<Deliver> heard = new ArrayList<>();
     for (int other = 0; other < names.size(); other++) {
       if (other != peer) {
         int sender = other;
-        Optional<Heard> first = heard(peer).filter(one -> one.news.covers(sender, seq)).findFirst();
+        Optional<ReceivedDone> first =
+            heard(peer).filter(one -> one.message.covers(sender, seq)).findFirst();
         if (first.isEmpty()) {
-          return untold(peer, other, seq);
+          return notReceived(peer, other, seq);
         }
         heard.add(first.get().event);
       }
@@ -84,14 +87,14 @@ public final class DonePropagation {
     return olderAfter(peer, seq, complete).orElseGet(() -> unused(peer, seq, heard, own));
   }
 
-  private Stream<Heard> heard(int peer) {
+  private Stream<ReceivedDone> heard(int peer) {
     return TraceIndex.all(events, Deliver.class)
         .filter(arrival -> arrival.to() == peer)
         .flatMap(
             arrival ->
                 run.request(arrival).stream()
-                    .flatMap(News::of)
-                    .map(news -> new Heard(arrival, news)));
+                    .flatMap(DoneMessage::of)
+                    .map(message -> new ReceivedDone(arrival, message)));
   }
 
   private Diagnosis unused(int peer, int seq, List<Deliver> heard, Call own) {
@@ -118,18 +121,19 @@ public final class DonePropagation {
   }
 
   /**
-   * Older news came after the newer: a peer that lets the last count has lost the newer.
+   * Detects a lower done number that arrived after a higher one. A peer that keeps the latest
+   * number loses the higher one.
    *
-   * @param complete the event since which the peer has had every number that it needs
+   * @param complete the event from which the peer had every number that it needs
    */
   private Optional<Diagnosis> olderAfter(int peer, int seq, int complete) {
-    List<Heard> all = heard(peer).toList();
-    Map<Integer, Heard> newer = new HashMap<>();
+    List<ReceivedDone> all = heard(peer).toList();
+    Map<Integer, ReceivedDone> newer = new HashMap<>();
     all.stream()
         .filter(one -> one.number() >= seq)
-        .forEach(one -> newer.put(one.news.told.sender(), one));
-    for (Heard one : all) {
-      Heard before = newer.get(one.news.told.sender());
+        .forEach(one -> newer.put(one.message.args.sender(), one));
+    for (ReceivedDone one : all) {
+      ReceivedDone before = newer.get(one.message.args.sender());
       if (before != null && before.event.id() < one.event.id() && mayHoldBack(one, seq, complete)) {
         String text =
             "%1$s received %3$s's done number %4$d at event %2$d, and then the lower number %5$d at"
@@ -138,7 +142,7 @@ public final class DonePropagation {
             text.formatted(
                 names.get(peer),
                 before.event.id(),
-                names.get(one.news.told.sender()),
+                names.get(one.message.args.sender()),
                 before.number(),
                 one.number(),
                 one.event.id());
@@ -158,7 +162,7 @@ public final class DonePropagation {
    * True if min() wasn't too low already when an older number arrived, and ends as if the peer had
    * kept that number: just above it, or unchanged if it was higher than that.
    */
-  private boolean mayHoldBack(Heard older, int seq, int complete) {
+  private boolean mayHoldBack(ReceivedDone older, int seq, int complete) {
     int before = minBefore(older.event.to(), older.event.id());
     int last = minBefore(older.event.to(), Integer.MAX_VALUE);
     boolean wasRight = older.event.id() < complete || before > seq;
@@ -172,14 +176,14 @@ public final class DonePropagation {
         .reduce(0, (earlier, later) -> later);
   }
 
-  /** Nobody told it, or what was sent did not arrive. */
-  private Diagnosis untold(int peer, int other, int seq) {
-    List<News> all =
+  /** Explains why a peer lacks another's done number: it was never sent, or never arrived. */
+  private Diagnosis notReceived(int peer, int other, int seq) {
+    List<DoneMessage> all =
         TraceIndex.all(events, Send.class)
-            .flatMap(News::of)
+            .flatMap(DoneMessage::of)
             .filter(one -> one.send().from() == other && one.covers(other, seq))
             .toList();
-    List<News> sent = all.stream().filter(one -> one.send().to() == peer).toList();
+    List<DoneMessage> sent = all.stream().filter(one -> one.send().to() == peer).toList();
     if (!sent.isEmpty()) {
       return lost(peer, other, sent);
     }
@@ -190,21 +194,21 @@ public final class DonePropagation {
     String whom = all.isEmpty() ? "any other peer" : names.get(peer);
     String text =
         "%s never reported its done(%d) to %s".formatted(names.get(other), called.seq(), whom);
-    List<News> vain = toldInVain(all);
-    if (vain.isEmpty()) {
+    List<DoneMessage> unanswered = longestUnanswered(all);
+    if (unanswered.isEmpty()) {
       return Diagnosis.of(Cause.DONE_UNSENT, text, other, null, Stream.of(called));
     }
-    Send last = vain.get(vain.size() - 1).send();
+    Send last = unanswered.get(unanswered.size() - 1).send();
     String instead =
         "; meanwhile it sent that number or a higher one to %s %d times and got no reply"
-            .formatted(names.get(last.to()), vain.size());
+            .formatted(names.get(last.to()), unanswered.size());
     return Diagnosis.of(
         Cause.DONE_BLOCKED, text + instead, other, last.at(), Stream.of(called, last));
   }
 
-  private Diagnosis lost(int peer, int other, List<News> all) {
-    News last = all.get(all.size() - 1);
-    List<News> sent = all.stream().filter(one -> one.told().equals(last.told())).toList();
+  private Diagnosis lost(int peer, int other, List<DoneMessage> all) {
+    DoneMessage last = all.get(all.size() - 1);
+    List<DoneMessage> sent = all.stream().filter(one -> one.args().equals(last.args())).toList();
     long silent = now - last.send().t();
     boolean once = sent.size() == 1;
     String text =
@@ -212,7 +216,7 @@ public final class DonePropagation {
             .formatted(
                 names.get(peer),
                 names.get(other),
-                last.told().seq(),
+                last.args().seq(),
                 names.get(other),
                 once ? "only once, at" : sent.size() + " times, most recently at",
                 last.send().id(),
@@ -225,11 +229,14 @@ public final class DonePropagation {
         Stream.of(last.send()));
   }
 
-  /** A lesson calls done at each peer before it waits, so only a store's server can forget to. */
+  /**
+   * Explains a missing done call. Only a store's server can omit it, because a Paxos test calls
+   * done at each peer before it waits.
+   */
   private Diagnosis uncalled(int server, int seq) {
     Optional<Call> last = dones(server).max(Comparator.comparingInt(Call::seq));
     if (last.isEmpty() && !isAsked(server)) {
-      // The code for done may be there, but only clients make it run; or there is none.
+      // This server may call done only on a client's request, so prefer one that got requests.
       OptionalInt asked =
           IntStream.range(0, names.size())
               .filter(other -> isAsked(other) && dones(other).findAny().isEmpty())
@@ -261,8 +268,8 @@ public final class DonePropagation {
         .anyMatch(send -> Messages.isOfStore(send.msg()));
   }
 
-  /** The longest series of news for one peer that never answered. */
-  private List<News> toldInVain(List<News> all) {
+  /** The longest series of done messages to one peer that never replied. */
+  private List<DoneMessage> longestUnanswered(List<DoneMessage> all) {
     return all.stream()
         .collect(Collectors.groupingBy(one -> one.send().to(), TreeMap::new, Collectors.toList()))
         .values()
@@ -273,11 +280,11 @@ public final class DonePropagation {
         .orElse(List.of());
   }
 
-  private boolean isAnswered(News one) {
+  private boolean isAnswered(DoneMessage one) {
     return run.about(one.send(), TraceEvent.DeliverReply.class).findAny().isPresent();
   }
 
-  /** The first done of a peer that covers this instance. */
+  /** A peer's first done call that covers this instance. */
   private Optional<Call> doneCall(int peer, int seq) {
     return dones(peer).filter(call -> call.seq() >= seq).findFirst();
   }
@@ -287,7 +294,7 @@ public final class DonePropagation {
         .filter(call -> call.peer() == peer && call.op().equals("done"));
   }
 
-  /** The line at which the handler of this news replied, or began to wait for its disk. */
+  /** The line at which this message's handler replied, or began to wait for its disk. */
   private @Nullable String handledAt(Deliver arrival) {
     return events.stream()
         .filter(event -> event instanceof TraceEvent.Reply || event instanceof TraceEvent.Disk)

@@ -14,13 +14,13 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * A mistake of a graded submission. Each failed part counts once, under the first mistake that it
- * ran into.
+ * One bug in a graded submission. Each failed test part counts once, under the first bug that it
+ * hit.
  *
- * @param parts the parts that failed by it, at least one, in order; the first one tells it
+ * @param parts the parts that failed because of it, in order; the first one has the report
  */
-public record GradedMistake(List<PartResult> parts) implements PricedMistake {
-  public static List<GradedMistake> in(List<PartResult> parts) {
+public record GradedBug(List<PartResult> parts) implements PricedMistake {
+  public static List<GradedBug> in(List<PartResult> parts) {
     Map<String, List<PartResult>> alike = new LinkedHashMap<>();
     for (PartResult part : parts) {
       Failing failure = part.failure();
@@ -32,10 +32,10 @@ public record GradedMistake(List<PartResult> parts) implements PricedMistake {
     Map<String, String> topics = new LinkedHashMap<>();
     parts.forEach(part -> topics.put(part.lesson(), part.topic()));
     return PricedMistake.toMend(
-        alike.values().stream().map(GradedMistake::new).toList(),
+        alike.values().stream().map(GradedBug::new).toList(),
         PricedMistake.steps(topics),
         (a, b) ->
-            new GradedMistake(
+            new GradedBug(
                 parts.stream().filter(p -> a.parts.contains(p) || b.parts.contains(p)).toList()));
   }
 
@@ -43,7 +43,7 @@ public record GradedMistake(List<PartResult> parts) implements PricedMistake {
     return parts.get(0);
   }
 
-  /** The failure of the first part, which tells the mistake. */
+  /** The first part's failure, which has the bug's report. */
   public Failing failure() {
     return Objects.requireNonNull(first().failure());
   }
