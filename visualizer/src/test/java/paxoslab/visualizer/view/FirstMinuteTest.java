@@ -136,7 +136,7 @@ class FirstMinuteTest {
                 List.of(),
                 run -> {},
                 pane.branches,
-                tasks::add));
+                setup -> {}, tasks::add));
     assertThat(tasks).hasSize(1);
   }
 

@@ -60,13 +60,13 @@ class StartViewTest {
 
   @Test
   void withoutACourseAllLabsAreThereByTheirNames() throws Exception {
-    assertThat(titles()).containsExactly("Paxos", "Raft", "Play by hand");
+    assertThat(titles()).containsExactly("Paxos", "Raft", "Run a live cluster", "Play by hand");
   }
 
   @Test
   void aRaftCourseSeesNoPaxosAndNoPeersToPlayByHand() throws Exception {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"raft\"}");
-    assertThat(titles()).containsExactly("Raft");
+    assertThat(titles()).containsExactly("Raft", "Run a live cluster");
   }
 
   @Test
