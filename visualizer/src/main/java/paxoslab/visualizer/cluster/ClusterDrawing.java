@@ -113,7 +113,8 @@ public final class ClusterDrawing {
     }
     Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
     if (text == null) {
-      List<News.Item> past = News.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
+      List<News.Item> past =
+          News.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
       String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();
       headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
       news(pen, past, rest);

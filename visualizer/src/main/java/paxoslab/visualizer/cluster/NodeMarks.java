@@ -41,7 +41,9 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     }
   }
 
-  /** A faint line joins servers that can talk. A partition makes it dashed, and puts a bar on it. */
+  /**
+   * A faint line joins servers that can talk. A partition makes it dashed, and puts a bar on it.
+   */
   private void links() {
     List<Cut> cuts = Cut.after(now.index(), run);
     for (int a : run.peerLanes()) {
@@ -101,7 +103,8 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     pen.text(run.laneName(lane), name, new Font(0.55 * radius, true), ink, Pen.CENTRE);
     Font font = new Font(0.37 * radius, true);
     double shrink = Math.min(1, 1.7 * radius / Math.max(1, pen.width(state, font)));
-    pen.text(state, at.plus(0, 0.32 * radius), new Font(font.size() * shrink, true), ink, Pen.CENTRE);
+    pen.text(
+        state, at.plus(0, 0.32 * radius), new Font(font.size() * shrink, true), ink, Pen.CENTRE);
   }
 
   /** An arc counts down to the end of a wait. The caption gives the role, or else the wait. */

@@ -132,6 +132,18 @@ final class ArrowWords extends Marks {
         : Stream.empty();
   }
 
+  /**
+   * Between a phone's narrow columns, a ballot's label may stand at a rival, so it names its own.
+   */
+  String sender(Arrow arrow) {
+    boolean ballot =
+        arrow.kind() == Kind.REQUEST
+            && (arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT);
+    return ballot && sketch.isDown() && plan.hasPresent()
+        ? timeline.laneName(arrow.from()) + ": "
+        : "";
+  }
+
   /** Shorter labels for a message whose text has no room, the longest first. */
   List<String> shorter(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);

@@ -196,14 +196,21 @@ public final class Diagram {
    * @param timed true to leave room for the times below them
    */
   public Drawing drawSlide(DrawingOptions frame, int present, ViewFilter look, boolean timed) {
+    return layOutSlide(frame, present, look, timed).drawing();
+  }
+
+  /** The same drawing with the places of its messages. */
+  public DiagramLayout layOutSlide(
+      DrawingOptions frame, int present, ViewFilter look, boolean timed) {
     Sketch sketch = new Sketch(frame, measure);
     // Above lanes that are close together the table's heads need room of their own.
     boolean crowded = timeline.laneNames().size() >= CROWDED;
     double above = timeline.cuts().isEmpty() && !crowded ? 12 : Sizes.STRIP - 16;
     Box lanes =
         aboveObject(sketch, lanes(sketch, above - strip(), -LEGEND - (timed ? 0 : Sizes.RULER)));
-    drawRun(plan(sketch, lanes, present, look));
-    return sketch.finish();
+    Plan plan = plan(sketch, lanes, present, look);
+    drawRun(plan);
+    return new DiagramLayout(sketch.finish(), plan);
   }
 
   /**

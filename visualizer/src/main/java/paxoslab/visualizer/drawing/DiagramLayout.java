@@ -97,7 +97,8 @@ public final class DiagramLayout {
     return view;
   }
 
-  List<Route> routes() {
+  /** The messages, as far as they are drawn. */
+  public List<Route> routes() {
     return routes;
   }
 

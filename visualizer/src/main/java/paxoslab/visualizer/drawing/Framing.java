@@ -42,6 +42,9 @@ final class Framing {
   /** The same where a step of a proof would be out of sight. */
   private static final double PROOF = 0.35;
 
+  /** In pixels: the least distance of two steps on an upright page. */
+  private static final double PHONE_STEP = 16;
+
   private final Timeline timeline;
   private final LabelSpacing room;
 
@@ -85,6 +88,11 @@ final class Framing {
     Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && few != null) {
       Viewport whole = view.whole();
+      if (frame.width() < frame.height() && whole.columnWidth() < PHONE_STEP * frame.scale()) {
+        // A phone follows the present event, because the whole lecture would be too dense.
+        double zoom = PHONE_STEP * frame.scale() / view.readable();
+        return Viewport.of(axis, lanes, frame.scale(), 0, zoom).endingAt(present);
+      }
       return lectures.get(List.of(whole, few), () -> withoutIdleClients(room.in(whole, few), few));
     }
     BitSet placed = few == null ? shown(present, look) : few;

@@ -18,7 +18,8 @@ import paxoslab.visualizer.playback.Arrow.Outcome;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 
-record Route(Arrow arrow, List<Point> points) {
+/** The line of a message on a diagram. */
+public record Route(Arrow arrow, List<Point> points) {
 
   private static final double LOST_AT = 0.55;
   private static final double SHORTEST = 44;
@@ -312,7 +313,7 @@ record Route(Arrow arrow, List<Point> points) {
   }
 
   /** The place {@code share} (0 to 1) of the way along. */
-  Point along(double share) {
+  public Point along(double share) {
     double place = share * (points.size() - 1);
     int piece = Math.min((int) place, points.size() - 2);
     return points.get(piece).toward(points.get(piece + 1), place - piece);
@@ -342,7 +343,7 @@ record Route(Arrow arrow, List<Point> points) {
   }
 
   /** The beginning of the way, up to {@code share} (0 to 1) of it. */
-  List<Point> until(double share) {
+  public List<Point> until(double share) {
     int passed = (int) Math.max(0, Math.ceil(share * (points.size() - 1)));
     return Stream.concat(points.stream().limit(passed), Stream.of(along(share))).toList();
   }

@@ -44,7 +44,14 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
 
     /** The note for a run in which the marks are these events. */
     Note marking(List<Integer> events) {
-      return new Note(said.text(), said.ask(), said.choices(), said.right(), said.answer(), events);
+      return new Note(
+          said.text(),
+          said.ask(),
+          said.choices(),
+          said.right(),
+          said.answer(),
+          events,
+          said.view());
     }
   }
 

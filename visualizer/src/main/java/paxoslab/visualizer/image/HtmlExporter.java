@@ -18,6 +18,7 @@ import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -27,7 +28,6 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -36,6 +36,7 @@ import paxoslab.visualizer.playback.file.SavedPage;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.Code;
 
 /**
@@ -58,7 +59,7 @@ final class HtmlExporter {
   private static final double LECTURE = 1320;
 
   private static final double NARROW = 358;
-  private static final double TALL = 560;
+  private static final double TALL = 620;
 
   /** So many lanes have room in the usual picture. More get a larger one, with smaller letters. */
   private static final double LANES = 6;
@@ -169,7 +170,10 @@ final class HtmlExporter {
     page.put("stops", IntStream.range(0, indexes.size()).filter(isStop).toArray());
     page.put("asks", asks);
     page.put("first", Math.max(0, ids.indexOf(first())));
-    String title = timeline.title() + ", seed " + timeline.trace().header().seed();
+    Header header = timeline.trace().header();
+    // The id and the seed let a student repeat a test, and mean nothing to a class.
+    boolean titled = lecture && !header.title().isBlank();
+    String title = titled ? header.title() : timeline.title() + ", seed " + header.seed();
     var part = shown.leftOut().map(Wording::asHeadline).map(SvgPainter::escaped);
     Map<String, String> texts =
         Map.ofEntries(
@@ -198,9 +202,15 @@ final class HtmlExporter {
 
   /** The phase of the message that arrives at an event, or nothing. */
   private String tick(int index) {
-    Phase phase =
-        timeline.event(index) instanceof TraceEvent.Deliver ? timeline.phase(index) : null;
-    return phase == null ? "" : phase.name().toLowerCase(Locale.ROOT);
+    if (!(timeline.event(index) instanceof TraceEvent.Deliver)) {
+      return "";
+    }
+    return timeline
+        .arrows()
+        .leaving(timeline.sent(index))
+        .findFirst()
+        .map(arrow -> Protocol.of(timeline).phase(arrow).name().toLowerCase(Locale.ROOT))
+        .orElse("");
   }
 
   /** By step: the numbers of what proves the finding that the run is about. */

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback;
 
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -52,6 +53,16 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
     Stream<Integer> refused = run.arrows().leaving(replied).filter(Arrow::rejected).map(Arrow::end);
     return Stream.concat(marks(note, run).stream(), refused)
         .reduce(run.lastOfStep(index), Math::max);
+  }
+
+  /** The view of the slide at an event. The first note's holds before that note as well. */
+  public Notes.View view(int index) {
+    Notes.View view = Notes.View.DIAGRAM;
+    int until = noted.isEmpty() ? index : Math.max(index, noted.firstKey());
+    for (Note note : noted.headMap(until, true).values()) {
+      view = Objects.requireNonNullElse(note.view(), view);
+    }
+    return view;
   }
 
   /** True if a rule breaks where a note stands. */

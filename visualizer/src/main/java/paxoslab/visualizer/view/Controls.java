@@ -10,6 +10,7 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.start.StartView;
+import paxoslab.visualizer.view.widgets.KeyEvents;
 
 /** Does what keys, buttons and clicks in the picture ask for. */
 record Controls(LabPane window, RunFiles files) {
@@ -27,12 +28,19 @@ record Controls(LabPane window, RunFiles files) {
     boolean remote = REMOTE.contains(key.getCode());
     // A box that has the keyboard takes Enter itself.
     boolean presses = key.getCode() == KeyCode.ENTER && key.getTarget() instanceof HBox;
-    if (presses || (!remote && key.getTarget() instanceof TextInputControl)) {
+    boolean inTree =
+        window.focusRing.isOn()
+            && key.getTarget() instanceof KeyEvents.Taker list
+            && list.takes(key);
+    if (presses || inTree || (!remote && key.getTarget() instanceof TextInputControl)) {
       return;
     }
     if (window.screen() instanceof StartView start && start.press(key, window.canLeaveStart())) {
       key.consume();
-    } else if (blanks(key) || window.cluster.press(key) || window.branches.press(key) || Keys.press(key, window)) {
+    } else if (blanks(key)
+        || window.cluster.press(key)
+        || window.branches.press(key)
+        || Keys.press(key, window)) {
       key.consume();
     }
   }
@@ -75,8 +83,16 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Walks through the lecture, or event by event where there is none. */
   void walk(boolean forwards) {
-    if (!window.branches.walk(forwards)) {
-      window.lecture.walk(forwards);
+    SlideView slide = window.screens.slide;
+    // As in slide shows, a key during an animation only ends it.
+    if (window.branches.walk(forwards) || (forwards && slide.finish())) {
+      return;
+    }
+    RunScreen run = window.run();
+    int before = slide.shown();
+    window.lecture.walk(forwards);
+    if (forwards && window.run() == run) {
+      slide.playFrom(before);
     }
   }
 
@@ -109,7 +125,9 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Goes on with a run that is played by hand, or shows how to start one. */
   void playByHand() {
-    if (!window.cluster.continueOpenRun() && !window.branches.resume(window.starts()) && !window.starts()) {
+    if (!window.cluster.continueOpenRun()
+        && !window.branches.resume(window.starts())
+        && !window.starts()) {
       window.toggleStart();
     }
   }

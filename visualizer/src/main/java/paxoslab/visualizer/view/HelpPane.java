@@ -35,6 +35,9 @@ final class HelpPane extends StackPane {
       Look closer
       K                 the cluster view at the same moment, and back
       D                 the debugger: lines, variables, tasks, output
+      Tab  Enter        the next control; press it, or a row of the debugger
+      ↑ ↓  → ←          in the debugger, after Tab: a row; open or close it
+      E  A  R           more events; the servers' messages; the violated rule
       F  click          dim all but an event's causes and effects
       I  B  U           follow the event's instance, ballot or value
       O                 from a client's operation to its instance, or back
@@ -46,7 +49,7 @@ final class HelpPane extends StackPane {
       In class
       F5  P  F11        present; present or stop; full screen
       .  B              blank the screen while presenting
-      PageUp PageDown   the previous or next stop, answer or run
+      PageUp PageDown   back or on to a stop, an answer or a run
       Q                 quiz: what happens next?
       M  N  Shift+N     write a note; go to the next or previous one
 

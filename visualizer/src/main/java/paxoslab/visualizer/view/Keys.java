@@ -87,7 +87,10 @@ final class Keys {
       case I -> () -> screens.spotlight.follow(By.INSTANCE);
       case B -> () -> screens.spotlight.follow(By.BALLOT);
       case U -> () -> screens.spotlight.follow(By.VALUE);
-      case D -> screens::toggleCode;
+      case D -> () -> screens.atDesk(DeskView::toggleCode);
+      case E -> () -> screens.atDesk(DeskView::toggleMoreEvents);
+      case R -> () -> screens.atDesk(DeskView::tellRule);
+      case A -> () -> screens.atDesk(desk -> desk.lanes.toggleHiddenMessages());
       case K -> window.cluster::showOpenRun;
       case O -> controls::jump;
       case M -> window.notes::write;

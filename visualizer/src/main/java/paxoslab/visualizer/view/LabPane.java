@@ -32,6 +32,7 @@ import paxoslab.visualizer.view.widgets.Background;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Copying;
+import paxoslab.visualizer.view.widgets.FocusRing;
 import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -56,6 +57,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   final Screens screens;
   final ClusterScreen cluster;
   final PlayerBar bar;
+  final FocusRing focusRing;
   final NewsBar news = new NewsBar(this::reload, this::toggleStart);
 
   /** The course's setting for a run. */
@@ -103,6 +105,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     setCenter(new StackPane(screens, notice));
     placeNotice();
     setBottom(new VBox(notes, bar));
+    focusRing = FocusRing.over(this);
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
     screens.desk.lanes.setOnMouseClicked(
         e -> {
@@ -311,6 +314,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public void focus() {
+    focusRing.off();
     screens.requestFocus();
   }
 

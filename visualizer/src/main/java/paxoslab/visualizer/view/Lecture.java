@@ -3,7 +3,6 @@ package paxoslab.visualizer.view;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -104,16 +103,11 @@ final class Lecture {
 
   /** Goes to the next event with a note, or to the one before. */
   void nextNote(boolean forwards) {
-    goToNext(stops.noted(), forwards);
-  }
-
-  /** False if there is no further one of these. */
-  private boolean goToNext(NavigableMap<Integer, Note> places, boolean forwards) {
-    Integer next = forwards ? places.higherKey(player.index()) : places.lowerKey(player.index());
+    Integer next =
+        forwards ? stops.noted().higherKey(player.index()) : stops.noted().lowerKey(player.index());
     if (next != null) {
       player.goTo(next);
     }
-    return next != null;
   }
 
   // ---- stops ----
@@ -133,15 +127,38 @@ final class Lecture {
     return note != null && !note.ask().isEmpty() && !answered.contains(player.index());
   }
 
-  /** Goes to the pending answer, else to the adjacent stop (without stops, event), else run. */
+  /** Shows or hides an answer, else goes to the adjacent stop (without stops, event), else run. */
   void walk(boolean forwards) {
     if (forwards && waits()) {
       answer();
+    } else if (!forwards && isRevealed()) {
+      answered.remove(player.index());
+      player.goTo(player.index());
     } else if (isEmpty() && (forwards ? !player.run().playhead().atEnd() : player.index() > 0)) {
       player.step(forwards ? 1 : -1);
-    } else if (!goToNext(stops.notes(), forwards)) {
-      turnTo(forwards ? next() : previous(), forwards);
+    } else {
+      toAdjacentStop(forwards);
     }
+  }
+
+  private boolean isRevealed() {
+    Note note = here();
+    return note != null && !note.ask().isEmpty() && !waits();
+  }
+
+  /** Walking forwards meets a stop's question first, and walking backwards its answer. */
+  private void toAdjacentStop(boolean forwards) {
+    Integer stop =
+        forwards ? stops.notes().higherKey(player.index()) : stops.notes().lowerKey(player.index());
+    if (stop == null) {
+      turnTo(forwards ? next() : previous(), forwards);
+      return;
+    } else if (forwards) {
+      answered.remove(stop);
+    } else {
+      answered.add(stop);
+    }
+    player.goTo(stop);
   }
 
   private void turnTo(Optional<Path> run, boolean forwards) {

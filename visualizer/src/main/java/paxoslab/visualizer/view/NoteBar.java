@@ -74,7 +74,13 @@ final class NoteBar extends HBox {
     Note kept = question.equals(before.ask()) ? before : new Note("");
     String text = field.getText().strip();
     return new Note(
-        text, question, kept.choices(), kept.right(), answer.getText().strip(), kept.marks());
+        text,
+        question,
+        kept.choices(),
+        kept.right(),
+        answer.getText().strip(),
+        kept.marks(),
+        before.view());
   }
 
   private void leave() {

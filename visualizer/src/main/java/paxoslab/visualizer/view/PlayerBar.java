@@ -36,7 +36,7 @@ final class PlayerBar extends HBox {
     speed.getItems().addAll(SPEEDS);
     speed.setValue("1×");
     speed.setAccessibleText("Speed");
-    speed.setFocusTraversable(false);
+
     speed.setMinWidth(USE_PREF_SIZE);
     speed.setOnAction(e -> player.speed(Double.parseDouble(speed.getValue().replace("×", ""))));
     Button first = button(Icon.FIRST, "", "First event (Home)", () -> player.goTo(0));

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
@@ -181,9 +182,10 @@ final class Screens extends StackPane {
 
   // ---- how ----
 
-  void toggleCode() {
+  /** Uses a control of the desk, if that is shown. */
+  void atDesk(Consumer<DeskView> action) {
     if (shown() == desk) {
-      desk.toggleCode();
+      action.accept(desk);
     }
   }
 

@@ -29,7 +29,7 @@ sealed interface Anchor {
    *
    * @param leads false where a leader line would be mistaken for a message
    */
-  record Area(Box bounds, double scale, boolean leads) {
+  record Area(Box bounds, double scale, boolean leads, boolean isDown) {
     double px(double length) {
       return length * scale;
     }

@@ -293,6 +293,9 @@ final class LabelSearch {
     }
     List<Line> own = form.label().anchor().lines();
     Point edge = box.nearest(meant);
+    if (area.isDown() && Math.abs(edge.x() - meant.x()) < area.px(Anchor.MARGIN)) {
+      return false; // The lane would hide the line, and the label would name another step on it.
+    }
     // The line leaves room for a symbol, and crosses no lane and no other label.
     Point from = meant.toward(edge, own.isEmpty() ? area.px(6) / meant.distance(edge) : 0);
     Stream<Line> lanes = lines.stream().filter(line -> line.isLevel() && !own.contains(line));

@@ -63,7 +63,8 @@ public final class Labels {
    */
   public Labels(Sketch sketch, Box bounds, boolean leads) {
     this.sketch = sketch;
-    this.area = new Anchor.Area(sketch.place(bounds), sketch.frame().scale(), leads);
+    this.area =
+        new Anchor.Area(sketch.place(bounds), sketch.frame().scale(), leads, sketch.isDown());
   }
 
   public boolean leads() {

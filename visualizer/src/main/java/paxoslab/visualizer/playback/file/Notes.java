@@ -1,6 +1,7 @@
 package paxoslab.visualizer.playback.file;
 
 import com.google.gson.JsonObject;
+import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
@@ -37,7 +39,7 @@ public final class Notes {
 
   /** Those of a note. */
   private static final Set<String> FIELDS =
-      Set.of("event", "text", "ask", "choices", "right", "answer", "marks");
+      Set.of("event", "text", "ask", "choices", "right", "answer", "marks", "view");
 
   private static final String EVENT = "use the number of an event, as the visualizer shows it";
 
@@ -45,6 +47,18 @@ public final class Notes {
 
   /** Values that a file leaves out. */
   private static final Set<String> EMPTY = Set.of("\"\"", "[]", "0");
+
+  /** A way to draw a slide. */
+  public enum View {
+    @SerializedName("diagram")
+    DIAGRAM,
+    @SerializedName("cluster")
+    CLUSTER;
+
+    private static Optional<View> named(String name) {
+      return Stream.of(values()).filter(view -> view.name().equalsIgnoreCase(name)).findFirst();
+    }
+  }
 
   /**
    * The words for an event of a lecture.
@@ -56,6 +70,7 @@ public final class Notes {
    * @param answer what to say when somebody has guessed, or empty
    * @param marks the ids of the events that the answer points to; a class then sees only what led
    *     to them and to this event
+   * @param view what the slides show from this note on; null keeps the view of the note before
    */
   public record Note(
       String text,
@@ -63,7 +78,8 @@ public final class Notes {
       List<String> choices,
       int right,
       String answer,
-      List<Integer> marks) {
+      List<Integer> marks,
+      @Nullable View view) {
     public Note {
       choices = List.copyOf(choices);
       marks = List.copyOf(marks);
@@ -73,6 +89,16 @@ public final class Notes {
       this(text, ask, choices, right, answer, List.of());
     }
 
+    public Note(
+        String text,
+        String ask,
+        List<String> choices,
+        int right,
+        String answer,
+        List<Integer> marks) {
+      this(text, ask, choices, right, answer, marks, null);
+    }
+
     /**
      * This note with another one on the same event: both texts, and a question with its answer,
      * which is the other one's if both ask.
@@ -80,7 +106,14 @@ public final class Notes {
     public Note and(Note other) {
       Note told = other.ask.isEmpty() && !equals(new Note(text)) ? this : other;
       String both = (text + " " + other.text).strip();
-      return new Note(both, told.ask, told.choices, told.right, told.answer, told.marks);
+      return new Note(
+          both,
+          told.ask,
+          told.choices,
+          told.right,
+          told.answer,
+          told.marks,
+          other.view == null ? view : other.view);
     }
 
     /** True if it asks nothing, and says what its marks are. */
@@ -98,7 +131,13 @@ public final class Notes {
         note.wrong("right", why.formatted(right));
       }
       return new Note(
-          words(note, "text"), words(note, "ask"), choices, right, words(note, "answer"), marks);
+          words(note, "text"),
+          words(note, "ask"),
+          choices,
+          right,
+          words(note, "answer"),
+          marks,
+          note.value("view", "write cluster or diagram", View::named));
     }
 
     /** As a file has it: without what is empty. */
@@ -106,6 +145,9 @@ public final class Notes {
       JsonObject note = new JsonObject();
       note.add("event", ResultsFile.GSON.toJsonTree(event));
       ResultsFile.GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(note::add);
+      if (view == null) {
+        note.remove("view");
+      }
       Predicate<String> stays = name -> name.equals("event") && event instanceof Integer;
       note.keySet().removeIf(stays.negate().and(name -> EMPTY.contains(note.get(name).toString())));
       return note;

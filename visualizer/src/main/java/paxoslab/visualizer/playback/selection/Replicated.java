@@ -81,18 +81,21 @@ record Replicated(Timeline timeline) {
         .toList();
   }
 
-  /** The two phases of a log of slots up to an event: a class counts their messages. */
+  /** The messages that fill a log of slots up to an event: a class counts them. */
   BitSet phases(int last) {
     Protocol protocol = Protocol.of(timeline);
     Set<Phase> counted = Set.of(Phase.PREPARE, Phase.ACCEPT);
+    ServerLog log = ServerTable.of(timeline).log();
+    Predicate<Arrow> teaches =
+        a ->
+            log.hasSlots()
+                && a.isHeard()
+                && a.kind() == Arrow.Kind.REQUEST
+                && log.update(a.end(), a.to()).action() != ServerLog.Action.NONE;
+    Predicate<Arrow> ended = a -> !a.loopback() && a.end() >= 0 && a.end() <= last;
     return timeline
         .arrows()
-        .events(
-            a ->
-                !a.loopback()
-                    && a.end() >= 0
-                    && a.end() <= last
-                    && counted.contains(protocol.phase(a)));
+        .events(ended.and(teaches.or(a -> counted.contains(protocol.phase(a)))));
   }
 
   /** The refusals that a server hears at some events, with the requests that were refused. */

@@ -21,10 +21,11 @@ import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.HBox;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** Shows rows. One that is cut off shows its full text under the mouse. */
-class RowList extends ListView<Row> {
+class RowList extends ListView<Row> implements KeyEvents.Taker {
   private static final double INDENT = 14;
   private static final double SCROLL_BAR = 12;
 
@@ -45,16 +46,35 @@ class RowList extends ListView<Row> {
     addEventFilter(KeyEvent.KEY_PRESSED, this::activate);
   }
 
+  /** In a tree, Right and Left open and close a row. */
+  @Override
+  public boolean takes(KeyEvent key) {
+    boolean sideways = key.getCode() == KeyCode.RIGHT || key.getCode() == KeyCode.LEFT;
+    return sideways && getItems().stream().anyMatch(row -> row.toggle() != null);
+  }
+
   /** Enter does what a click on a row does, and Shift+Enter what one on its arrow does. */
   private void activate(KeyEvent key) {
     int index = getFocusModel().getFocusedIndex();
     Row row = getFocusModel().getFocusedItem();
-    Runnable action = row == null ? null : key.isShiftDown() ? row.toggle() : row.action();
-    if (key.getCode() == KeyCode.ENTER && action != null) {
+    Runnable action = row == null ? null : action(row, key);
+    if (takes(key)) {
+      key.consume();
+    }
+    if (action != null) {
       key.consume();
       action.run();
       getSelectionModel().clearAndSelect(Math.min(index, getItems().size() - 1));
     }
+  }
+
+  private static @Nullable Runnable action(Row row, KeyEvent key) {
+    return switch (key.getCode()) {
+      case ENTER -> key.isShiftDown() ? row.toggle() : row.action();
+      case RIGHT -> row.is("open") ? null : row.toggle();
+      case LEFT -> row.is("open") ? row.toggle() : null;
+      default -> null;
+    };
   }
 
   /**

@@ -86,8 +86,8 @@ public final class LanesView extends CanvasView {
     super(NAME + "; no trace is open");
     setFocusTraversable(true);
     paxos.setId("messages");
-    paxos.setFocusTraversable(false);
-    Styles.tooltip(paxos, "The messages between the servers");
+
+    Styles.tooltip(paxos, "The messages between the servers (A)");
     paxos.setOnAction(e -> unfold());
     Styles.shown(paxos, false);
     getChildren().add(paxos);
@@ -157,6 +157,13 @@ public final class LanesView extends CanvasView {
   /** From now on, draws the marks that a function makes of the layout's own. */
   public void overlay(BiFunction<DiagramLayout, DrawingOptions, List<Mark>> marks) {
     overlay = marks;
+  }
+
+  /** Shows or hides the messages between the servers, in a run that hides them at first. */
+  public void toggleHiddenMessages() {
+    if (paxos.isVisible()) {
+      paxos.fire();
+    }
   }
 
   /** Draws all that the run's Paxos did, if somebody wants to see that. */

@@ -8,6 +8,11 @@ import javafx.scene.input.KeyEvent;
 public final class KeyEvents {
   private KeyEvents() {}
 
+  /** A control that has its own use for some of the window's keys. */
+  public interface Taker {
+    boolean takes(KeyEvent key);
+  }
+
   /** Gives a key a meaning of its own while a node has the keyboard. */
   public static void on(Node node, KeyCode code, Runnable action) {
     node.addEventFilter(

@@ -1,0 +1,74 @@
+package paxoslab.visualizer.view.widgets;
+
+import javafx.application.Platform;
+import javafx.geometry.Bounds;
+import javafx.scene.Node;
+import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.layout.Pane;
+import javafx.scene.layout.Region;
+
+/**
+ * A frame around whichever control has the keyboard, from a press of Tab until the next click. One
+ * frame above all controls needs no rule in the style sheet for each kind and state.
+ */
+public final class FocusRing extends Region {
+  private final Runnable follow = this::follow;
+  private boolean on;
+
+  /** Adds a ring to the pane that holds all controls. */
+  public static FocusRing over(Pane window) {
+    FocusRing ring = new FocusRing();
+    window.getChildren().add(ring);
+    window.addEventFilter(
+        KeyEvent.KEY_PRESSED,
+        key -> {
+          if (key.getCode() == KeyCode.TAB) {
+            ring.on = true;
+            // A control without a style for its focus would cause no new frame.
+            Platform.requestNextPulse();
+          }
+        });
+    window.addEventFilter(MouseEvent.MOUSE_PRESSED, mouse -> ring.off());
+    return ring;
+  }
+
+  private FocusRing() {
+    getStyleClass().add("focus-ring");
+    setManaged(false);
+    setMouseTransparent(true);
+    setVisible(false);
+    setViewOrder(-1);
+    sceneProperty()
+        .addListener(
+            (o, was, is) -> {
+              if (was != null) {
+                was.removePostLayoutPulseListener(follow);
+              }
+              if (is != null) {
+                is.addPostLayoutPulseListener(follow);
+              }
+            });
+  }
+
+  /** True while the user moves between controls by keyboard. */
+  public boolean isOn() {
+    return on;
+  }
+
+  public void off() {
+    on = false;
+    setVisible(false);
+  }
+
+  /** Moves to the control that has the keyboard. */
+  public void follow() {
+    Node owner = on ? getScene().getFocusOwner() : null;
+    setVisible(owner != null);
+    if (owner != null) {
+      Bounds bounds = getParent().sceneToLocal(owner.localToScene(owner.getLayoutBounds()));
+      resizeRelocate(bounds.getMinX(), bounds.getMinY(), bounds.getWidth(), bounds.getHeight());
+    }
+  }
+}
