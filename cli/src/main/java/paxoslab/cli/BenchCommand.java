@@ -48,6 +48,7 @@ import picocli.CommandLine.Option;
       "  ./lab bench --only run       real processes, and etcd if it is installed",
       "  ./lab bench --only debugger  recording a node's variables, and stepping",
       "  ./lab bench --only window    the visualizer on a run of 200,000 events",
+      "  ./lab bench --only cluster   a frame and a command of the cluster view",
       "",
       "Wall times depend on what else the machine is doing; compare CPU seconds."
     })

@@ -135,7 +135,12 @@ public final class LiveRun {
     if (without != null) {
       watcher.switchOff(without);
     }
-    peers.play(seed, choices, watcher, null, world -> script.play(choices, new PeerDriver(world, watcher)));
+    peers.play(
+        seed,
+        choices,
+        watcher,
+        null,
+        world -> script.play(choices, new PeerDriver(world, watcher)));
     return watcher.trace(choices);
   }
 

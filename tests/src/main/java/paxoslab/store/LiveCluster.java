@@ -53,7 +53,8 @@ public record LiveCluster(Assignment assignment, int servers) {
     } else if (!sizes.contains(servers)) {
       String allowed = sizes.stream().map(String::valueOf).collect(Collectors.joining(", "));
       throw new SolutionException(
-          "lab %s can't run with %d servers; use %s".formatted(assignment.name(), servers, allowed));
+          "lab %s can't run with %d servers; use %s"
+              .formatted(assignment.name(), servers, allowed));
     }
     return new LiveCluster(assignment, servers);
   }

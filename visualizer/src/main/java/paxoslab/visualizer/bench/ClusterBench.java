@@ -66,7 +66,8 @@ public final class ClusterBench implements Workload {
 
   /** Requests, and now and then a crash and a restart of each server in turn. */
   private static LiveSession lecture(Path root) {
-    LiveSession start = LiveSession.start(new LiveSession.Setup("raft", SERVERS, "reference", null), root);
+    LiveSession start =
+        LiveSession.start(new LiveSession.Setup("raft", SERVERS, "reference", null), root);
     Map<String, Long> choices = new HashMap<>();
     for (int i = 1; i * BETWEEN_COMMANDS < WHOLE_CLASS; i++) {
       int server = i / 6 % SERVERS;
@@ -76,7 +77,8 @@ public final class ClusterBench implements Workload {
             case 5 -> LiveStep.restart(server);
             default -> LiveStep.request(SERVERS + i % 2, "write w" + i);
           };
-      Choice choice = LiveScript.of(choices, start.cluster().nodes()).next(step, i * BETWEEN_COMMANDS);
+      Choice choice =
+          LiveScript.of(choices, start.cluster().nodes()).next(step, i * BETWEEN_COMMANDS);
       choices.put(choice.key(), choice.value());
     }
     return new LiveSession(start.cluster(), start.solution(), choices);

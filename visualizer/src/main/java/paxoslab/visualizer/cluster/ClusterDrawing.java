@@ -113,7 +113,8 @@ public final class ClusterDrawing {
     }
     Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
     if (text == null) {
-      List<News.Item> past = News.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
+      List<News.Item> past =
+          News.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
       String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();
       headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
       news(pen, past, rest);
@@ -126,9 +127,12 @@ public final class ClusterDrawing {
   private void cluster(Pen pen, double scale, Box area, Overlay overlay) {
     Ring ring = new Ring(run, area);
     int blamed = violation == null ? -1 : violation.peer();
-    new NodeMarks(run, now, nodes, ring, pen).draw(overlay.server(), blamed);
+    NodeMarks servers = new NodeMarks(run, now, nodes, ring, pen);
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
-    messages.draw(overlay.message());
+    servers.drawLinks();
+    messages.drawArrows(overlay.message());
+    servers.drawNodes(overlay.server(), blamed);
+    messages.drawLabels(overlay.message());
     drawn = new Drawn(scale, ring, messages);
   }
 

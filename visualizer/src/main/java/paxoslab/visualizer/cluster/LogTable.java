@@ -68,7 +68,8 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
     pen.text(terms.position(), left.plus(-4, 0), Pen.SMALL, ink, Pen.RIGHT);
     for (int column = 0; column < columns; column++) {
       String position = String.valueOf(first + column + terms.first());
-      pen.text(position, left.plus((column + 0.5) * firstCell.width(), 0), Pen.SMALL, ink, Pen.CENTRE);
+      pen.text(
+          position, left.plus((column + 0.5) * firstCell.width(), 0), Pen.SMALL, ink, Pen.CENTRE);
     }
   }
 
@@ -87,7 +88,8 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
     for (int column = 0; column < columns; column++) {
       double x = firstCell.x() + column * firstCell.width();
       Box box = new Box(x, firstCell.y(), firstCell.width(), firstCell.height()).grown(-2);
-      NodeState.Cell cell = first + column < node.log().size() ? node.log().get(first + column) : null;
+      NodeState.Cell cell =
+          first + column < node.log().size() ? node.log().get(first + column) : null;
       if (cell == null || (cell.text().isEmpty() && cell.number() < 0 && !cell.sure())) {
         pen.fill(box, 4, theme.panel());
       } else {
@@ -120,7 +122,8 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
   private void legend(Point left) {
     int ink = pen.theme.muted();
     pen.outline(Box.around(left.plus(8, 0), 16, 14), 3, 2, ink);
-    Point next = left.plus(36 + pen.text(terms.held(), left.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
+    Point next =
+        left.plus(36 + pen.text(terms.held(), left.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
     pen.fill(Box.around(next.plus(8, 0), 16, 14), 3, ink);
     next = next.plus(36 + pen.text(terms.sure(), next.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
     if (!terms.number().isEmpty()) {

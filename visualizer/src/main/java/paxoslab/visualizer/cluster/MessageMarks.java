@@ -2,8 +2,10 @@ package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.Palette;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -51,21 +53,36 @@ final class MessageMarks {
   }
 
   /**
-   * Draws all arrows, and the labels over them.
+   * Places the messages, and draws their arrows.
    *
    * @param selected the index of the event that sent the selected message, or -1
    */
-  void draw(int selected) {
+  void drawArrows(int selected) {
     List<Flight> flights = Motion.of(run).flights(now);
     flights.removeIf(it -> !ring.has(it.arrow().from()) || !ring.has(it.arrow().to()));
-    flights.sort(Comparator.comparing(Flight::routine));
+    // One label of each broadcast gets a place before its other copies compete for one.
+    Set<List<Object>> broadcasts = new HashSet<>();
+    Set<Flight> copies = new HashSet<>();
     for (Flight flight : flights) {
-      placed.add(place(flight, flight.arrow().start() == selected));
+      String text = Protocol.of(run).label(flight.arrow()).text();
+      if (!broadcasts.add(List.of(flight.arrow().from(), text))) {
+        copies.add(flight);
+      }
+    }
+    flights.sort(Comparator.comparing(Flight::routine).thenComparing(copies::contains));
+    for (Flight flight : flights) {
+      boolean isSelected = flight.arrow().start() == selected;
+      boolean needsLabel = isSelected || !(flight.routine() || copies.contains(flight));
+      placed.add(place(flight, isSelected, needsLabel));
     }
     // Backwards, so that a heartbeat's arrow doesn't cover an important one on the same link.
     for (int i = placed.size() - 1; i >= 0; i--) {
       arrow(placed.get(i));
     }
+  }
+
+  /** Draws the labels and crosses, which lie over the nodes, as the arrows lie under them. */
+  void drawLabels(int selected) {
     for (Placed message : placed) {
       if (message.label() != null) {
         label(message.flight(), message.label(), message.flight().arrow().start() == selected);
@@ -104,7 +121,7 @@ final class MessageMarks {
     return flight.routine() ? Pen.SMALL : Pen.LABEL;
   }
 
-  private Placed place(Flight flight, boolean selected) {
+  private Placed place(Flight flight, boolean selected, boolean needsLabel) {
     Arrow arrow = flight.arrow();
     Point sender = ring.place(arrow.from());
     Point receiver = ring.place(arrow.to());
@@ -113,7 +130,7 @@ final class MessageMarks {
     double length =
         sender.distance(receiver) - ring.radius(arrow.from()) - ring.radius(arrow.to()) - 4;
     // The head starts a little ahead, so that a message is visible from the moment it is sent.
-    double start = 0.2 * length;
+    double start = 0.3 * length;
     Point tip = Pen.ahead(from, angle, start + flight.share(now.micros()) * (length - start));
 
     MessageLabel words = Protocol.of(run).label(arrow);
@@ -131,7 +148,7 @@ final class MessageMarks {
       }
     }
     // An overlap is better than an important message without a name.
-    return new Placed(flight, from, tip, flight.routine() && !selected ? null : label);
+    return new Placed(flight, from, tip, needsLabel ? label : null);
   }
 
   /** Until the arrow is longer than the label, the label waits beside the sender. */

@@ -12,16 +12,15 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 
 /** Draws the links, servers and clients of a frame. */
 record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen pen) {
-  private static final double WIDEST_CAPTION = 170;
+  private static final double WIDEST_CAPTION = 160;
 
   /**
-   * Draws them.
+   * Draws the servers and clients.
    *
    * @param selected the server that the user's commands apply to, or -1
    * @param blamed the node that has violated an invariant, or -1
    */
-  void draw(int selected, int blamed) {
-    links();
+  void drawNodes(int selected, int blamed) {
     List<Motion.Wait> waits = Motion.of(run).waits(now);
     for (int lane = 0; lane < nodes.size(); lane++) {
       Point at = ring.place(lane);
@@ -41,8 +40,10 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     }
   }
 
-  /** A faint line joins servers that can talk. A partition makes it dashed, and puts a bar on it. */
-  private void links() {
+  /**
+   * A faint line joins servers that can talk. A partition makes it dashed, and puts a bar on it.
+   */
+  void drawLinks() {
     List<Cut> cuts = Cut.after(now.index(), run);
     for (int a : run.peerLanes()) {
       for (int b : run.peerLanes()) {
@@ -73,9 +74,11 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     boolean busy = !operation.isEmpty();
     pen.fill(Box.around(at, 2 * radius, 1.6 * radius), 6, busy ? theme.text() : theme.now());
     pen.text(run.laneName(lane), at, Pen.LABEL, busy ? theme.ground() : theme.second(), Pen.CENTRE);
-    Point caption = at.plus(-radius, (ring.isInUpperHalf(lane) ? -1 : 1) * (radius + 10));
     String text = busy ? pen.fit(operation, Pen.TEXT, WIDEST_CAPTION) : "client";
-    pen.text(text, caption, busy ? Pen.TEXT : Pen.SMALL, theme.second(), Pen.LEFT);
+    boolean left = at.x() < ring.area.x() + ring.area.width() / 2;
+    Point caption = ring.caption(lane).plus(left ? -radius : radius, 0);
+    pen.text(
+        text, caption, busy ? Pen.TEXT : Pen.SMALL, theme.second(), left ? Pen.LEFT : Pen.RIGHT);
   }
 
   private void server(int lane) {
@@ -101,7 +104,8 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     pen.text(run.laneName(lane), name, new Font(0.55 * radius, true), ink, Pen.CENTRE);
     Font font = new Font(0.37 * radius, true);
     double shrink = Math.min(1, 1.7 * radius / Math.max(1, pen.width(state, font)));
-    pen.text(state, at.plus(0, 0.32 * radius), new Font(font.size() * shrink, true), ink, Pen.CENTRE);
+    pen.text(
+        state, at.plus(0, 0.32 * radius), new Font(font.size() * shrink, true), ink, Pen.CENTRE);
   }
 
   /** An arc counts down to the end of a wait. The caption gives the role, or else the wait. */
@@ -125,10 +129,9 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     }
     Font font = node.leads() ? Pen.LABEL : Pen.TEXT;
     int leaderInk = theme.words(new Palette(run, theme).number(node.number()));
-    double away = (ring.isInUpperHalf(lane) ? -1 : 1) * (ring.radius(lane) + 25);
     pen.text(
         pen.fit(caption, font, WIDEST_CAPTION),
-        ring.place(lane).plus(0, away),
+        ring.caption(lane),
         font,
         node.leads() ? leaderInk : theme.second(),
         Pen.CENTRE);

@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Places the servers on a ring, with gaps between groups, and the clients to its left. */
+/** Places the servers on a ring, or each group on a ring of its own, and the clients outside. */
 final class Ring {
   private static final double CLIENT = 22;
   private static final double CLIENT_COLUMN = 64;
@@ -16,44 +17,51 @@ final class Ring {
   /** The room for a caption above or below a server, and beside the outermost ones. */
   private static final double CAPTION = 34;
 
-  /** The extra distance between two groups, as a share of that between two servers. */
-  private static final double GAP = 0.5;
+  /** The radius of a group's ring, as a share of that of the ring of groups. */
+  private static final double GROUP = 0.6;
 
   final Box area;
   private final Timeline run;
   private final Point[] places;
+  private final double[] captionOffsets;
   private final double radius;
 
   Ring(Timeline run, Box area) {
     this.run = run;
     this.area = area;
     this.places = new Point[run.laneNames().size()];
-    this.radius = Math.max(20, Math.min(45, 57 - 2.4 * run.peerLanes().size()));
+    this.radius = Math.max(20, Math.min(45, 60 - 3.0 * run.peerLanes().size()));
     List<Integer> clients = new ArrayList<>();
     for (int lane = 0; lane < places.length; lane++) {
       if (run.isClient(lane)) {
         clients.add(lane);
       }
     }
-    placeServers(clients.isEmpty() ? 0 : CLIENT_COLUMN);
-    double spread = area.height() - 2 * CLIENT - 2 * CAPTION;
+    placeClients(clients);
+    placeServers(clients.size() > 2 ? CLIENT_COLUMN : 0);
+    captionOffsets = IntStream.range(0, places.length).mapToDouble(this::captionOffset).toArray();
+  }
+
+  /** Two clients fit into the upper corners. More need a column to the left of the ring. */
+  private void placeClients(List<Integer> clients) {
+    Point first = new Point(area.x() + CLIENT, area.y() + CAPTION + CLIENT);
+    Point last =
+        clients.size() > 2
+            ? new Point(first.x(), area.bottom() - CAPTION - CLIENT)
+            : new Point(area.right() - CLIENT - CAPTION, first.y());
     for (int i = 0; i < clients.size(); i++) {
-      double y = area.y() + CAPTION + CLIENT + spread * i / Math.max(1, clients.size() - 1);
-      places[clients.get(i)] = new Point(area.x() + CLIENT, y);
+      places[clients.get(i)] = first.toward(last, (double) i / Math.max(1, clients.size() - 1));
     }
   }
 
   private void placeServers(double indent) {
     List<Integer> servers = run.peerLanes();
-    double[] steps = new double[servers.size() + 1];
-    for (int i = 1; i <= servers.size(); i++) {
-      boolean together = areLinked(servers.get(i - 1), servers.get(i % servers.size()));
-      steps[i] = steps[i - 1] + (together ? 1 : 1 + GAP);
-    }
+    var groups = servers.stream().map(run::group).distinct().toList();
     List<Point> onCircle = new ArrayList<>();
-    for (int i = 0; i < servers.size(); i++) {
-      double turn = 2 * Math.PI * steps[i] / steps[servers.size()];
-      onCircle.add(new Point(Math.sin(turn), -Math.cos(turn)));
+    for (int server : servers) {
+      List<Integer> members = servers.stream().filter(other -> areLinked(server, other)).toList();
+      Point centre = onRing(new Point(0, 0), 1, groups.indexOf(run.group(server)), groups.size());
+      onCircle.add(onRing(centre, GROUP, members.indexOf(server), members.size()));
     }
     double margin = radius + CAPTION;
     DoubleSummaryStatistics xs = onCircle.stream().mapToDouble(Point::x).summaryStatistics();
@@ -65,6 +73,12 @@ final class Ring {
               stretch(unit.x(), xs, area.x() + indent + margin, area.right() - margin),
               stretch(unit.y(), ys, area.y() + margin, area.bottom() - margin));
     }
+  }
+
+  /** Clockwise from the top, but two stand side by side. */
+  private static Point onRing(Point centre, double radius, int place, int count) {
+    double first = count == 2 ? Math.PI : -Math.PI / 2;
+    return Pen.ahead(centre, first + 2 * Math.PI * place / count, count == 1 ? 0 : radius);
   }
 
   private static double stretch(double value, DoubleSummaryStatistics all, double from, double to) {
@@ -91,14 +105,29 @@ final class Ring {
     return run.isClient(lane) ? CLIENT : radius;
   }
 
-  boolean isInUpperHalf(int lane) {
-    return places[lane].y() < area.y() + area.height() / 2;
+  /** The middle of a node's caption: above it, or below if that is the outside of its ring. */
+  Point caption(int lane) {
+    return places[lane].plus(0, captionOffsets[lane]);
   }
 
-  /** True if a box covers the middle of a node, where its name is. */
+  private double captionOffset(int lane) {
+    if (run.isClient(lane)) {
+      return -CLIENT - 10;
+    }
+    double middle =
+        run.peerLanes().stream()
+            .filter(other -> areLinked(lane, other))
+            .mapToDouble(other -> places[other].y())
+            .average()
+            .orElseThrow();
+    return (places[lane].y() <= middle + 1 ? -1 : 1) * (radius + 24);
+  }
+
+  /** True if a box covers the name of a node, or the middle of its caption. */
   boolean hidesNode(Box box) {
     for (int lane = 0; lane < places.length; lane++) {
-      if (box.overlaps(Box.around(places[lane], 1.6 * radius(lane), 1.3 * radius(lane)))) {
+      if (box.overlaps(Box.around(places[lane], 1.6 * radius(lane), 1.3 * radius(lane)))
+          || box.overlaps(Box.around(caption(lane), (run.isClient(lane) ? 4 : 1.6) * radius, 12))) {
         return true;
       }
     }

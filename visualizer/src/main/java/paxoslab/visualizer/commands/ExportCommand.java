@@ -209,7 +209,8 @@ final class ExportCommand implements Callable<Integer> {
   }
 
   private int writeCluster(Timeline run, Code code, SnapshotOptions options, ExportKind kind) {
-    Hints level = hints != null ? hints : PreparedRun.hints(run.trace().header(), ProjectRoot.ofProcess());
+    Hints level =
+        hints != null ? hints : PreparedRun.hints(run.trace().header(), ProjectRoot.ofProcess());
     ViolationText violation = ViolationText.of(run, code, level).orElse(null);
     return write(
         percent -> {

@@ -107,7 +107,8 @@ final class ViewCommand implements Callable<Integer> {
   @Option(
       names = "--peers",
       paramLabel = "N",
-      description = "How many servers to start, 1 to 9; default: 3 for --live, usually 5 for --cluster.")
+      description =
+          "How many servers to start, 1 to 9; default: 3 for --live, usually 5 for --cluster.")
   private @Nullable Integer peers;
 
   @Option(

@@ -22,7 +22,8 @@ import paxoslab.visualizer.playback.Timeline;
 /** Writes the cluster view of a run as an image or an animation; needs no screen. */
 public record ClusterExporter(
     Timeline run, @Nullable ViolationText violation, SnapshotOptions options) {
-  public static final Set<ExportKind> KINDS = Set.of(ExportKind.PNG, ExportKind.SVG, ExportKind.GIF);
+  public static final Set<ExportKind> KINDS =
+      Set.of(ExportKind.PNG, ExportKind.SVG, ExportKind.GIF);
 
   private static final int FRAME_MILLIS = 80;
   private static final int LAST_FRAME_MILLIS = 2_500;
@@ -87,7 +88,8 @@ public record ClusterExporter(
   }
 
   private Drawing draw(Moment moment, TextMeasure measure) {
-    DrawingOptions frame = new DrawingOptions(options.width(), options.height(), options.theme(), 1);
+    DrawingOptions frame =
+        new DrawingOptions(options.width(), options.height(), options.theme(), 1);
     return new ClusterDrawing(run, moment, frame, measure)
         .draw(ClusterDrawing.Overlay.of(violation));
   }

@@ -5,9 +5,10 @@
  * no toolkit is started.
  *
  * <p>Imports {@code course.grading}, {@code diagnose}, {@code rules}, {@code trace}, {@code
- * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
- * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.narration},
- * {@code visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
+ * visualizer.cluster}, {@code visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code
+ * visualizer.drawing.layout}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
  * visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code

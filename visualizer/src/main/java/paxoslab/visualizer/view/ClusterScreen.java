@@ -25,7 +25,9 @@ import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.Background;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 
-/** Connects the cluster view to the window: it starts, saves and resumes runs, and switches views. */
+/**
+ * Connects the cluster view to the window: it starts, saves and resumes runs, and switches views.
+ */
 final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   private final LabPane window;
   private final Settings settings;
@@ -177,9 +179,11 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     try {
       TraceWriter.write(file, session.run(until));
       settings.addRecent(file);
-      Path shown = file.toAbsolutePath().startsWith(root) ? root.relativize(file.toAbsolutePath()) : file;
+      Path shown =
+          file.toAbsolutePath().startsWith(root) ? root.relativize(file.toAbsolutePath()) : file;
       Shell shell = Shell.ofProcess();
-      return "Saved. To continue later: %s view --live %s".formatted(shell.launcher(), shell.path(shown));
+      return "Saved. To continue later: %s view --live %s"
+          .formatted(shell.launcher(), shell.path(shown));
     } catch (IOException e) {
       return "can't save " + file + ": " + FileTrouble.inWords(e);
     }

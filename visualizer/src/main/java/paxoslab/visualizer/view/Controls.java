@@ -32,7 +32,10 @@ record Controls(LabPane window, RunFiles files) {
     }
     if (window.screen() instanceof StartView start && start.press(key, window.canLeaveStart())) {
       key.consume();
-    } else if (blanks(key) || window.cluster.press(key) || window.branches.press(key) || Keys.press(key, window)) {
+    } else if (blanks(key)
+        || window.cluster.press(key)
+        || window.branches.press(key)
+        || Keys.press(key, window)) {
       key.consume();
     }
   }
@@ -109,7 +112,9 @@ record Controls(LabPane window, RunFiles files) {
 
   /** Goes on with a run that is played by hand, or shows how to start one. */
   void playByHand() {
-    if (!window.cluster.continueOpenRun() && !window.branches.resume(window.starts()) && !window.starts()) {
+    if (!window.cluster.continueOpenRun()
+        && !window.branches.resume(window.starts())
+        && !window.starts()) {
       window.toggleStart();
     }
   }

@@ -37,7 +37,8 @@ import paxoslab.visualizer.view.whatif.Branches;
 
 /**
  * The visualizer's window. Named parameters: {@code trace}, {@code at}, {@code present}, {@code
- * solution}, {@code live}, {@code peers}, {@code without}, {@code cluster}, {@code lab}, {@code base}.
+ * solution}, {@code live}, {@code peers}, {@code without}, {@code cluster}, {@code lab}, {@code
+ * base}.
  */
 public final class LabWindow extends Application {
   private static final String LAB = "Paxos Lab";
@@ -105,7 +106,8 @@ public final class LabWindow extends Application {
     boolean live = Boolean.parseBoolean(parameters.get("live"));
     boolean cluster = Boolean.parseBoolean(parameters.get("cluster"));
     String solution = parameters.get("solution");
-    Integer peers = parameters.containsKey("peers") ? Integer.valueOf(parameters.get("peers")) : null;
+    Integer peers =
+        parameters.containsKey("peers") ? Integer.valueOf(parameters.get("peers")) : null;
     pane.cluster.solution = solution;
     if (parameters.containsKey("trace")) {
       int at = Integer.parseInt(parameters.getOrDefault("at", "-1"));

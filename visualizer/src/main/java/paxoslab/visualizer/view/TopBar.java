@@ -44,7 +44,8 @@ final class TopBar extends HBox {
     Button home = Styles.button(Icon.HOME, "", gallery, window::toggleStart);
     Button theme = Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme);
     MenuButton more = more(window, controls, screens);
-    getChildren().addAll(home, title, about, Styles.space(), open, cluster, whatIf, present, theme, more);
+    getChildren()
+        .addAll(home, title, about, Styles.space(), open, cluster, whatIf, present, theme, more);
     getStyleClass().addAll("below", "bar", "top-bar");
     widthProperty().addListener((o, was, is) -> fit(is.doubleValue() >= NARROW, open));
   }

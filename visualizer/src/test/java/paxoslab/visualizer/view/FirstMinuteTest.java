@@ -136,7 +136,8 @@ class FirstMinuteTest {
                 List.of(),
                 run -> {},
                 pane.branches,
-                setup -> {}, tasks::add));
+                setup -> {},
+                tasks::add));
     assertThat(tasks).hasSize(1);
   }
 

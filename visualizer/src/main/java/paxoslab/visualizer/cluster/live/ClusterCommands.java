@@ -148,7 +148,8 @@ public final class ClusterCommands {
     if (isDown()) {
       return take(LiveStep.restart(server));
     }
-    return take(session().cluster().mayRestart(server) ? LiveStep.crash(server) : LiveStep.kill(server));
+    return take(
+        session().cluster().mayRestart(server) ? LiveStep.crash(server) : LiveStep.kill(server));
   }
 
   /** Cuts the selected server off from the other servers, or reconnects it. */

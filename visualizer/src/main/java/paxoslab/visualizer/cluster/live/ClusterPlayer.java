@@ -222,7 +222,8 @@ public final class ClusterPlayer {
   public void turnPage(boolean forwards) {
     whenComputed(
         () -> {
-          Double stop = forwards ? headlines().higher(now.micros()) : headlines().lower(now.micros());
+          Double stop =
+              forwards ? headlines().higher(now.micros()) : headlines().lower(now.micros());
           if (!forwards) {
             playing = false;
             goTo(stop == null ? 0 : stop);

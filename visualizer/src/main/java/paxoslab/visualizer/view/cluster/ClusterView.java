@@ -101,7 +101,8 @@ public final class ClusterView extends BorderPane {
 
   private HBox topBar() {
     Header header = player.run().timeline().trace().header();
-    String code = header.solution() == null ? "" : header.solution().replace("skeleton", "your code");
+    String code =
+        header.solution() == null ? "" : header.solution().replace("skeleton", "your code");
     HBox bar =
         new HBox(
             Styles.button(Icon.HOME, "", "The start screen (G)", window::showStart),
@@ -163,7 +164,8 @@ public final class ClusterView extends BorderPane {
   }
 
   private Drawing draw(DrawingOptions frame) {
-    ClusterDrawing drawing = new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
+    ClusterDrawing drawing =
+        new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
     drawn = drawing;
     if (!player.takesCommands()) {
       return drawing.draw(ClusterDrawing.Overlay.of(player.run().violation()));

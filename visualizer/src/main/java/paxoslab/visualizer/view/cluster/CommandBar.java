@@ -35,7 +35,8 @@ final class CommandBar extends StackPane {
   private final TextField typed = new TextField();
   private final HBox form;
 
-  CommandBar(ClusterPlayer player, ClusterCommands commands, KeyButtons keys, ClusterWindow window) {
+  CommandBar(
+      ClusterPlayer player, ClusterCommands commands, KeyButtons keys, ClusterWindow window) {
     this.player = player;
     this.commands = commands;
     this.keys = keys;
@@ -79,7 +80,9 @@ final class CommandBar extends StackPane {
     typed.setAccessibleText("The request");
     typed.setOnAction(e -> send());
     KeyEvents.on(typed, KeyCode.ESCAPE, () -> showForm(false));
-    Label usage = Styles.label(session().cluster().calls().map(ClientCalls::usage).orElse("any value"), "quiet");
+    Label usage =
+        Styles.label(
+            session().cluster().calls().map(ClientCalls::usage).orElse("any value"), "quiet");
     return new HBox(
         typed,
         keys.button("Send", "Enter", "Send this request", this::send),

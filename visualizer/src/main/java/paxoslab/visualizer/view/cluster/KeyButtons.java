@@ -10,7 +10,8 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 record KeyButtons(Runnable focusRing) {
   Button button(String text, String key, String purpose, Runnable action) {
-    Button button = Styles.button(null, text, purpose + " (" + key + ")", action, "framed", "keyed");
+    Button button =
+        Styles.button(null, text, purpose + " (" + key + ")", action, "framed", "keyed");
     button.setGraphic(Styles.label(key, "quiet", "key"));
     // After a click, Enter must not repeat the command. Whoever came by Tab stays on the button.
     button.setOnMouseClicked(e -> focusRing.run());

@@ -89,8 +89,7 @@ record RunCards(Consumer<Path> open, Executor background) {
       Diagram diagram = RunScreen.of(run).diagram();
       Selection.of(run); // This takes long, so the window's thread is spared it.
       List<Slide> slides = Slide.all(Stops.of(run), run);
-      String words =
-          slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
+      String words = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
       String faulty = run.trace().failure().isPresent() ? "Buggy code. " : "";
       Platform.runLater(
           () -> {

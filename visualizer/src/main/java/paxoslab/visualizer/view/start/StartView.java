@@ -81,7 +81,9 @@ public final class StartView extends BorderPane {
     Map<String, List<Path>> labs = Chapters.in(gallery);
     labs(labs, Chapters.current(labs, recent, mistakes));
     menu.getChildren().add(Styles.label("Try it yourself", "group"));
-    clusters = entry(Icon.CLUSTER.node(), "Run a live cluster", new ClusterPage(cluster, background)::build);
+    clusters =
+        entry(
+            Icon.CLUSTER.node(), "Run a live cluster", new ClusterPage(cluster, background)::build);
     if (Chapters.teachPaxos()) {
       byHand(live);
     }
@@ -150,7 +152,8 @@ public final class StartView extends BorderPane {
     int next = place < 0 ? 0 : place + direction;
     if (next < 0 || next >= all.size()) {
       List<Toggle> pages = entries.getToggles();
-      int other = Math.floorMod(pages.indexOf(entries.getSelectedToggle()) + direction, pages.size());
+      int other =
+          Math.floorMod(pages.indexOf(entries.getSelectedToggle()) + direction, pages.size());
       choose((ToggleButton) pages.get(other));
       all = pageCards();
       next = direction > 0 ? 0 : all.size() - 1;

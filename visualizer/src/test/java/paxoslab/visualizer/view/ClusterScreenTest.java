@@ -1,0 +1,95 @@
+package paxoslab.visualizer.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Stream;
+import javafx.scene.control.Button;
+import javafx.scene.input.KeyCode;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.sample.Samples;
+
+@Tag("slow")
+class ClusterScreenTest {
+  @TempDir Path directory;
+  private LabPane pane;
+
+  private void open(Map<String, String> parameters) throws Exception {
+    Toolkit.inWindow(
+        directory,
+        opened -> {
+          pane = opened;
+          LabWindow.open(pane, parameters);
+        });
+  }
+
+  private void press(KeyCode... keys) throws Exception {
+    Toolkit.onScreen(() -> Stream.of(keys).forEach(key -> Toolkit.press(pane.screen(), key)));
+  }
+
+  @AfterEach
+  void stopTheAnimation() throws Exception {
+    Toolkit.onScreen(pane::back);
+  }
+
+  @Test
+  void oneKeySwitchesAFailedRunBetweenBothViewsAtTheSameEvent() throws Exception {
+    Toolkit.inWindow(
+        directory,
+        opened -> {
+          pane = opened;
+          Toolkit.show(pane, Samples.brokenPromise());
+          pane.player.goTo(5);
+        });
+    press(KeyCode.K);
+    Toolkit.await(pane, pane.cluster::isShown);
+    assertThat(pane.cluster.player().now().index()).isEqualTo(5);
+
+    press(KeyCode.END);
+    assertThat(pane.cluster.player().isAtViolation()).isTrue();
+    press(KeyCode.K);
+    assertThat(pane.watches()).isTrue();
+    assertThat(pane.index()).isEqualTo(pane.cluster.player().now().index());
+  }
+
+  @Test
+  void aLiveRunSurvivesTheDiagramAndIsSavedAndResumed() throws Exception {
+    open(Map.of("cluster", "true", "lab", "A", "peers", "3", "solution", "reference"));
+    Toolkit.await(pane, pane.cluster::isShown);
+    press(KeyCode.SPACE, KeyCode.R, KeyCode.RIGHT, KeyCode.DIGIT2, KeyCode.C, KeyCode.K);
+    Toolkit.await(pane, pane::watches);
+    assertThat(pane.run().playhead().event()).containsInstanceOf(TraceEvent.Kill.class);
+    double micros = pane.cluster.player().now().micros();
+
+    press(KeyCode.K, KeyCode.S);
+    assertThat(pane.cluster.player().now().micros()).isEqualTo(micros);
+    Toolkit.onScreen(
+        () ->
+            assertThat(pane.lookupAll(".cluster .button"))
+                .isNotEmpty()
+                .allMatch(button -> ((Button) button).getAccessibleText().endsWith(")")));
+    Path file = directory.resolve("cluster-A-3-1.jsonl");
+    Toolkit.await(pane, () -> Files.exists(file) && pane.cluster.work.work.isDone());
+
+    open(Map.of("trace", file.toString(), "live", "true"));
+    Toolkit.await(pane, pane.cluster::isShown);
+    assertThat(pane.cluster.player().takesCommands()).isTrue();
+    assertThat(pane.cluster.player().now().micros()).isEqualTo(micros);
+    Toolkit.await(pane, () -> pane.cluster.player().run().end() > micros);
+  }
+
+  @Test
+  void theRemoteChoosesAndOpensALectureOnTheStartScreen() throws Exception {
+    open(Map.of());
+    Toolkit.onScreen(() -> Toolkit.select(pane, "Paxos"));
+    press(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5);
+    assertThat(pane.file).hasFileName("02-adoption.jsonl");
+    assertThat(pane.screens.wantsAll()).isTrue();
+  }
+}
