@@ -127,9 +127,12 @@ public final class ClusterDrawing {
   private void cluster(Pen pen, double scale, Box area, Overlay overlay) {
     Ring ring = new Ring(run, area);
     int blamed = violation == null ? -1 : violation.peer();
-    new NodeMarks(run, now, nodes, ring, pen).draw(overlay.server(), blamed);
+    NodeMarks servers = new NodeMarks(run, now, nodes, ring, pen);
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
-    messages.draw(overlay.message());
+    servers.drawLinks();
+    messages.drawArrows(overlay.message());
+    servers.drawNodes(overlay.server(), blamed);
+    messages.drawLabels(overlay.message());
     drawn = new Drawn(scale, ring, messages);
   }
 
