@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
+import paxoslab.visualizer.playback.Timeline;
 
 /** Which package may import which, and what only some classes may do. */
 @Tag("slow")
@@ -237,6 +238,21 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAPackage("javafx..")
+        .check(main);
+  }
+
+  @Test
+  void diagramsAskTheProtocolAndNotWhichOneItIs() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "paxoslab.visualizer.drawing..",
+            "paxoslab.visualizer.cluster..",
+            "paxoslab.visualizer.playback.selection..")
+        .should()
+        .callMethod(Timeline.class, "isPaxos")
+        .orShould()
+        .callMethod(Timeline.class, "isPaxosAlone")
         .check(main);
   }
 

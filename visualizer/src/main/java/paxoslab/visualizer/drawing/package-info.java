@@ -7,7 +7,8 @@
  * <p>Imports {@code diagnose}, {@code lab}, {@code rules}, {@code trace}, {@code
  * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.playback},
  * {@code visualizer.playback.file}, {@code visualizer.playback.narration}, {@code
- * visualizer.playback.selection}, {@code visualizer.playback.state}, {@code wire}.
+ * visualizer.playback.protocol}, {@code visualizer.playback.selection}, {@code
+ * visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * DrawingOptions frame = DrawingOptions.of(1920, 1080, Theme.DARK);

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.image;
 
 import java.util.List;
+import paxoslab.debug.Place;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Markup;
 import paxoslab.visualizer.playback.Stops;
@@ -10,7 +11,6 @@ import paxoslab.visualizer.playback.narration.FindingCaptions;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.Code;
-import paxoslab.visualizer.playback.source.Code.Line;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.source.Snippet;
 
@@ -56,7 +56,7 @@ final class PageWords {
       add(html, "p", FindingCaptions.rule(broken, timeline.trace()));
     }
     String blamed = broken != null && timeline.indexOf(broken) == index ? broken.line() : null;
-    Line line = Line.of(blamed).or(() -> new EventLines(timeline).at(index)).orElse(null);
+    Place line = Place.of(blamed).or(() -> new EventLines(timeline).at(index)).orElse(null);
     if (line != null && code.text(line).isPresent()) {
       html.append(code(Snippet.of(code, line), "ran"));
       add(html, "small", line.file());

@@ -1,6 +1,8 @@
 package paxoslab.visualizer.view;
 
 import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.Flight;
+import paxoslab.visualizer.cluster.Moment;
 import paxoslab.visualizer.cluster.Motion;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -19,20 +21,39 @@ sealed interface Transition permits DiagramTransition, Transition.OfCluster {
     /** A longer way is played faster, or a class would wait. */
     private static final double LONGEST = 20;
 
+    /**
+     * The moment of a slide: the state right after an event, with the messages of that step
+     * halfway, where their labels and their losses can be seen.
+     */
+    static Moment rest(Timeline run, int index) {
+      Motion motion = Motion.of(run);
+      Moment exact = motion.atEvent(index);
+      double micros = exact.micros();
+      for (Flight flight : motion.flights(exact)) {
+        if (flight.start() == exact.micros()) {
+          micros = Math.max(micros, flight.start() + flight.crossing() / 2);
+        }
+      }
+      return new Moment(micros, exact.index());
+    }
+
     @Override
     public double seconds() {
       return Math.min(LONGEST, length());
     }
 
     private double length() {
-      return Motion.of(run).secondsAt(to) - Motion.of(run).secondsAt(from);
+      return Motion.of(run).secondsAt(rest(run, to)) - Motion.of(run).secondsAt(rest(run, from));
     }
 
     @Override
     public Drawing draw(DrawingOptions frame, double second) {
       Motion motion = Motion.of(run);
-      double now = motion.secondsAt(from) + length() * second / seconds();
-      return new ClusterDrawing(run, motion.atSecond(now), frame, CanvasPainter.measure()).slide();
+      Moment at =
+          motion.atSecond(motion.secondsAt(rest(run, from)) + length() * second / seconds());
+      // Later events of the same time would give an answer away.
+      Moment now = new Moment(at.micros(), Math.max(from, Math.min(at.index(), to)));
+      return new ClusterDrawing(run, now, frame, CanvasPainter.measure()).slide();
     }
   }
 }

@@ -6,7 +6,10 @@ import static paxoslab.visualizer.view.Toolkit.whatIf;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +32,9 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.gallery.GalleryRuns;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.sample.Samples;
 
 /** A lecture is walked with one key, and its questions wait. */
@@ -99,6 +105,61 @@ class LectureTest {
           press(pane, KeyCode.PAGE_UP, "");
           assertThat(event(pane)).isEqualTo(49);
         });
+  }
+
+  @Test
+  void pageUpHidesAnAnswerAgain() throws Exception {
+    inWindow(
+        Toolkit.GALLERY.resolve("01-one-proposer.jsonl"),
+        pane -> {
+          while (!pane.lecture.waits()) {
+            press(pane, KeyCode.PAGE_DOWN, "");
+          }
+          int asked = event(pane);
+          String question = told(pane);
+          press(pane, KeyCode.PAGE_DOWN, "");
+          assertThat(told(pane)).isNotEqualTo(question);
+
+          press(pane, KeyCode.PAGE_UP, "");
+          assertThat(event(pane)).isEqualTo(asked);
+          assertThat(told(pane)).isEqualTo(question);
+        });
+  }
+
+  @Test
+  void theWayToAStopLabelsEveryMessageInBothViews() throws Exception {
+    Path multipaxos = Toolkit.GALLERY.resolve("../../labs/multipaxos/gallery").normalize();
+    for (String name : List.of("01-steady-state", "02-hole")) {
+      inWindow(
+          multipaxos.resolve(name + ".jsonl"),
+          pane -> {
+            int from = pane.index();
+            pane.lecture.nextNote(true);
+            Timeline run = pane.run().timeline();
+            Transition way = pane.screens.slide.transitionFrom(from);
+            Set<String> seen = new HashSet<>();
+            for (double second = 0; second < way.seconds(); second += 0.2) {
+              way.draw(new DrawingOptions(1280, 460, Theme.DARK, 1.5), second)
+                  .marks(Mark.Words.class)
+                  .forEach(words -> seen.add(words.text()));
+            }
+
+            assertThat(way instanceof Transition.OfCluster).isEqualTo(name.equals("02-hole"));
+            assertThat(
+                    run.arrows().stream()
+                        .filter(
+                            arrow ->
+                                arrow.start() > from
+                                    && arrow.end() <= pane.index()
+                                    && arrow.isHeard())
+                        .filter(
+                            arrow ->
+                                !arrow.loopback() && Protocol.of(run).phase(arrow) == Phase.ACCEPT)
+                        .map(arrow -> Protocol.of(run).label(arrow).text()))
+                .isNotEmpty()
+                .isSubsetOf(seen);
+          });
+    }
   }
 
   @Test

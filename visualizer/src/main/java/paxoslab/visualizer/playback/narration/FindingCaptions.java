@@ -1,12 +1,12 @@
 package paxoslab.visualizer.playback.narration;
 
 import paxoslab.check.store.StoreChecks;
+import paxoslab.debug.Place;
 import paxoslab.diagnose.Question;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.source.Code;
 
 /** The rule and the question that are shown with a finding. */
 public final class FindingCaptions {
@@ -14,11 +14,10 @@ public final class FindingCaptions {
 
   /** The question about a finding, as the report asks it; empty for an unknown rule. */
   public static String question(Finding finding, Timeline timeline) {
-    return Code.Line.of(finding.line())
+    return Place.of(finding.line())
         .map(
             line ->
-                Question.of(
-                    finding, timeline.run(), "line " + line.number() + " of " + line.file()))
+                Question.of(finding, timeline.run(), "line " + line.line() + " of " + line.file()))
         .orElseGet(() -> Question.of(finding, timeline.run()));
   }
 

@@ -2,8 +2,8 @@
  * Writes the text that accompanies a diagram: labels, captions, the numbered steps of a proof,
  * milestones, quiz questions and slides.
  *
- * <p>Imports {@code check.store}, {@code diagnose}, {@code lab}, {@code rules}, {@code trace},
- * {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * <p>Imports {@code check.store}, {@code debug}, {@code diagnose}, {@code lab}, {@code rules},
+ * {@code trace}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
  * visualizer.playback.source}, {@code visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback.protocol;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,11 +18,13 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.wire.Brief;
+import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /** The protocol of any other lab, as its {@code Lab} declares leaders, columns and logs. */
@@ -62,18 +65,42 @@ final class LabProtocol extends Protocol {
         state, words, role.number(), role.leads(), down, cells(table.log(), index, lane));
   }
 
-  private static List<NodeState.Cell> cells(ServerLog log, int index, int lane) {
+  private List<NodeState.Cell> cells(ServerLog log, int index, int lane) {
     int inSnapshot = log.inSnapshot(index, lane);
     int sure = Math.max(inSnapshot, log.committed(index, lane));
     List<NodeState.Cell> cells = new ArrayList<>();
     for (ServerLog.Entry entry : log.at(index, lane)) {
-      String text = entry.text().isEmpty() ? "\"\"" : entry.text();
+      String text = entry.text().isEmpty() ? "\"\"" : command(entry.text());
       if (entry.isHole()) {
         text = cells.size() < inSnapshot ? "…" : "";
       }
       cells.add(new NodeState.Cell(text, entry.number(), entry.chosen() || cells.size() < sure));
     }
     return cells;
+  }
+
+  /** A service's log holds its clients' requests as strings; a class reads the operations. */
+  private String command(String entry) {
+    return run.cached(LabProtocol.class, this::commands).getOrDefault(entry, entry);
+  }
+
+  private Map<String, String> commands() {
+    Map<String, String> commands = new HashMap<>();
+    for (int i = 0; i < run.size(); i++) {
+      if (run.isClient(run.lane(i)) && run.carries(i) instanceof LabRequest request) {
+        Operations.of(run)
+            .at(i)
+            .ifPresent(one -> commands.put(request.body().toString(), one.text(SUMMARY_VALUE)));
+      }
+    }
+    return commands;
+  }
+
+  private String words(ServerLog.Update update) {
+    String command = command(update.entry());
+    return command.equals(update.entry())
+        ? update.words()
+        : update.words().replace('"' + update.entry() + '"', command);
   }
 
   @Override
@@ -203,7 +230,7 @@ final class LabProtocol extends Protocol {
     ServerLog.Update update = table.log().update(index, lane);
     boolean commits = role.leads() && update.action() == ServerLog.Action.COMMITS;
     return commits || update.action() == ServerLog.Action.REPLACES
-        ? name + ": " + update.words()
+        ? name + ": " + words(update)
         : "";
   }
 }

@@ -3,7 +3,8 @@
  * from {@link paxoslab.visualizer.playback.selection.Selection}.
  *
  * <p>Imports {@code rules}, {@code trace}, {@code visualizer.playback}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.state}, {@code wire}.
+ * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * BitSet drawn = Selection.of(run).all();

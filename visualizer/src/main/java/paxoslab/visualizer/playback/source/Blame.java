@@ -1,12 +1,12 @@
 package paxoslab.visualizer.playback.source;
 
 import java.util.Optional;
+import paxoslab.debug.Place;
 import paxoslab.diagnose.LineLabel;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.source.Code.Line;
 
 /**
  * The place in a student's code that a violation points to. Where it was only detected at a line
@@ -26,11 +26,11 @@ public record Blame(
     boolean changed,
     String place,
     String text,
-    Line first,
+    Place first,
     int last) {
   /** Empty if the violation names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, Code code) {
-    return Line.of(finding.line()).map(named -> at(named, finding, run, code));
+    return Place.of(finding.line()).map(named -> at(named, finding, run, code));
   }
 
   /** The words before the place. */
@@ -38,8 +38,8 @@ public record Blame(
     return isCause ? "Cause:" : isRelated ? "Related code:" : "Detected at:";
   }
 
-  private static Blame at(Line line, Finding finding, Timeline run, Code code) {
-    String place = line.file() + ":" + line.number();
+  private static Blame at(Place line, Finding finding, Timeline run, Code code) {
+    String place = line.toString();
     String now = code.text(line).orElse("").strip();
     String recorded = finding.origin().source();
     boolean present = code.files().containsKey(line.file());
@@ -55,7 +55,7 @@ public record Blame(
             place + (changed ? " (edited since this run)" : ""),
             ran,
             line,
-            line.number());
+            line.line());
     boolean exact =
         finding.blamed().map(Finding.Step::line).isPresent()
             || Cause.WRITTEN_LATE.id().equals(finding.cause());
@@ -65,7 +65,7 @@ public record Blame(
   private Blame widened(Finding finding, Timeline run, Code code) {
     var blamed = finding.blamed().flatMap(step -> run.run().event(step.event()));
     if (blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
-      return lines(first.file(), first.number(), Snippet.end(code, first));
+      return lines(first.file(), first.line(), Snippet.end(code, first));
     }
     return Snippet.method(code, first)
         .map(
@@ -77,6 +77,6 @@ public record Blame(
     String lines = "%s, lines %d to %d".formatted(name, from, to);
     return from == to
         ? this
-        : new Blame(false, isRelated, false, lines, "", new Line(first.file(), from), to);
+        : new Blame(false, isRelated, false, lines, "", new Place(first.file(), from), to);
   }
 }

@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
+import paxoslab.debug.Place;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -27,17 +25,6 @@ import paxoslab.trace.Header;
  */
 public record Code(Map<String, List<String>> files, boolean changed, boolean staffs) {
   public static final Code NONE = new Code(Map.of(), false, false);
-
-  /** A line of a file, from 1. */
-  public record Line(String file, int number) {
-    private static final Pattern PLACE = Pattern.compile("([^\\s:]+):([1-9][0-9]{0,7})$");
-
-    /** The line that a trace names, such as {@code PaxosPeer.java:88}, also behind a method. */
-    public static Optional<Line> of(@Nullable String at) {
-      Optional<MatchResult> place = PLACE.matcher(at == null ? "" : at).results().findFirst();
-      return place.map(its -> new Line(its.group(1), Integer.parseInt(its.group(2))));
-    }
-  }
 
   /** Looks for the sources that a run names. */
   public static Code find(Header header) {
@@ -67,8 +54,10 @@ public record Code(Map<String, List<String>> files, boolean changed, boolean sta
     return new Code(files, changed, !sources.packageName().startsWith("paxoslab.student"));
   }
 
-  public Optional<String> text(Line line) {
-    return files.getOrDefault(line.file(), List.of()).stream().skip(line.number() - 1).findFirst();
+  public Optional<String> text(Place line) {
+    List<String> lines = files.getOrDefault(line.file(), List.of());
+    boolean exists = line.line() >= 1 && line.line() <= lines.size();
+    return exists ? Optional.of(lines.get(line.line() - 1)) : Optional.empty();
   }
 
   /** True if the sources are at hand, and aren't the reference's. */

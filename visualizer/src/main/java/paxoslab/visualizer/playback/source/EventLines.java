@@ -2,12 +2,12 @@ package paxoslab.visualizer.playback.source;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import paxoslab.debug.Place;
 import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.source.Code.Line;
 
 /** The line that each event of a run comes from. */
 public record EventLines(Timeline timeline) {
@@ -33,7 +33,7 @@ public record EventLines(Timeline timeline) {
     if (finding.blamed().isPresent()) {
       return timeline.indexOf(finding.blamed().orElseThrow().event());
     }
-    Optional<Line> line = Line.of(finding.line());
+    Optional<Place> line = Place.of(finding.line());
     boolean causeOnly = line.isEmpty() && finding.cause() != null && !finding.marks().isEmpty();
     int at = causeOnly ? finding.marks().get(0) : finding.at();
     at = finding.origin().event() == TraceEvent.NONE ? at : finding.origin().event();
@@ -41,18 +41,18 @@ public record EventLines(Timeline timeline) {
     boolean before = Cause.UNWRITTEN.id().equals(finding.cause());
     int last = before ? finding.at() - 1 : finding.law() != null ? finding.at() : Integer.MAX_VALUE;
     for (int id : finding.evidence()) {
-      Optional<Line> ran = timeline.run().event(id).flatMap(event -> Line.of(event.at()));
+      Optional<Place> ran = timeline.run().event(id).flatMap(event -> Place.of(event.at()));
       at = ran.isPresent() && ran.equals(line) && id <= last ? id : at;
     }
     return timeline.indexOf(at);
   }
 
   /** The line that a finding names at an event, unless the event comes from it. */
-  private Optional<Line> blamed(int index) {
+  private Optional<Place> blamed(int index) {
     return timeline.trace().findings().stream()
         .filter(finding -> of(finding) == index)
-        .flatMap(finding -> Line.of(finding.line()).stream())
-        .filter(line -> !Line.of(timeline.event(index).at()).equals(Optional.of(line)))
+        .flatMap(finding -> Place.of(finding.line()).stream())
+        .filter(line -> !Place.of(timeline.event(index).at()).equals(Optional.of(line)))
         .reduce((earlier, later) -> later);
   }
 
@@ -60,7 +60,7 @@ public record EventLines(Timeline timeline) {
    * The student's line at an event. What arrives has none: it is where the peer answers it, or else
    * where it was sent.
    */
-  public Optional<Line> at(int index) {
+  public Optional<Place> at(int index) {
     if (index < 0 || index >= timeline.size()) {
       return Optional.empty();
     }
@@ -68,7 +68,7 @@ public record EventLines(Timeline timeline) {
     Stream<TraceEvent> effects =
         timeline.trace().events().stream().skip(index).filter(e -> e.cause() == event.id());
     return own(index)
-        .or(() -> effects.flatMap(e -> Line.of(e.at()).stream()).findFirst())
+        .or(() -> effects.flatMap(e -> Place.of(e.at()).stream()).findFirst())
         .or(() -> sent(event));
   }
 
@@ -76,16 +76,16 @@ public record EventLines(Timeline timeline) {
    * The line that did what happens at an event, if one did. What a client gets comes from where a
    * server answered.
    */
-  public Optional<Line> own(int index) {
+  public Optional<Place> own(int index) {
     TraceEvent event = timeline.event(index);
-    Optional<Line> own =
+    Optional<Place> own =
         event instanceof TraceEvent.Result result && result.isStores()
             ? timeline.run().event(event.cause()).flatMap(this::sent)
-            : Line.of(event.at());
+            : Place.of(event.at());
     return blamed(index).or(() -> own);
   }
 
-  private Optional<Line> sent(TraceEvent event) {
-    return timeline.run().event(event.send()).flatMap(sent -> Line.of(sent.at()));
+  private Optional<Place> sent(TraceEvent event) {
+    return timeline.run().event(event.send()).flatMap(sent -> Place.of(sent.at()));
   }
 }

@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import paxoslab.visualizer.playback.source.Code.Line;
+import paxoslab.debug.Place;
 
 /** A few statements of a student's code that explain one step, each in one row. */
 public record Snippet(List<Row> rows) {
@@ -55,12 +55,12 @@ public record Snippet(List<Row> rows) {
    * The statement of a step, with up to two of its method before it: conditions that led to it, and
    * those that set what it uses; or else the nearest. Nothing of a file without any.
    */
-  public static Snippet of(Code code, Line line) {
+  public static Snippet of(Code code, Place line) {
     List<Statement> all = statements(code, line.file());
     if (all.isEmpty()) {
       return new Snippet(List.of());
     }
-    int before = (int) all.stream().takeWhile(one -> one.last() < line.number()).count();
+    int before = (int) all.stream().takeWhile(one -> one.last() < line.line()).count();
     int own = Math.min(before, all.size() - 1);
     TreeSet<Integer> shown = new TreeSet<>(Set.of(own));
     Set<String> used = new HashSet<>(names(all.get(own).text()));
@@ -90,17 +90,17 @@ public record Snippet(List<Row> rows) {
   }
 
   /** The number of the last line of a callback that a line's call goes on with; else its own. */
-  static int end(Code code, Line line) {
+  static int end(Code code, Place line) {
     List<String> lines = code.files().getOrDefault(line.file(), List.of());
     int own = indent(code.text(line).orElse(""));
-    var rest = lines.stream().skip(line.number()).takeWhile(next -> indent(next) > own).toList();
-    return line.number() + (rest.isEmpty() || !rest.get(0).contains(".then") ? 0 : rest.size());
+    var rest = lines.stream().skip(line.line()).takeWhile(next -> indent(next) > own).toList();
+    return line.line() + (rest.isEmpty() || !rest.get(0).contains(".then") ? 0 : rest.size());
   }
 
   /** The head of the method, if a line only returns a variable. */
-  static Optional<Statement> method(Code code, Line line) {
+  static Optional<Statement> method(Code code, Place line) {
     return statements(code, line.file()).stream()
-        .filter(one -> one.isHead() && one.first() < line.number())
+        .filter(one -> one.isHead() && one.first() < line.line())
         .reduce((earlier, later) -> later)
         .filter(any -> code.text(line).orElse("").strip().matches(RETURNS));
   }
@@ -134,7 +134,7 @@ public record Snippet(List<Row> rows) {
     return all;
   }
 
-  private static Snippet rows(List<Statement> all, Line line, int own, TreeSet<Integer> shown) {
+  private static Snippet rows(List<Statement> all, Place line, int own, TreeSet<Integer> shown) {
     String text = all.get(own).text();
     if (text.matches("if\\b.*\\{") && own < all.size() - 1) {
       // A condition says little without what it leads to.
@@ -148,7 +148,7 @@ public record Snippet(List<Row> rows) {
     List<Row> rows = new ArrayList<>();
     for (int i : shown) {
       Statement one = all.get(i);
-      int number = i == own ? line.number() : one.first();
+      int number = i == own ? line.line() : one.first();
       boolean marked = i == own || (computed && i == own - 1);
       boolean gap = i > shown.first() && !shown.contains(i - 1);
       rows.add(new Row(number, one.indent() - least, one.text(), marked, gap));

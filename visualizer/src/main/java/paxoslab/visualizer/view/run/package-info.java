@@ -4,8 +4,8 @@
  * <p>Imports {@code diagnose}, {@code trace}, {@code visualizer.branch}, {@code
  * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
  * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.narration},
- * {@code visualizer.playback.source}, {@code visualizer.playback.state}, {@code
- * visualizer.view.widgets}.
+ * {@code visualizer.playback.protocol}, {@code visualizer.playback.source}, {@code
+ * visualizer.playback.state}, {@code visualizer.view.widgets}.
  *
  * <pre>{@code
  * lanes.show(RunScreen.of(timeline));

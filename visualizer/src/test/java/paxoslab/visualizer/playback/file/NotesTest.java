@@ -18,6 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.trace.Trace;
+import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.sample.Samples;
 
@@ -41,6 +43,37 @@ class NotesTest {
     assertThat(again.all().get(3)).isEqualTo(new Note(""));
     assertThat(again.all().get(4)).isNull();
     assertThat(again.file()).hasFileName("run.jsonl.notes.json");
+  }
+
+  @Test
+  void aViewHoldsUntilAnotherNoteChoosesOne() throws IOException {
+    Timeline run = new Timeline(Samples.brokenPromise());
+    Notes notes = Notes.of(trace());
+    notes.put(
+        run.event(2).id(), new Note("a", "", List.of(), 0, "", List.of(), Notes.View.CLUSTER));
+    notes.put(run.event(4).id(), new Note("b"));
+    notes.put(
+        run.event(6).id(), new Note("c", "", List.of(), 0, "", List.of(), Notes.View.DIAGRAM));
+    Stops stops = Stops.of(Notes.of(trace()), run);
+
+    assertThat(Stream.of(0, 2, 4, 6, 7).map(stops::view))
+        .containsExactly(
+            Notes.View.CLUSTER,
+            Notes.View.CLUSTER,
+            Notes.View.CLUSTER,
+            Notes.View.DIAGRAM,
+            Notes.View.DIAGRAM);
+    assertThat(Stops.NONE.view(0)).isEqualTo(Notes.View.DIAGRAM);
+  }
+
+  @Test
+  void anUnknownViewIsAnErrorThatNamesTheKnownOnes() throws IOException {
+    Files.writeString(
+        directory.resolve("run.jsonl.notes.json"),
+        "{\"notes\": [{\"event\": 1, \"view\": \"ring\"}]}");
+
+    assertThatThrownBy(() -> Notes.of(trace()))
+        .hasMessageContainingAll("ring", "cluster", "diagram");
   }
 
   @Test

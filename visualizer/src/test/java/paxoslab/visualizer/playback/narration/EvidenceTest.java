@@ -14,6 +14,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
+import paxoslab.debug.Place;
 import paxoslab.lab.Labs;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
@@ -23,7 +24,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.source.Code.Line;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.Forgetting;
@@ -179,7 +179,7 @@ class EvidenceTest {
 
   @Test
   void theLineThatAReportNamesIsThatOfItsEvent() {
-    Line lost = new Line("Acceptor.java", 36);
+    Place lost = new Place("Acceptor.java", 36);
     Timeline run =
         run("It lost that (event 6).", "Acceptor.prepare, Acceptor.java:36", PROMISE, ANSWER);
     assertThat(new EventLines(run).own(LOST)).contains(lost);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import paxoslab.debug.Place;
 
 class SnippetTest {
   @Test
@@ -13,10 +14,10 @@ class SnippetTest {
         List.of(
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
     Code code = new Code(Map.of("Server.java", lines), false, false);
-    assertThat(Snippet.method(code, new Code.Line("Server.java", 3)))
+    assertThat(Snippet.method(code, new Place("Server.java", 3)))
         .map(head -> head.name() + " " + head.first())
         .hasValue("vote 1");
-    assertThat(Snippet.method(code, new Code.Line("Server.java", 2))).isEmpty();
+    assertThat(Snippet.method(code, new Place("Server.java", 2))).isEmpty();
   }
 
   @Test
@@ -24,7 +25,7 @@ class SnippetTest {
     List<String> lines =
         List.of("int seen;", "void forget(int min) {", "  var old = all.headMap(min);", "", "}");
     Code code = new Code(Map.of("P.java", lines), false, false);
-    assertThat(Snippet.of(code, new Code.Line("P.java", 3)).rows())
+    assertThat(Snippet.of(code, new Place("P.java", 3)).rows())
         .extracting(Snippet.Row::text)
         .containsExactly("void forget(int min) {", "var old = all.headMap(min);", "}");
   }
@@ -40,13 +41,13 @@ class SnippetTest {
             "}");
     Code code = new Code(Map.of("P.java", lines), false, false);
 
-    assertThat(Snippet.end(code, new Code.Line("P.java", 2))).isEqualTo(4);
-    assertThat(Snippet.end(code, new Code.Line("P.java", 1))).isEqualTo(1);
+    assertThat(Snippet.end(code, new Place("P.java", 2))).isEqualTo(4);
+    assertThat(Snippet.end(code, new Place("P.java", 1))).isEqualTo(1);
   }
 
   @Test
   void aFileThatIsCommentedOutShowsNothing() {
     Code code = new Code(Map.of("P.java", List.of("// class P {", "// }")), true, false);
-    assertThat(Snippet.of(code, new Code.Line("P.java", 1)).rows()).isEmpty();
+    assertThat(Snippet.of(code, new Place("P.java", 1)).rows()).isEmpty();
   }
 }
