@@ -17,7 +17,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Holdings;
-import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -49,7 +48,7 @@ final class Legend extends Marks {
     if (rows != null) {
       int faint = theme.faint(theme.muted(), 0.3);
       line("another " + rows.parts().declared().word(), faint, 0);
-      note("?: a guess");
+      note("value with ?: a guess");
       crashesInGroups(rows);
       omitted();
       return;
@@ -141,7 +140,7 @@ final class Legend extends Marks {
         note("#%d: instance %<d".formatted(plan.lastInstance()));
       }
       // A report writes a request's opId in the same way, but after the request.
-      if (!Operations.of(timeline).all().isEmpty() && namesInstances(drawn)) {
+      if (timeline.hasClients() && namesInstances(drawn)) {
         note("#n before a label: instance n");
       }
       plan.notes().forEach(this::note);

@@ -496,22 +496,15 @@ class LabPictureTest {
   }
 
   @Test
-  void theLegendExplainsTheFrameOfALeader() throws IOException {
-    assertThat(texts(draw(run("backup", "split-brain")))).anyMatch(t -> t.startsWith("frame:"));
-  }
-
-  @Test
-  void theLegendSaysThatAViewIsOnlyWhatAServerWasTold() throws IOException {
+  void theLegendLeavesCaveatsToTheManual() throws IOException {
     assertThat(texts(draw(run("backup", "split-brain"))))
-        .anyMatch(text -> text.contains("view from messages"));
-    assertThat(texts(draw(run("kv", "old-value"))))
-        .noneMatch(text -> text.contains("table: from messages"));
+        .noneMatch(text -> text.startsWith("frame:") || text.startsWith("bands"));
   }
 
   @Test
-  void theLegendSaysThatAGroupNeedNotHoldTheValuesOfItsShard() throws IOException {
+  void theLegendExplainsAGuessedValueOfAShard() throws IOException {
     assertThat(texts(draw(run("shards", "half-a-swap"))))
-        .anyMatch(text -> text.contains("may hold others"));
+        .anyMatch(text -> text.contains("a guess"));
   }
 
   @Test

@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -114,7 +115,7 @@ class LeaderFramesTest {
   void ballotZeroBeginsWhereAServerFirstStatesIt() {
     deliver(send(0, 2, "PrepareArgs", 0));
     promise(1, 0, 0);
-    int fill = Theme.DARK.faint(Theme.DARK.term(0), LaneMarks.SHADE);
+    int fill = Theme.DARK.faint(new Palette(run(), Theme.DARK).number(0), LaneMarks.SHADE);
 
     var boxes = drawn(run()).marks(Mark.Box.class);
 
@@ -130,10 +131,14 @@ class LeaderFramesTest {
       promise(2, 0, ballot);
     }
     promise(1, 0, 6);
-    int fill = Theme.DARK.faint(Theme.DARK.term(6), LaneMarks.SHADE);
+    int fill = Theme.DARK.faint(new Palette(run(), Theme.DARK).number(6), LaneMarks.SHADE);
 
     List<Mark.Box> boxes = drawn(run()).marks(Mark.Box.class);
-    Mark.Box last = boxes.stream().filter(box -> box.ink() == fill).toList().get(3);
+    Mark.Box last =
+        boxes.stream()
+            .filter(box -> box.ink() == fill)
+            .max(Comparator.comparing(Mark.Box::x))
+            .orElseThrow();
 
     assertThat(boxes)
         .filteredOn(box -> box.ink() == Theme.DARK.ground() && box.y() == last.y())
@@ -162,15 +167,6 @@ class LeaderFramesTest {
     assertThat(layout.drawing().marks(Mark.Box.class))
         .filteredOn(box -> Math.abs(box.y() + box.height() / 2 - layout.view().y(0)) < 1)
         .extracting(Mark.Box::ink)
-        .contains(Theme.DARK.faint(Theme.DARK.term(1), LaneMarks.SHADE));
-  }
-
-  @Test
-  void theLegendExplainsAFrameOnlyIfOneIsDrawn() {
-    promise(1, 0, 3);
-    assertThat(texts(run())).noneMatch(text -> text.startsWith("frame"));
-
-    send(0, 1, "AcceptArgs", 3);
-    assertThat(texts(run())).anyMatch(text -> text.startsWith("frame"));
+        .contains(Theme.DARK.faint(new Palette(run(), Theme.DARK).number(1), LaneMarks.SHADE));
   }
 }

@@ -60,7 +60,7 @@ class MultiPaxosSlidesTest {
     Stop last = stop("02-hole", false);
 
     assertThat(texts(last.diagram().drawColumns(PHONE, last.index, last.look)))
-        .anyMatch(text -> text.endsWith(": no-op"))
+        .containsSequence("no-op", "y", "x")
         .contains("slot 1", "slot 3");
   }
 

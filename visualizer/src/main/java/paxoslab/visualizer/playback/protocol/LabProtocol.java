@@ -26,6 +26,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
+import paxoslab.wire.ValueText;
 
 /** The protocol of any other lab, as its {@code Lab} declares leaders, columns and logs. */
 final class LabProtocol extends Protocol {
@@ -90,7 +91,8 @@ final class LabProtocol extends Protocol {
       if (run.isClient(run.lane(i)) && run.carries(i) instanceof LabRequest request) {
         Operations.of(run)
             .at(i)
-            .ifPresent(one -> commands.put(request.body().toString(), one.text(SUMMARY_VALUE)));
+            .ifPresent(
+                one -> commands.put(ValueText.of(request.body(), ""), one.text(SUMMARY_VALUE)));
       }
     }
     return commands;

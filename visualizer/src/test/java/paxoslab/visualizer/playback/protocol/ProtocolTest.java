@@ -34,7 +34,9 @@ class ProtocolTest {
   void aPaxosPeerHasACellForEachInstance() throws IOException {
     Timeline run = lecture("docs/gallery/11-out-of-order");
 
-    assertThat(last(run, "p0").log()).hasSizeGreaterThan(1).allMatch(NodeState.Cell::sure);
+    assertThat(last(run, "p0").log())
+        .extracting(NodeState.Cell::text)
+        .containsExactly("first", "", "last");
     assertThat(Protocol.of(run).node(-1, 0).log()).isEmpty();
   }
 

@@ -126,13 +126,17 @@ class ServerTableTest {
   }
 
   @Test
-  void theRequestOfAProofShowsThePartsThatItsLawAsksAbout() {
+  void theRequestOfAProofShowsTheFieldsThatItsInvariantNames() {
     send(0, ENTRY);
     int got = answer(send(1), true);
     RuleEntry law =
-        RuleEntry.ofLab(Severity.HARD, "law", "A law.", "", "Which prevLogIndex is it?");
+        RuleEntry.ofLab(Severity.HARD, "law", "A law.", "", "Which leaderCommit is it?");
     Finding broken = Finding.of(law, "s0 said yes.").by(law).at(got + 1, 0);
-    Diagram diagram = new Diagram(run(List.of(broken)), (text, font) -> text.length() * 7);
+    Trace adapted = run(List.of(broken)).trace();
+    Finding parsed = adapted.findings().get(0);
+    Finding named = parsed.with(parsed.facts().withFields(List.of("prevLogIndex")));
+    Timeline run = new Timeline(new Trace(adapted.header(), List.of(), events, List.of(named)));
+    Diagram diagram = new Diagram(run, (text, font) -> text.length() * 7);
     Drawing picture = diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), got + 1);
     assertThat(picture.marks(Mark.Words.class))
         .extracting(Mark.Words::text)
