@@ -1,0 +1,59 @@
+package paxoslab.visualizer.view;
+
+import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.Flight;
+import paxoslab.visualizer.cluster.Moment;
+import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.view.widgets.CanvasPainter;
+
+/** The way from one slide to the next, as a film of any size. */
+sealed interface Transition permits DiagramTransition, Transition.OfCluster {
+  /** How long it takes; 0 if nothing moves. */
+  double seconds();
+
+  Drawing draw(DrawingOptions frame, double second);
+
+  /** The cluster view between two events, by their indexes. */
+  record OfCluster(Timeline run, int from, int to) implements Transition {
+    /** A longer way is played faster, or a class would wait. */
+    private static final double LONGEST = 20;
+
+    /**
+     * The moment of a slide: the state right after an event, with the messages of that step
+     * halfway, where their labels and their losses can be seen.
+     */
+    static Moment rest(Timeline run, int index) {
+      Motion motion = Motion.of(run);
+      Moment exact = motion.atEvent(index);
+      double micros = exact.micros();
+      for (Flight flight : motion.flights(exact)) {
+        if (flight.start() == exact.micros()) {
+          micros = Math.max(micros, flight.start() + flight.crossing() / 2);
+        }
+      }
+      return new Moment(micros, exact.index());
+    }
+
+    @Override
+    public double seconds() {
+      return Math.min(LONGEST, length());
+    }
+
+    private double length() {
+      return Motion.of(run).secondsAt(rest(run, to)) - Motion.of(run).secondsAt(rest(run, from));
+    }
+
+    @Override
+    public Drawing draw(DrawingOptions frame, double second) {
+      Motion motion = Motion.of(run);
+      Moment at =
+          motion.atSecond(motion.secondsAt(rest(run, from)) + length() * second / seconds());
+      // Later events of the same time would give an answer away.
+      Moment now = new Moment(at.micros(), Math.max(from, Math.min(at.index(), to)));
+      return new ClusterDrawing(run, now, frame, CanvasPainter.measure()).slide();
+    }
+  }
+}
