@@ -30,6 +30,11 @@ public final class DesignLab implements Lab {
     return true;
   }
 
+  @Override
+  public boolean serversRestart() {
+    return true;
+  }
+
   record Values(Map<String, String> all) {
     After get(String key) {
       return After.of(this, all.getOrDefault(key, ""));

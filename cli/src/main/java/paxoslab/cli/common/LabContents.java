@@ -41,7 +41,17 @@ public record LabContents(
   /** The order in which the project's labs build on each other; those of others follow. */
   private static final List<String> ORDER =
       List.of(
-          "counter", "backup", "A", "B", "D", "multipaxos", "raft", "snapshots", "kv", "shards");
+          "counter",
+          "backup",
+          "A",
+          "B",
+          "D",
+          "multipaxos",
+          "raft",
+          "snapshots",
+          "kv",
+          "shards",
+          "design");
 
   /** Pages for programs that read the lab's files. Each of them describes all labs at once. */
   private static final List<String> FORMATS =

@@ -20,6 +20,7 @@ import paxoslab.child.GradedHosts;
 import paxoslab.child.Hmac;
 import paxoslab.course.Submission;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.GradeResult.Measure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.Leaderboard;
@@ -142,6 +143,7 @@ public record SubmissionGrader(
     private final Progress progress;
     private final List<PartPlan> plans = job.parts();
     private final Map<String, PartResult> played = new HashMap<>();
+    private final List<Measure> costs = new ArrayList<>();
     private final long deadline = nanos.getAsLong() + job.limitSeconds() * 1_000_000_000L;
     private final ChildHosts hosts;
     private final GradedHosts graded;
@@ -182,9 +184,17 @@ public record SubmissionGrader(
           compiler.jail().describe(),
           graded.played(),
           parts,
-          timeoutReason == null && Leaderboard.isFor(parts)
-              ? Leaderboard.of(solution, hosts)
-              : List.of());
+          timeoutReason == null ? leaderboard(parts) : List.of());
+    }
+
+    /** Costs count only if all visible parts pass, because a wrong protocol can be cheaper. */
+    private List<Measure> leaderboard(List<PartResult> parts) {
+      if (Leaderboard.isFor(parts)) {
+        return Leaderboard.of(solution, hosts);
+      }
+      boolean correct =
+          parts.stream().allMatch(one -> one.passed() || one.part() == SeedKind.SECRET);
+      return correct ? List.copyOf(costs) : List.of();
     }
 
     /** Runs all test parts; returns null, or the reason if time ran out. */
@@ -239,6 +249,9 @@ public record SubmissionGrader(
     public void ended(LessonResult result) {
       PartResult described = files.describe(result, part);
       played.put(described.label(), described);
+      if (part == SeedKind.VISIBLE) {
+        result.measurements().forEach(cost -> costs.add(new Measure(cost.name(), cost.value())));
+      }
     }
   }
 }

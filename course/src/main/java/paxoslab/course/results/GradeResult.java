@@ -90,7 +90,11 @@ public record GradeResult(
           case CRASHED -> null;
           default -> reason;
         };
-    boolean measured = Leaderboard.isFor(some) || !Leaderboard.isFor(parts);
+    // A leaderboard shows that the parts on which it depends have passed.
+    boolean measured =
+        Leaderboard.isFor(parts)
+            ? Leaderboard.isFor(some)
+            : parts.stream().filter(part -> part.part() == SeedKind.VISIBLE).allMatch(seen);
     return with(
         basis, whole ? Status.GRADED : status, told, some, measured ? leaderboard : List.of());
   }

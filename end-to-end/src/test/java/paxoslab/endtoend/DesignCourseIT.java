@@ -1,0 +1,32 @@
+package paxoslab.endtoend;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+
+/** A course of Paxos and the final project; the student works on the project. */
+@Tag("nightly")
+class DesignCourseIT extends CourseScenario {
+  DesignCourseIT() {
+    // A leader that appends a retried command again executes it twice.
+    super(
+        new Solution("design", "Log.java", "if (!hasDone(command)) {", "if (command != null) {"),
+        20);
+  }
+
+  @Override
+  void setUp(Terminal instructor) throws IOException {
+    writeCourse(
+        instructor,
+        """
+        "labs": [
+          {"lab": "A", "leaveOut": "%s", "due": "2026-09-01T23:59:00+02:00"},
+          {"lab": "design", "leaveOut": "I02 I04 I05 I06 I07 I08 I1"}]
+        """
+            .formatted(MOST_OF_A));
+  }
+
+  @Override
+  int pointsOfFirstLab() {
+    return 70;
+  }
+}
