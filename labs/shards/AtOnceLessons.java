@@ -31,7 +31,7 @@ class AtOnceLessons {
     readAll(store);
   }
 
-  @Lesson(id = "W12", points = 3, seeds = 10, title = "Messages are lost, delayed and duplicated")
+  @Lesson(id = "W12", points = 6, seeds = 10, title = "Messages are lost, delayed and duplicated")
   void everythingAtOnce(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
     store.lossyChannel(Channel.hostile());
     work(store, 4);

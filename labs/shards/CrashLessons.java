@@ -12,7 +12,7 @@ import shards.api.ShardedStore;
 /** Servers that come back have only their disks, so the log below them must be on disk too. */
 @Topic(value = "Crashes, for more", title = "Crash recovery", stage = 5)
 class CrashLessons {
-  @Lesson(id = "W17", points = 3, seeds = 3, title = "Servers crash and restart one by one")
+  @Lesson(id = "W17", points = 1, seeds = 3, title = "Servers crash and restart one by one")
   void oneByOne(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     store.client(1).ask(c -> c.join(2));
     for (int server = 0; server < store.servers(); server++) {
@@ -52,8 +52,8 @@ class CrashLessons {
 
   @Lesson(
       id = "W19",
-      splitFrom = "W12",
-      points = 3,
+      splitFrom = "W17",
+      points = 2,
       seeds = 8,
       title = "A majority recovers from random faults")
   void swarm(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {

@@ -2,7 +2,9 @@ package paxoslab.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -10,6 +12,8 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.rules.LabRules;
@@ -19,11 +23,15 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
+import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
+import paxoslab.trace.Choice;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
+import paxoslab.trace.TraceReader;
 
 @Tag("slow")
 class SwarmTest {
@@ -75,6 +83,61 @@ class SwarmTest {
     assertThat(run.trace().findings())
         .anyMatch(
             finding -> List.of(LabRules.PROGRESS.id(), "leader-serves").contains(finding.rule()));
+  }
+
+  /** These traces are from before the swarm had aimed cycles. */
+  @ParameterizedTest
+  @ValueSource(strings = {"raft-T26", "multipaxos-H21", "counter-swarm"})
+  void olderTraceReplays(String name) throws IOException {
+    Path file = ROOT.resolve("engine/src/test/resources/paxoslab/lab/" + name + ".jsonl.gz");
+    Trace stored = TraceReader.read(file).trace();
+    InstalledLab lab = Labs.find(stored.header(), ROOT);
+    LessonMethod test =
+        AnyOperations.isExplored(stored.header().scenario())
+            ? AnyOperations.of(lab)
+            : FaultyRun.lesson(lab, stored.header().scenario());
+    Solution reference = SolutionCompiler.compile(lab.sources("reference", ROOT));
+
+    SeedRun again = new LessonRunner(reference, pool).replay(test, stored);
+
+    assertThat(TraceHash.of(again.trace())).isEqualTo(TraceHash.of(stored));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "slow-syncs",
+        "lost-type",
+        "changing-majority",
+        "late-messages",
+        "pause",
+        "volume"
+      })
+  void aimedCycleReplaysAndCanBeSkipped(String kind) {
+    String name = kind.equals("volume") ? kind : kind + "-1";
+    // The seed's choices don't depend on the run, so no run is needed to find one.
+    long seed =
+        LongStream.iterate(1, next -> next + 1)
+            .filter(one -> Choices.seeded(one).drawn("swarm/" + name, u -> u < 0.1 ? 1 : 0) != 0)
+            .findFirst()
+            .orElseThrow();
+    LessonRunner runner = committing(COMMIT);
+    Trace run = runner.run(SWARM, seed).trace();
+    List<Choice> skipping = new ArrayList<>(run.choices());
+    skipping.add(new Choice("skip/cycle/" + name, 1));
+
+    Trace again = runner.replay(SWARM, run).trace();
+    Trace without =
+        runner.replay(SWARM, new Trace(run.header(), skipping, List.of(), List.of())).trace();
+
+    assertThat(run.failure()).isEmpty();
+    assertThat(TraceHash.of(again)).isEqualTo(TraceHash.of(run));
+    assertThat(without.failure()).isEmpty();
+    assertThat(operations(without)).isLessThan(operations(run));
+  }
+
+  private static long operations(Trace run) {
+    return run.events().stream().filter(TraceEvent.Call.class::isInstance).count();
   }
 
   @Test

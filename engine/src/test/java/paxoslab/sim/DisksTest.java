@@ -3,6 +3,7 @@ package paxoslab.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.PeerSource;
 import paxoslab.solution.Solution;
@@ -52,6 +53,31 @@ class DisksTest {
   private static void crash(Rig rig) {
     rig.world().crash(0, 0);
     rig.world().restart(0);
+  }
+
+  @Test
+  void slowSyncsVaryButEndInOrderUntilTheRulesAreCleared() {
+    try (Rig rig = rig()) {
+      rig.world().slowSyncs(100_000);
+      for (int sync = 0; sync < 20; sync++) {
+        rig.start(0, 0, "x").run(Duration.ofMillis(10));
+      }
+      rig.run(Duration.ofMillis(100)).world().clearRules();
+      rig.start(0, 0, "x").run(SYNC);
+
+      List<Disk> ends =
+          rig.events(Disk.class).stream().filter(d -> d.op() == DiskOp.SYNCED).toList();
+      List<Long> times =
+          ends.stream().map(end -> end.t() - rig.events().get(end.cause()).t()).toList();
+      assertThat(ends.stream().map(Disk::cause).toList()).hasSize(21).isSorted();
+      assertThat(times)
+          .allMatch(t -> t >= 2_000 && t <= 100_000)
+          .anyMatch(t -> t > 20_000)
+          .endsWith(2_000L);
+      assertThat(rig.events(TraceEvent.Note.class))
+          .hasSameSizeAs(rig.choices())
+          .allMatch(note -> note.peer() == 0);
+    }
   }
 
   @Test
