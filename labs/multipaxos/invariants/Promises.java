@@ -16,7 +16,7 @@ import paxoslab.lab.Moment;
 
 /** The promises that each leader has received from other servers. Its own needs no message. */
 final class Promises {
-  /** A promise, and the moment when it arrived. */
+  /** A promise, and the moment when it was sent or arrived. */
   record Promise(PrepareArgs args, PrepareReply reply, Moment moment) {
     /** Whether it says what the acceptor has accepted in the slot. */
     boolean covers(int slot) {

@@ -3,19 +3,26 @@ package multipaxos.tests;
 import static multipaxos.tests.Steps.append;
 import static multipaxos.tests.Steps.complete;
 import static multipaxos.tests.Steps.favour;
+import static multipaxos.tests.Steps.hasProposedAbove;
 import static multipaxos.tests.Steps.isolate;
 import static multipaxos.tests.Steps.leader;
 import static multipaxos.tests.Steps.reboot;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.requests;
 
+import java.util.List;
 import java.util.Optional;
+import multipaxos.api.AcceptArgs;
 import multipaxos.api.Appender;
 import multipaxos.api.HeartbeatReply;
+import multipaxos.api.PrepareArgs;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
+import paxoslab.sim.Channel;
+import paxoslab.sim.Latency;
 
 /** Servers crash, and restart with their disks. */
 @Topic(value = "Crashes", stage = 4)
@@ -56,9 +63,43 @@ class CrashLessons {
     reboot(paxos, 0);
     script.offer(old, ScriptedLeaders.entry(3, 3, "c"));
     script.prepare(1);
+
+    // A duplicate changes nothing, but its reply must still wait for the first request's sync.
+    Record accept = new AcceptArgs(script.prepare(1), List.of(ScriptedLeaders.entry(4, 4, "d")));
+    script.overlap(accept, accept);
+    reboot(paxos, 0);
+    old = script.prepare(1);
+    Record prepare = new PrepareArgs(script.leadUnnoticed(2), 1);
+    script.overlap(prepare, prepare);
+    reboot(paxos, 0);
+    script.offer(old, ScriptedLeaders.entry(5, 5, "e"));
+
+    ballotArrivesWithoutPrepare(paxos, script);
   }
 
-  @Lesson(id = "H14", points = 5, seeds = 6, title = "The leader's own vote survives a crash")
+  /** s0 hears of a ballot in an accept or a heartbeat. Once it has replied ok, it must keep it. */
+  private static void ballotArrivesWithoutPrepare(Service<Appender> paxos, ScriptedLeaders script) {
+    int slot = 6;
+    for (boolean heartbeatFirst : List.of(false, true)) {
+      int old = script.prepare(1);
+      int ballot = script.leadUnnoticed(2);
+      if (heartbeatFirst) {
+        script.heartbeat(ballot, List.of());
+      }
+      script.offer(ballot, ScriptedLeaders.entry(slot, 2 * slot, "new" + slot));
+      reboot(paxos, 0);
+      script.offer(old, ScriptedLeaders.entry(slot, 2 * slot - 1, "old" + slot));
+      slot++;
+    }
+    int old = script.prepare(1);
+    int ballot = script.leadUnnoticed(2);
+    script.heartbeat(ballot, List.of());
+    script.prepareLate(ballot);
+    reboot(paxos, 0);
+    script.offer(old, ScriptedLeaders.entry(slot, 2 * slot, "old" + slot));
+  }
+
+  @Lesson(id = "H14", points = 3, seeds = 6, title = "The leader's own vote survives a crash")
   void ownVote(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     complete(paxos, 0, 1);
     int old = leader(paxos);
@@ -72,5 +113,34 @@ class CrashLessons {
     paxos.heal();
     favour(paxos, absent);
     complete(paxos, 0, 1);
+  }
+
+  @Lesson(
+      id = "H22",
+      splitFrom = "H14",
+      points = 2,
+      seeds = 3,
+      title = "The leader's disk is slower than its followers")
+  void slowLeader(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
+    // The scripted followers reply within 0.2 ms, long before a sync of s0 ends.
+    paxos.channel(new Channel(Latency.uniform(50, 100), List.of()));
+    paxos.play(1, new ScriptedFollower(1, ScriptedFollower.proposal(1, 1, "a"))::answer);
+    paxos.play(2, new ScriptedFollower(1)::answer);
+    paxos.say(1, 0, new PrepareArgs(1, 1));
+
+    // s0 crashes right after its first accept. If it reuses that ballot, slot 1 gets two commands.
+    paxos.rule(requests(AcceptArgs.class).lost());
+    for (int ms = 0; ms < 2_000 && !hasProposedAbove(paxos, 1); ms++) {
+      paxos.run(millis(1));
+    }
+    reboot(paxos, 0);
+    isolate(paxos, 1);
+    paxos.clearRules();
+
+    // Now its majority needs its own vote, and it crashes right after it has replied to the client.
+    complete(paxos, 0, 1);
+    reboot(paxos, 0);
+    paxos.heal();
+    new ScriptedLeaders(paxos).prepare(1);
   }
 }

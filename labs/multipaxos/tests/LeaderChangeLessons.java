@@ -1,28 +1,35 @@
 package multipaxos.tests;
 
+import static multipaxos.tests.ScriptedFollower.proposal;
 import static multipaxos.tests.Steps.append;
+import static multipaxos.tests.Steps.awaitTakeOver;
 import static multipaxos.tests.Steps.complete;
 import static multipaxos.tests.Steps.expectWithHeartbeats;
 import static multipaxos.tests.Steps.leader;
 import static multipaxos.tests.Steps.runUntil;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
+import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
 import multipaxos.api.AcceptArgs;
 import multipaxos.api.AcceptReply;
 import multipaxos.api.Appender;
 import multipaxos.api.Command;
 import multipaxos.api.Entry;
+import multipaxos.api.HeartbeatArgs;
 import multipaxos.api.HeartbeatReply;
 import multipaxos.api.PrepareArgs;
-import multipaxos.api.Proposal;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
+import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /** A new leader takes over the slots of earlier ones. */
@@ -41,6 +48,19 @@ class LeaderChangeLessons {
     paxos.heal();
     paxos.await();
     complete(paxos, 0, 1);
+    rivalsShareAnAcceptor(paxos);
+  }
+
+  /** Two candidates can't hear each other, so they may choose the same round. */
+  private static void rivalsShareAnAcceptor(Service<Appender> paxos) {
+    int old = leader(paxos);
+    paxos.cut((old + 1) % 3, (old + 2) % 3);
+    paxos.cut((old + 2) % 3, (old + 1) % 3);
+    paxos.rule(requests(HeartbeatArgs.class).lost());
+    paxos.run(seconds(1));
+    paxos.clearRules();
+    paxos.heal();
+    complete(paxos, 1, 1);
   }
 
   @Lesson(id = "H09", points = 6, seeds = 3, title = "The leader fails, and leaves a hole")
@@ -66,7 +86,7 @@ class LeaderChangeLessons {
     return accept.entries().stream().anyMatch(entry -> entry.command().text().equals(text));
   }
 
-  @Lesson(id = "H10", points = 8, seeds = 6, title = "A new leader merges promises, fills holes")
+  @Lesson(id = "H10", points = 6, seeds = 6, title = "A new leader merges promises, fills holes")
   void takeOver(@Servers(value = 5, clients = 1) Service<Appender> paxos) {
     // s3 led ballot 8 and s4 ballot 9. Each reached only some acceptors, and then failed.
     ScriptedFollower one =
@@ -95,10 +115,29 @@ class LeaderChangeLessons {
         announced,
         "5 s after its first heartbeat, s0 has not announced all of slots 1 to 6 as chosen to both s1 and s2",
         "What must a new leader propose before it receives any client request, and when does it announce a slot as chosen?");
+    takeOverAgain(paxos, one, other);
   }
 
-  private static Proposal proposal(int slot, int ballot, String text) {
-    return new Proposal(slot, ballot, new Command(text.charAt(0), 1, text));
+  /** This time s0's own proposal is outranked, and its first accepts are lost. */
+  private static void takeOverAgain(
+      Service<Appender> paxos, ScriptedFollower one, ScriptedFollower other) {
+    int older = (Math.max(one.promised(), other.promised()) / 5 + 1) * 5 + 3;
+    int newer = older + 1;
+    int slot = Math.max(one.lastSlot(), other.lastSlot()) + 1;
+    int last = slot + 2;
+    one.follow(newer, proposal(slot, newer, "h"));
+    other.follow(newer, proposal(last, newer, "i"));
+    Entry outranked = new Entry(slot, proposal(slot, older, "j").command());
+    paxos.say(3, 0, new AcceptArgs(older, List.of(outranked)));
+    paxos.rule(requests(AcceptArgs.class).from(0).lost());
+    awaitTakeOver(paxos, newer);
+    paxos.run(millis(50));
+    paxos.clearRules();
+    paxos.expect(
+        runUntil(paxos, Steps.ELECTION, () -> Math.min(one.executed(), other.executed()) >= last),
+        "s0 became leader again, and its first accepts were lost; 10 s later it has not announced all of slots %d to %d as chosen to both s1 and s2"
+            .formatted(slot, last),
+        "Which entries does a leader retransmit, and until when?");
   }
 
   @Lesson(id = "H11", points = 5, title = "An old leader's accept arrives late")
@@ -118,5 +157,73 @@ class LeaderChangeLessons {
     script.offer(script.leadUnnoticed(1), ScriptedLeaders.entry(4, 5, "e"));
     script.offer(current, ScriptedLeaders.entry(4, 6, "f"));
     script.prepare(2); // the invariants check what s0 reports
+
+    // No other late request may lower the promise.
+    script.prepareLate(current);
+    script.offer(current, ScriptedLeaders.entry(5, 7, "g"));
+    script.heartbeat(current, List.of());
+    script.offer(current, ScriptedLeaders.entry(6, 8, "h"));
+    acceptOverlapsPrepare(script, 7, true);
+    acceptOverlapsPrepare(script, 8, false);
+  }
+
+  /** One request arrives while s0 syncs for the other. It must reject or report the accept. */
+  private static void acceptOverlapsPrepare(ScriptedLeaders script, int slot, boolean acceptFirst) {
+    Entry entry = ScriptedLeaders.entry(slot, slot + 2, "i" + slot);
+    Record accept = new AcceptArgs(script.prepare(1), List.of(entry));
+    Record prepare = new PrepareArgs(script.leadUnnoticed(2), 1);
+    script.overlap(acceptFirst ? accept : prepare, acceptFirst ? prepare : accept);
+    script.prepare(2);
+  }
+
+  @Lesson(
+      id = "H23",
+      splitFrom = "H10",
+      points = 2,
+      seeds = 3,
+      title = "Replies of different ballots are no majority")
+  void mixedBallots(@Servers(value = 5, clients = 1) Service<Appender> paxos) {
+    List<ScriptedFollower> followers =
+        List.of(
+            new ScriptedFollower(4),
+            new ScriptedFollower(4, proposal(1, 4, "a")),
+            new ScriptedFollower(4));
+    for (int server = 1; server <= followers.size(); server++) {
+      paxos.play(server, followers.get(server - 1)::answer);
+    }
+    paxos.play(4, request -> null);
+    paxos.rule(oneFollowerPerBallot(PrepareArgs.class, PrepareArgs::ballot));
+    paxos.run(seconds(4));
+    paxos.clearRules();
+
+    paxos.rule(oneFollowerPerBallot(AcceptArgs.class, AcceptArgs::ballot));
+    awaitTakeOver(paxos, 4);
+    // The first ballot lasts until s1's reply has arrived, and the later ones don't.
+    for (int lasts : List.of(600, 50, 50, 50, 50)) {
+      paxos.run(millis(lasts));
+      // s4 completes phase 1 and fails. s0 can learn that only from replies.
+      int highest = followers.stream().mapToInt(ScriptedFollower::promised).max().orElseThrow();
+      int rival = (highest / 5 + 1) * 5 + 4;
+      followers.forEach(follower -> follower.follow(rival));
+      awaitTakeOver(paxos, rival);
+    }
+    paxos.run(millis(600));
+  }
+
+  /**
+   * Requests of this type reach s1 in every other ballot, and s2 in the rest. The replies of s1
+   * take almost as long as a call may, so they often arrive during the next ballot.
+   */
+  private static <Q> Rule oneFollowerPerBallot(Class<Q> type, ToIntFunction<Q> ballotOf) {
+    Map<Integer, Integer> followerByBallot = new HashMap<>();
+    Rule late = repliesTo(type).from(1).late(millis(480));
+    return (message, choices) -> {
+      if (message.reply() || !message.is(type) || message.to() == 0) {
+        return late.judge(message, choices);
+      }
+      int ballot = ballotOf.applyAsInt(message.as(type).orElseThrow());
+      followerByBallot.putIfAbsent(ballot, 1 + followerByBallot.size() % 2);
+      return message.to() == followerByBallot.get(ballot) ? Verdict.PASS : Verdict.DROP;
+    };
   }
 }

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import multipaxos.api.AcceptArgs;
 import multipaxos.api.AcceptReply;
+import multipaxos.api.Command;
 import multipaxos.api.Entry;
 import multipaxos.api.HeartbeatArgs;
 import multipaxos.api.HeartbeatReply;
@@ -26,12 +27,31 @@ final class ScriptedFollower {
   private int executed;
 
   ScriptedFollower(int promised, Proposal... proposals) {
-    this.promised = promised;
-    Stream.of(proposals).forEach(proposal -> accepted.put(proposal.slot(), proposal));
+    follow(promised, proposals);
+  }
+
+  /** A proposal of a client that takes no part in the test. */
+  static Proposal proposal(int slot, int ballot, String text) {
+    return new Proposal(slot, ballot, new Command(text.charAt(0), 1, text));
   }
 
   int executed() {
     return executed;
+  }
+
+  int promised() {
+    return promised;
+  }
+
+  /** The highest slot in which it has accepted a proposal, or 0. */
+  int lastSlot() {
+    return accepted.isEmpty() ? 0 : accepted.lastKey();
+  }
+
+  /** Promises a ballot to another scripted server, and accepts its proposals. */
+  void follow(int ballot, Proposal... proposals) {
+    promise(ballot);
+    Stream.of(proposals).forEach(proposal -> accepted.put(proposal.slot(), proposal));
   }
 
   Record answer(Record request) {

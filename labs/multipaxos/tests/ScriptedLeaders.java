@@ -88,6 +88,25 @@ final class ScriptedLeaders {
     ask(server, new PrepareArgs(leadUnnoticed(server), slot), PrepareReply.class);
   }
 
+  /** The prepare of a ballot from {@link #leadUnnoticed} reaches s0 after all, or again. */
+  void prepareLate(int ballot) {
+    ask(ballot % 3, new PrepareArgs(ballot, 1), PrepareReply.class);
+  }
+
+  /** Two prepares or accepts reach s0 at the same time, in this order. Waits for one reply. */
+  void overlap(Record first, Record second) {
+    List<Record> replies = new ArrayList<>();
+    paxos.say(sender(first), 0, first, replies::add);
+    paxos.say(sender(second), 0, second, replies::add);
+    runUntil(paxos, CALL_TIMEOUT, () -> !replies.isEmpty());
+  }
+
+  private static int sender(Record request) {
+    int ballot =
+        request instanceof AcceptArgs accept ? accept.ballot() : ((PrepareArgs) request).ballot();
+    return ballot % 3;
+  }
+
   /** As {@link #prepare}, until s0 also follows the leader; its own election may interfere. */
   int lead(int server) {
     int ballot = prepare(server);

@@ -9,6 +9,7 @@ import static multipaxos.tests.Steps.snapshotOf;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
+import static paxoslab.graded.MessageFilter.requests;
 
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,6 +20,7 @@ import multipaxos.api.Entry;
 import multipaxos.api.HeartbeatArgs;
 import multipaxos.api.Result;
 import multipaxos.api.Snapshot;
+import multipaxos.api.SnapshotArgs;
 import multipaxos.api.SubmitArgs;
 import paxoslab.junit.Attested;
 import paxoslab.junit.Lesson;
@@ -93,6 +95,20 @@ class SnapshotLessons {
       favour(paxos, lagging);
     }
     complete(paxos, 0, 1);
+    if (leader != lagging) {
+      firstSnapshotIsLost(paxos, leader);
+    }
+  }
+
+  private static void firstSnapshotIsLost(Service<Appender> paxos, int down) {
+    complete(paxos, 0, MANY);
+    paxos.run(seconds(1));
+    paxos.rule(requests(SnapshotArgs.class).lost());
+    paxos.restart(down);
+    paxos.run(millis(700));
+    paxos.clearRules();
+    paxos.run(seconds(3));
+    expectCompact(paxos, down, paxos.client(0).completed());
   }
 
   @Lesson(id = "H18", points = 3, seeds = 2, title = "A server that lags behind becomes leader")

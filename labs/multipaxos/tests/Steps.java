@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import multipaxos.api.AcceptArgs;
 import multipaxos.api.Appender;
 import multipaxos.api.HeartbeatArgs;
 import multipaxos.api.PrepareArgs;
@@ -53,6 +54,21 @@ final class Steps {
         "a heartbeat names \"%s\" as its leader, which is not a server's address".formatted(named),
         "Which element of the list of servers is this server's own address?");
     return leader.orElse(0);
+  }
+
+  /** Whether any server has sent an accept with a ballot above this one. */
+  static boolean hasProposedAbove(Service<Appender> paxos, int ballot) {
+    return paxos.latest(AcceptArgs.class, accept -> accept.ballot() > ballot).isPresent();
+  }
+
+  /** Waits until s0 proposes again, after scripted servers have promised this ballot. */
+  static void awaitTakeOver(Service<Appender> paxos, int ballot) {
+    expectWithHeartbeats(
+        paxos,
+        runUntil(paxos, ELECTION, () -> hasProposedAbove(paxos, ballot)),
+        "10 s after a majority promised ballot %d to a server that then failed, s0 has proposed nothing at a higher ballot, although a slot is unfinished"
+            .formatted(ballot),
+        "What does a server do when a reply names a higher ballot, and what must a new leader propose?");
   }
 
   /** Expects something that needs heartbeats. If it fails without any, the report says that. */
