@@ -92,6 +92,17 @@ class CounterLessons {
     counter.await();
     counter.client(0).ask(c -> c.add(0));
     counter.await();
+
+    // This time the server has already added, and must remember that until the retry arrives.
+    counter.rule(repliesTo(AddArgs.class).lost());
+    counter.client(0).ask(c -> c.add(2));
+    counter.run(millis(100));
+    counter.partition("s0 | c0 c1");
+    counter.clearRules();
+    counter.run(seconds(60));
+    counter.heal();
+    counter.run(seconds(60));
+    counter.await();
   }
 
   @Lesson(id = "Z08", points = 2, title = "One request per operation if nothing is lost")

@@ -9,6 +9,8 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
+import paxoslab.sim.Rule;
+import paxoslab.sim.Verdict;
 
 /** Peers have accepted different values: which one counts, who reports it, and who goes on. */
 class AcceptedValuesLessons {
@@ -71,6 +73,46 @@ class AcceptedValuesLessons {
     heardBy(cluster, AcceptArgs.class, 1);
     cluster.peer(1).start(seq, "newer");
     cluster.run(millis(10));
+  }
+
+  /**
+   * Two of p2, p3 and p4 accept an older and a newer value, in all six ways, and both proposers
+   * die. Then p4 needs all three promises. So the newer value comes first, last and from p4 itself,
+   * in whatever order p4 asks, and however long its rounds take.
+   */
+  static void highestAtEveryPeer(Cluster cluster, int firstSeq) {
+    int[] older = {2, 2, 3, 3, 4, 4};
+    int[] newer = {3, 4, 2, 4, 2, 3};
+    for (int i = 0; i < older.length; i++) {
+      onlyAcceptedBy(cluster, firstSeq + i, 0, older[i]);
+      onlyAcceptedBy(cluster, firstSeq + i, 1, newer[i]);
+      // p1 never hears of the older value.
+      cluster.rule(about(firstSeq + i, MessageFilter.requests().from(1).to(older[i]).lost()));
+    }
+    for (int proposer = 0; proposer < 2; proposer++) {
+      for (int i = 0; i < older.length; i++) {
+        cluster.peer(proposer).start(firstSeq + i, proposer == 0 ? "older" : "newer");
+      }
+      // Calls to four peers may time out in turn, and p1 must first outbid p0.
+      cluster.run(proposer == 0 ? seconds(2) : seconds(6));
+      cluster.peer(proposer).kill();
+    }
+    cluster.clearRules();
+    for (int i = 0; i < older.length; i++) {
+      cluster.peer(4).start(firstSeq + i, "newest");
+    }
+    for (int i = 0; i < older.length; i++) {
+      cluster.awaitDecided(firstSeq + i, 1);
+    }
+  }
+
+  private static void onlyAcceptedBy(Cluster cluster, int seq, int proposer, int acceptor) {
+    Rule lost = about(seq, MessageFilter.requests(AcceptArgs.class).from(proposer).lost());
+    cluster.rule((m, choices) -> m.to() == acceptor ? Verdict.PASS : lost.judge(m, choices));
+  }
+
+  private static Rule about(int seq, Rule rule) {
+    return (m, choices) -> m.seq() == seq ? rule.judge(m, choices) : Verdict.PASS;
   }
 
   private static void decide(Cluster cluster, int seq) {

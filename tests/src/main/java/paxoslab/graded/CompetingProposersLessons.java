@@ -185,6 +185,7 @@ class CompetingProposersLessons {
       cluster.peer(4).start(seq, "late too");
       cluster.awaitDecided(seq, 5);
     }
+    AcceptedValuesLessons.highestAtEveryPeer(cluster, 4);
   }
 
   /** Only the proposer accepts; long enough that calls to all others may fail one after another. */

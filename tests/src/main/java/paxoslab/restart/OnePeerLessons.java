@@ -19,6 +19,9 @@ import paxoslab.sim.Latency;
 /** What a peer has told others binds it in its next life, too. */
 @Topic(value = "One peer comes back", title = "Acceptor and proposer recovery", stage = 1)
 class OnePeerLessons {
+  /** More instances than a cache or ring of a usual size holds. */
+  private static final int MANY = 70;
+
   @Lesson(id = "P01")
   void acceptance(@Peers(3) Cluster cluster) {
     cluster.partition("0 1 | 2");
@@ -116,6 +119,15 @@ class OnePeerLessons {
     for (int seq = 0; seq < 6; seq++) {
       cluster.expectValue(seq, "v" + seq);
     }
+
+    // Later instances must not displace the first ones from the disk.
+    for (int seq = 6; seq < MANY; seq++) {
+      cluster.peer(0).start(seq, "v" + seq);
+    }
+    cluster.awaitRangeDecided(6, MANY, 3);
+    CrashGroup.crash(cluster, 0, 1, 2);
+    CrashGroup.startEverywhere(cluster, 0, "x");
+    cluster.awaitDecided(0, 3);
   }
 
   @Lesson(id = "P08")
@@ -136,6 +148,28 @@ class OnePeerLessons {
     // The copy comes while p1 syncs, and p1 crashes as soon as it has answered either of them.
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
     acceptorCrashesAfterItsAnswer(cluster);
+    // A crash may keep an unsynced write, so one instance isn't enough.
+    for (int seq = 1; seq <= 3; seq++) {
+      duplicatePrepare(cluster, seq);
+    }
+  }
+
+  /** The same for the prepare of p2. After the crash, p1 gets the older accept of p0. */
+  private static void duplicatePrepare(Cluster cluster, int seq) {
+    cluster.partition("0 1 | 2");
+    cluster.rule(requests(AcceptArgs.class).from(0).late(millis(100)));
+    cluster.peer(0).start(seq, "a");
+    cluster.run(millis(20));
+    cluster.heal();
+    cluster.rule(requests().from(2).to(0).lost());
+    cluster.rule(requests(AcceptArgs.class).from(2).lost());
+    cluster.rule(requests(PrepareArgs.class).from(2).twice(millis(1)));
+    cluster.rule(repliesTo(PrepareArgs.class).from(1).to(2).crash(millis(5)));
+    cluster.peer(2).start(seq, "c");
+    cluster.run(millis(150));
+    cluster.clearRules();
+    CrashGroup.startEverywhere(cluster, seq, "v");
+    cluster.awaitDecided(seq, 3);
   }
 
   @Lesson(id = "P07")
