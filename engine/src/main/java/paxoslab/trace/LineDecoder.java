@@ -184,6 +184,8 @@ final class LineDecoder {
       return call(line, id, t);
     } else if (kind.type() == Result.class) {
       return result(line, id, t);
+    } else if (kind.type() == TraceEvent.Note.class && !line.has("peer")) {
+      return new TraceEvent.Note(id, t, line.string("text"));
     }
     List<@Nullable Object> values = new ArrayList<>();
     for (RecordComponent component : kind.components()) {
@@ -245,7 +247,8 @@ final class LineDecoder {
     JsonValue name = line.get("msg");
     if (!line.isString("msg")) {
       if (ValueDecoder.value(name) instanceof Value.Struct body) {
-        return request ? new LabRequest(body) : new LabReply(body);
+        boolean own = isSet(line, "own");
+        return request ? new LabRequest(body, own) : new LabReply(body, own);
       }
       throw name.error("expected a message, which is a record");
     }

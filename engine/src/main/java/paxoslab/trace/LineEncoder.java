@@ -145,6 +145,8 @@ final class LineEncoder {
       call(call);
     } else if (event instanceof TraceEvent.Result result) {
       result(result);
+    } else if (event instanceof TraceEvent.Note note && note.peer() == TraceEvent.NONE) {
+      text("text", note.text());
     } else {
       components(event);
     }
@@ -185,8 +187,10 @@ final class LineEncoder {
           Object message = Objects.requireNonNull(value);
           if (message instanceof LabRequest request) {
             value(name, request.body());
+            flag("own", request.own());
           } else if (message instanceof LabReply reply) {
             value(name, reply.body());
+            flag("own", reply.own());
           } else {
             text(name, RecordType.of(message).name());
             components(message);
