@@ -251,6 +251,10 @@ public final class Supervisor implements Consumer<TraceEvent> {
    * answer of status has no line: a task that happens to wait then has no part in it.
    */
   private @Nullable String where(PeerFault fault) {
+    if (Cause.NO_HANDLER.id().equals(fault.fault().cause())) {
+      RunIndex run = new RunIndex(events); // The receiver ran no line, so name the sender's.
+      return run.event(fault.at()).flatMap(run::request).map(TraceEvent::at).orElse(null);
+    }
     if (fault.fault().where() != null || !fault.fault().rule().equals(HostRules.BUSY_LOOP.id())) {
       return fault.fault().where();
     }

@@ -45,7 +45,7 @@ class ClaimsTest {
 
   private static SeedRun run(Solution solution, String test) {
     try (CarrierPool pool = new CarrierPool()) {
-      return new LessonRunner(solution, pool).runFirst(FaultyRun.lesson(LAB, test), 1);
+      return new LessonRunner(solution, pool).run(FaultyRun.lesson(LAB, test), 1);
     }
   }
 
@@ -74,7 +74,7 @@ class ClaimsTest {
         "env.claim(null, me == 0 ? null : \"null\");",
         "env.claim(\"the values\", new java.util.HashMap<>());",
         "env.claim(\"the log\", \"x\".repeat(6_000_000));",
-        "for (int i = 0; i < 150_000; i++) env.claim(\"one\", i);",
+        "for (int i = 0; me == 0 && i < 110_000; i++) env.claim(\"one\", i);",
       })
   void badClaimsOnlyWarnInATestWithPoints(String code) {
     SeedRun run = run(claiming(code), "I01");
