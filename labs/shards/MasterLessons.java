@@ -58,7 +58,20 @@ class MasterLessons {
     for (int shard = Config.SHARDS / 2; shard < Config.SHARDS; shard++) {
       config = move(store, config, shard, 3);
     }
-    changed(store, config, c -> c.leave(2));
+    config = changed(store, config, c -> c.leave(2));
+    // A request that changes no member must not undo a move.
+    config = move(store, config, config.owners().indexOf(1), 3);
+    unchanged(store, config, "a join of a member", c -> c.join(3));
+    unchanged(store, config, "a leave of a group that isn't a member", c -> c.leave(2));
+  }
+
+  private static void unchanged(
+      Service<ShardedStore> store, Config before, String what, Consumer<ShardedStore> request) {
+    Config after = after(store, before, request);
+    store.expect(
+        after.owners().equals(before.owners()),
+        "%s changed the shards' owners from %s to %s"
+            .formatted(what, before.owners(), after.owners()));
   }
 
   @Lesson(id = "W03", points = 2, seeds = 2, title = "A reply from the master is lost")

@@ -35,6 +35,18 @@ class SwapLessons {
       store.client(0).ask(c -> c.get(key));
     }
     store.await();
+
+    // The participant has changed its key, and the coordinator doesn't know that yet.
+    store.rule(repliesTo(PartArgs.class).lost());
+    store.client(0).tell(c -> c.swap("a", "b"));
+    store.run(seconds(1));
+    store.client(1).ask(c -> c.get("a"));
+    store.client(1).ask(c -> c.get("b"));
+    store.client(2).ask(c -> c.get("b"));
+    store.client(2).ask(c -> c.get("a"));
+    store.run(millis(700));
+    store.clearRules();
+    store.await();
   }
 
   @Lesson(id = "W14", points = 3, title = "A client crashes during its swap")

@@ -3,7 +3,9 @@ package snapshots;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
+import static paxoslab.graded.MessageFilter.requests;
 import static raft.Steps.firstLeader;
+import static raft.Steps.leader;
 import static raft.Steps.write;
 import static snapshots.Logs.MANY;
 import static snapshots.Logs.expectShort;
@@ -44,6 +46,13 @@ class CrashLessons {
   void followerCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int away = (firstLeader(raft) + 1) % 3;
     fill(raft, 0, 2);
+    crashAfterReply(raft, away);
+    // A duplicate arrives during the sync, and may get its reply first.
+    raft.rule(requests(SnapshotArgs.class).twice(millis(1)));
+    crashAfterReply(raft, (leader(raft) + 1) % 3);
+  }
+
+  private static void crashAfterReply(Service<Writer> raft, int away) {
     raft.crash(away);
     fill(raft, 0, MANY);
     raft.rule(repliesTo(SnapshotArgs.class).from(away).crash(millis(5)));

@@ -3,16 +3,19 @@ package raft.tests;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
+import static paxoslab.graded.MessageFilter.requests;
 import static raft.Steps.firstLeader;
 import static raft.Steps.leader;
 import static raft.Steps.write;
 
+import java.time.Duration;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 import raft.HonestRaft;
+import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.Writer;
 
@@ -47,6 +50,17 @@ class DiskLessons {
     refusesAndCrashes(raft);
     write(raft, 3, 3);
     raft.await();
+    votesForADuplicate(raft);
+  }
+
+  /** As at the start, but a duplicate of each request arrives while s1 syncs its vote. */
+  private static void votesForADuplicate(Service<Writer> raft) {
+    cut(raft, 0, 2);
+    raft.rule(requests(EntriesArgs.class).lost());
+    raft.rule(requests(VoteArgs.class).from(1).lost());
+    raft.rule(requests(VoteArgs.class).to(1).twice(millis(1)));
+    raft.rule(repliesTo(VoteArgs.class).from(1).crash(millis(5)));
+    raft.run(seconds(3));
   }
 
   /** A server that lacks an entry stands for election in later terms, and only a voter hears it. */
@@ -83,6 +97,19 @@ class DiskLessons {
       raft.restart(follower);
     }
     raft.await();
+
+    // A duplicate arrives while the follower syncs, and the follower crashes before that sync ends.
+    raft.rule(requests(EntriesArgs.class).to(follower).twice(Duration.ofNanos(200_000)));
+    for (int round = 7; round <= 8; round++) {
+      raft.run(millis(300));
+      String word = "a" + round;
+      raft.client(0).ask(c -> c.write(word));
+      raft.run(millis(3));
+      raft.crash(follower);
+      raft.restart(follower);
+      raft.await();
+    }
+    raft.run(millis(300));
   }
 
   @Lesson(id = "T24", points = 5, seeds = 10, title = "The leader crashes while clients write")

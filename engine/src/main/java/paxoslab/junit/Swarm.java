@@ -13,8 +13,9 @@ import paxoslab.junit.swarm.SwarmWorkload;
  * <p>Each seed draws its own workload and its own subset of the kinds of fault, because some bugs
  * show only while other faults are absent (Groce et al., "Swarm Testing", 2012). After a few faults
  * the network heals and the servers must make progress; then the next faults come. Of servers that
- * need only a majority, only a random bare majority is healed. The lab's invariants and its model
- * check the run.
+ * need only a majority, only a random bare majority is healed. Other cycles aim at one moment: a
+ * slow sync, a leader's takeover, a pause, or the return to an old key. The lab's invariants and
+ * its model check the run.
  */
 public final class Swarm {
   private final LessonNetwork network;

@@ -214,8 +214,12 @@ public final class Moment {
     return at.checks.messages.reactsToBase(at.event);
   }
 
-  /** Virtual time since the run began. */
+  /**
+   * Virtual time since the run began. After a pause or a slow sync, a violation is ignored if the
+   * law has called this or {@link #millisSince} for the same event.
+   */
   public Duration time() {
+    at.checks.readsClock(law);
     return Duration.ofSeconds(at.micros / 1_000_000, at.micros % 1_000_000 * 1_000);
   }
 
@@ -272,6 +276,7 @@ public final class Moment {
 
   /** The milliseconds from an earlier moment to this one. */
   public long millisSince(Moment earlier) {
+    at.checks.readsClock(law);
     return (at.micros - earlier.at.micros) / 1_000;
   }
 

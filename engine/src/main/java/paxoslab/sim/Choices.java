@@ -94,6 +94,13 @@ public final class Choices {
     return new Choices(seed, true, offered, true);
   }
 
+  /** Draws from a seed, and takes those of these choices that are not {@link #isRandom}. */
+  public static Choices redrawn(long seed, Map<String, Long> values) {
+    Map<String, Long> fixed = new HashMap<>(values);
+    fixed.keySet().removeIf(Choices::isRandom);
+    return new Choices(seed, true, fixed, true);
+  }
+
   /**
    * Always takes the default, and records nothing: for runs that are played a hundred thousand
    * times.
@@ -150,7 +157,7 @@ public final class Choices {
 
   /** True if the part with this key, which begins with {@link #SKIP}, is skipped. */
   public boolean skips(String key) {
-    return !draws && fromRecord(key) != 0;
+    return fromRecord(key) != 0;
   }
 
   /** The fate of this message that overrides the network's rules, if any. */

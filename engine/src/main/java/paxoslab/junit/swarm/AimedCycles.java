@@ -232,7 +232,8 @@ final class AimedCycles {
     boolean large = world.peers() <= FEW_SERVERS ? !random.onceIn(3) : random.onceIn(8);
     int count = large ? LARGE_VOLUME : SMALL_VOLUME;
     faults.reconnectClients();
-    List<Integer> healed = heal(random.onceIn(2), random.fork());
+    // The servers that are away miss what the others decide, and later have to ask for it.
+    List<Integer> healed = heal(true, random.fork());
     if (random.onceIn(2)) {
       network.rule(Rule.duplicate(0.3, 10L * MILLI * count));
     }
@@ -247,7 +248,7 @@ final class AimedCycles {
       faults.crashAndRestart(healed);
     }
     faults.reconnectClients();
-    healed = heal(random.onceIn(2), random.fork());
+    healed = heal(random.onceIn(3), random.fork());
     workload.revisit(healed, random.fork());
     faults.healAll();
   }
