@@ -36,6 +36,9 @@ final class AimedCycles {
   /** Shorter than a heartbeat interval, longer than that, and longer than a call's timeout. */
   private static final List<Integer> LONGEST_SYNCS = List.of(20_000, 200_000, 700_000);
 
+  /** Bounds the cost of many servers that are busy even when no operation gets anywhere. */
+  private static final int MOST_EVENTS_PER_ROUND = 2_500;
+
   private static final int MILLI = 1_000;
   private static final int SECOND = 1_000_000;
 
@@ -204,7 +207,8 @@ final class AimedCycles {
   private void compete(SwarmRandom random) {
     for (int round = random.from(1, 3); round > 0; round--) {
       workload.compete(random.fork());
-      network.runUntil(workload::isIdle, 2 * SECOND);
+      int limit = world.length() + MOST_EVENTS_PER_ROUND;
+      network.runUntil(() -> workload.isIdle() || world.length() > limit, 2 * SECOND);
     }
   }
 
@@ -232,7 +236,8 @@ final class AimedCycles {
     boolean large = world.peers() <= FEW_SERVERS ? !random.onceIn(3) : random.onceIn(8);
     int count = large ? LARGE_VOLUME : SMALL_VOLUME;
     faults.reconnectClients();
-    List<Integer> healed = heal(random.onceIn(2), random.fork());
+    // The servers that are away miss what the others decide, and later have to ask for it.
+    List<Integer> healed = heal(true, random.fork());
     if (random.onceIn(2)) {
       network.rule(Rule.duplicate(0.3, 10L * MILLI * count));
     }
@@ -247,7 +252,7 @@ final class AimedCycles {
       faults.crashAndRestart(healed);
     }
     faults.reconnectClients();
-    healed = heal(random.onceIn(2), random.fork());
+    healed = heal(random.onceIn(3), random.fork());
     workload.revisit(healed, random.fork());
     faults.healAll();
   }
