@@ -5,13 +5,14 @@ import static paxoslab.graded.Durations.millis;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
+import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 import shards.api.ShardedStore;
 
 /** Servers that come back have only their disks, so the log below them must be on disk too. */
 @Topic(value = "Crashes, for more", title = "Crash recovery", stage = 5)
 class CrashLessons {
-  @Lesson(id = "W17", points = 3, seeds = 3, title = "Servers crash and restart one by one")
+  @Lesson(id = "W17", points = 1, seeds = 3, title = "Servers crash and restart one by one")
   void oneByOne(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
     store.client(1).ask(c -> c.join(2));
     for (int server = 0; server < store.servers(); server++) {
@@ -47,5 +48,15 @@ class CrashLessons {
       store.client(1).ask(c -> c.get("a"));
       store.await();
     }
+  }
+
+  @Lesson(
+      id = "W19",
+      splitFrom = "W17",
+      points = 2,
+      seeds = 8,
+      title = "A majority recovers from random faults")
+  void swarm(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
+    Swarm.of(store).withCrashes().play();
   }
 }
