@@ -21,31 +21,35 @@ sealed interface Transition permits DiagramTransition, Transition.OfCluster {
     /** A longer way is played faster, or a class would wait. */
     private static final double LONGEST = 20;
 
-/** The share of its way that an arriving message has left, so that it stays in sight. */
-private static final double BEFORE_ARRIVAL = 0.1;
+    /** The share of its way that an arriving message has left, so that it stays in sight. */
+    private static final double BEFORE_ARRIVAL = 0.1;
 
     /**
      * The moment of a slide: the state right after an event, with the messages of that step
-     * halfway, where their labels and their losses can be seen. If it sends none, the message that it receives is just arriving.
+     * halfway, where their labels and their losses can be seen. If it sends none, the message that
+     * it receives is just arriving.
      */
     static Moment rest(Timeline run, int index) {
       Motion motion = Motion.of(run);
       Moment exact = motion.atEvent(index);
       double micros = exact.micros();
       for (Flight flight : motion.flights(exact)) {
-  if (flight.start() == exact.micros()) {
-    micros = Math.max(micros, flight.start() + flight.crossing() / 2);
-  }
-}
-if (micros == exact.micros()) {
-  for (Flight flight : motion.flights(new Moment(micros - 1, exact.index()))) {
-    boolean arrives = flight.arrow().isHeard() && flight.arrow().end() >= run.firstOfStep(index) && flight.arrow().end() <= index;
-    if (arrives) {
-      micros = flight.end() - flight.crossing() * BEFORE_ARRIVAL;
-    }
-  }
-}
-return new Moment(micros, exact.index());
+        if (flight.start() == exact.micros()) {
+          micros = Math.max(micros, flight.start() + flight.crossing() / 2);
+        }
+      }
+      if (micros == exact.micros()) {
+        for (Flight flight : motion.flights(new Moment(micros - 1, exact.index()))) {
+          boolean arrives =
+              flight.arrow().isHeard()
+                  && flight.arrow().end() >= run.firstOfStep(index)
+                  && flight.arrow().end() <= index;
+          if (arrives) {
+            micros = flight.end() - flight.crossing() * BEFORE_ARRIVAL;
+          }
+        }
+      }
+      return new Moment(micros, exact.index());
     }
 
     @Override
