@@ -60,7 +60,7 @@ final class ArrowWords extends Marks {
       String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.text() + '"' : "reply";
       return arrow.kind() == Kind.REPLY ? reply + earlier(arrow) + " lost" : lost(arrow);
     } else if (arrow.copy()) {
-      boolean whole = timeline.isPaxos() || label.kind() == MessageLabel.Kind.REFUSAL;
+      boolean whole = arrow.phase() != Phase.STORE || label.kind() == MessageLabel.Kind.REFUSAL;
       return "duplicate of " + (isYes(arrow) ? YES : whole ? plan.label(arrow) : label.brief());
     } else if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
@@ -132,9 +132,26 @@ final class ArrowWords extends Marks {
         : Stream.empty();
   }
 
-  /** A shorter label for a message whose text has no room. */
-  String brief(Arrow arrow) {
-    return isYes(arrow) ? YES : plan.instance(arrow) + MessageLabel.of(arrow, timeline).brief();
+  /**
+   * Between a phone's narrow columns, a ballot's label may stand at a rival, so it names its own.
+   */
+  String sender(Arrow arrow) {
+    boolean ballot =
+        arrow.kind() == Kind.REQUEST
+            && (arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT);
+    return ballot && sketch.isDown() && plan.hasPresent()
+        ? timeline.laneName(arrow.from()) + ": "
+        : "";
+  }
+
+  /** Shorter labels for a message whose text has no room, the longest first. */
+  List<String> shorter(Arrow arrow) {
+    MessageLabel label = MessageLabel.of(arrow, timeline);
+    String brief = isYes(arrow) ? YES : plan.instance(arrow) + label.brief();
+    // A declared label may be long, and its first word still names its phase.
+    boolean phased =
+        label.kind() == MessageLabel.Kind.REQUEST && protocol.phase(arrow) != Phase.STORE;
+    return phased ? List.of(brief, brief.split("[ :,]", 2)[0]) : List.of(brief);
   }
 
   /** A client's lost request stands for those after it that are lost, and aren't drawn. */
@@ -157,7 +174,7 @@ final class ArrowWords extends Marks {
   /** True for what took far longer than others do, so that the run went on without it. */
   private boolean isSlow(Arrow arrow) {
     boolean late = arrow.isHeard() && micros(arrow) >= Pause.LEAST;
-    if (!late || !timeline.isPaxosAlone()) {
+    if (!late || arrow.phase() == Phase.STORE) {
       return false;
     }
     long[] times =
@@ -185,7 +202,7 @@ final class ArrowWords extends Marks {
   /** True if the peer that tells a decision has the word at its sign. */
   private boolean isNamed(Arrow arrow) {
     // In a store's run without a lecture there may be no room for words at its signs.
-    boolean told = !timeline.foldsPaxos() || look.stops() != null;
+    boolean told = !protocol.relevance().isFolded(arrow) || look.stops() != null;
     int start = arrow.start();
     return told
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))

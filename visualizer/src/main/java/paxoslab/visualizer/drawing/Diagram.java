@@ -24,6 +24,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
@@ -116,7 +117,8 @@ public final class Diagram {
 
   private void legend(Plan plan, DrawingOptions frame) {
     double height = plan.sketch().px(LEGEND);
-    double beside = timeline.hasClients() ? plan.sketch().px(BUTTON) : 0;
+    double beside =
+        Protocol.of(timeline).hiddenMessages().isPresent() ? plan.sketch().px(BUTTON) : 0;
     new Legend(plan, false)
         .draw(new Box(0, frame.height() - height, frame.width() - beside, height));
   }
@@ -194,14 +196,21 @@ public final class Diagram {
    * @param timed true to leave room for the times below them
    */
   public Drawing drawSlide(DrawingOptions frame, int present, ViewFilter look, boolean timed) {
+    return layOutSlide(frame, present, look, timed).drawing();
+  }
+
+  /** The same drawing with the places of its messages. */
+  public DiagramLayout layOutSlide(
+      DrawingOptions frame, int present, ViewFilter look, boolean timed) {
     Sketch sketch = new Sketch(frame, measure);
     // Above lanes that are close together the table's heads need room of their own.
     boolean crowded = timeline.laneNames().size() >= CROWDED;
     double above = timeline.cuts().isEmpty() && !crowded ? 12 : Sizes.STRIP - 16;
     Box lanes =
         aboveObject(sketch, lanes(sketch, above - strip(), -LEGEND - (timed ? 0 : Sizes.RULER)));
-    drawRun(plan(sketch, lanes, present, look));
-    return sketch.finish();
+    Plan plan = plan(sketch, lanes, present, look);
+    drawRun(plan);
+    return new DiagramLayout(sketch.finish(), plan);
   }
 
   /**
@@ -230,15 +239,14 @@ public final class Diagram {
     return sketch.finish();
   }
 
-  /** For a narrow page: time runs down, each peer is a column, and its state stands at its foot. */
+  /** For a narrow page: time runs down, each peer is a column, and their state stands above. */
   public Drawing drawColumns(DrawingOptions frame, int present, ViewFilter wanted) {
     Set<Integer> proof = framing.proof(present, wanted);
     boolean all = wanted.isForClass() || proof.isEmpty();
     ViewFilter look = all ? wanted : wanted.keeping(Selection.of(timeline).only(proof));
     Sketch page = new Sketch(frame, measure);
-    double head = page.px(ColumnWords.HEAD);
-    double foot = page.px(ColumnWords.FOOT);
-    Box lanes = new Box(head, 0, frame.height() - head - foot, frame.width());
+    double head = page.px(ColumnWords.tableHeight(timeline) + ColumnWords.HEAD);
+    Box lanes = new Box(head, 0, frame.height() - head - page.px(8), frame.width());
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, lanes.grown(page.px(4)), true);
     Viewport view = framing.view(frame, lanes, present, look);
@@ -279,7 +287,7 @@ public final class Diagram {
     lanes.forEach(new LaneMarks(plan)::drawLane);
     new ArrowMarks(plan).draw();
     new EventMarks(plan).drawPoints();
-    new ColumnWords(plan).drawNames();
+    new ColumnWords(plan).drawNames(0);
     labels.write(placements);
     return page.finish();
   }
@@ -381,9 +389,9 @@ public final class Diagram {
       new PauseMarks(plan).draw();
     }
     WhatIfLayout strip = plan.look().strip();
-    // Outside a lecture, a lab's waits for its disks matter only where a server crashes.
+    // Outside a lecture, waits on a band of terms matter only where a server crashes.
     boolean crashes = plan.timeline().hasCrashes() && strip == null;
-    boolean disks = plan.timeline().isPaxos() || plan.look().isForClass() || crashes;
+    boolean disks = plan.view().ribbon() == 0 || plan.look().isForClass() || crashes;
     if (!plan.view().dense() && !plan.look().parts() && !plan.isOfSteps() && disks) {
       lanes.drawDiskWaits();
     }

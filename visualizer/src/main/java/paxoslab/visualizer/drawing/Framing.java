@@ -24,6 +24,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -40,6 +41,9 @@ final class Framing {
 
   /** The same where a step of a proof would be out of sight. */
   private static final double PROOF = 0.35;
+
+  /** In pixels: the least distance of two steps on an upright page. */
+  private static final double PHONE_STEP = 16;
 
   private final Timeline timeline;
   private final LabelSpacing room;
@@ -84,6 +88,11 @@ final class Framing {
     Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && few != null) {
       Viewport whole = view.whole();
+      if (frame.width() < frame.height() && whole.columnWidth() < PHONE_STEP * frame.scale()) {
+        // A phone follows the present event, because the whole lecture would be too dense.
+        double zoom = PHONE_STEP * frame.scale() / view.readable();
+        return Viewport.of(axis, lanes, frame.scale(), 0, zoom).endingAt(present);
+      }
       return lectures.get(List.of(whole, few), () -> withoutIdleClients(room.in(whole, few), few));
     }
     BitSet placed = few == null ? shown(present, look) : few;
@@ -111,12 +120,12 @@ final class Framing {
     view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
     BitSet few = strip.message() < 0 ? null : kept;
     view = withoutIdleClients(view.inPlainOrder(), few);
-    return few != null && !timeline.isPaxos() ? view.without(idle(strip.message(), few)) : view;
+    return few != null ? view.without(idle(strip.message(), few)) : view;
   }
 
   /** The servers that have no part in a what-if: they are dead, or bystanders in a crowd. */
   private List<Integer> idle(int message, BitSet kept) {
-    List<Integer> idle = new ArrayList<>(timeline.peerLanes());
+    List<Integer> idle = new ArrayList<>(Protocol.of(timeline).relevance().optionalServers());
     boolean many = idle.size() > 3 || Selection.of(timeline).steps().isPresent();
     var spare = many ? Selection.of(timeline).bystanders(kept) : List.of();
     idle.removeIf(lane -> !spare.contains(lane) && timeline.killedAt(lane) > message);

@@ -32,6 +32,7 @@ import paxoslab.visualizer.view.widgets.Background;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Copying;
+import paxoslab.visualizer.view.widgets.FocusRing;
 import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -54,14 +55,22 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   final Opener opener;
   final Branches branches;
   final Screens screens;
+  final ClusterScreen cluster;
   final PlayerBar bar;
+  final FocusRing focusRing;
   final NewsBar news = new NewsBar(this::reload, this::toggleStart);
 
   /** The course's setting for a run. */
   Function<Trace, Hints> hints = run -> Hints.FULL;
 
+  /** Runs once, after the next file has been read. */
+  Runnable whenOpened = () -> {};
+
   /** True if the run before this one was being presented. */
   private boolean presented;
+
+  /** True if the start screen was opened from the cluster view. */
+  private boolean leftCluster;
 
   /** The run that was opened, of which others may be branches. */
   private RunScreen recorded = RunScreen.NONE;
@@ -86,6 +95,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
         new SlideControls(player, controls::toggleWhatIf, this::toggleStart, this::togglePresent);
     screens =
         new Screens(player, lecture, notice, settings, debuggers, branches, remote, this::switched);
+    cluster = new ClusterScreen(this, settings);
     top = new TopBar(this, course);
     bar = new PlayerBar(player, this::focus);
 
@@ -93,8 +103,9 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     setTop(new VBox(top, news));
     Copying.offerIn(this);
     setCenter(new StackPane(screens, notice));
-    StackPane.setMargin(notice, new Insets(16, 24, 60, 24));
+    placeNotice();
     setBottom(new VBox(notes, bar));
+    focusRing = FocusRing.over(this);
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
     screens.desk.lanes.setOnMouseClicked(
         e -> {
@@ -117,6 +128,11 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     return scene;
   }
 
+  /** Above the screen's own buttons, of which the cluster view has two rows. */
+  private void placeNotice() {
+    StackPane.setMargin(notice, new Insets(16, 24, cluster.isShown() ? 100 : 60, 24));
+  }
+
   /** In a small window texts are smaller, in a large one larger. */
   private void small() {
     Styles.toggle(this, "small", getWidth() < SMALL_WIDTH || getHeight() < SMALL_HEIGHT);
@@ -131,6 +147,12 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     opener.open(path, TraceEvent.NONE);
   }
 
+  /** The same, but a saved live cluster continues. */
+  private void openOrContinue(Path path) {
+    whenOpened = cluster::continueOpenRun;
+    open(path);
+  }
+
   /** Reads the run and its code again. A new test run opens at its violation, like any run. */
   void reload() {
     if (file != null) {
@@ -141,6 +163,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public void opened(Path path, boolean anywhere) {
+    cluster.keepUnsaved();
     file = path;
     lecture.answered.clear();
     lecture.open(path);
@@ -156,6 +179,8 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     } catch (IOException e) {
       say("the list of runs opened last can't be kept: " + FileTrouble.inWords(e));
     }
+    whenOpened.run();
+    whenOpened = () -> {};
   }
 
   @Override
@@ -258,6 +283,18 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     return screens.wantsAll();
   }
 
+  /** Leaves the cluster view for the diagram of the open run, at an event. */
+  void showDiagram(int index, boolean debugger) {
+    if (debugger && screens.presents()) {
+      screens.togglePresent();
+    }
+    screens.back();
+    player.goTo(index);
+    if (debugger) {
+      showCode();
+    }
+  }
+
   private void togglePresent() {
     screens.togglePresent();
   }
@@ -265,7 +302,8 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   /** To be done after another screen is shown. */
   void switched() {
     boolean toClass = screens.wantsAll();
-    Styles.shown(top, !toClass);
+    Styles.shown(top, !toClass && !cluster.isShown());
+    placeNotice();
     news.allow(!toClass && watches());
     top.show(watches() ? run().timeline().trace().header() : null);
     Styles.shown(bar, !toClass && watches() && !(branches.isOn() && branches.hasChosen()));
@@ -276,6 +314,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public void focus() {
+    focusRing.off();
     screens.requestFocus();
   }
 
@@ -304,7 +343,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       branches.toggle();
     } else if (screens.compares()) {
       screens.back();
-    } else if (screens.spotlight.lit() != null) {
+    } else if (screens.spotlight.lit() != null && !cluster.isShown()) {
       screens.spotlight.off();
     } else if (stage().filter(Stage::isFullScreen).isPresent()) {
       toggleFullScreen();
@@ -323,20 +362,29 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   void toggleStart() {
     if (!starts()) {
       player.pause();
+      leftCluster = cluster.isShown();
       Background background = new Background("gallery");
       screens.put(
           new StartView(
               gallery,
               settings.file("results.json"),
               settings.recent(),
-              this::open,
+              this::openOrContinue,
               branches,
+              cluster::start,
               background));
+    } else if (leftCluster) {
+      cluster.show();
     } else if (branches.hasChosen()) {
       screens.put(branches.screen()); // Elsewhere a branch would pass for the recorded run.
     } else if (run() != RunScreen.NONE) {
       screens.back();
     }
+  }
+
+  /** True if the start screen covers a run to which the user can return. */
+  boolean canLeaveStart() {
+    return leftCluster || run() != RunScreen.NONE;
   }
 
   boolean starts() {
@@ -345,7 +393,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public boolean watches() {
-    return run() != RunScreen.NONE && !starts();
+    return run() != RunScreen.NONE && !starts() && !cluster.isShown();
   }
 
   @Override
@@ -388,6 +436,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   /** Writes down how the window is left, and a run by hand that is in no file. */
   void leave() {
+    cluster.keepUnsaved();
     try {
       Path unsaved = settings.file("LIVE-unsaved.jsonl");
       if (branches.keep(unsaved)) {

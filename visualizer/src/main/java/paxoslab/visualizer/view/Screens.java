@@ -1,11 +1,13 @@
 package paxoslab.visualizer.view;
 
 import java.util.OptionalInt;
+import java.util.function.Consumer;
 import javafx.scene.Node;
 import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import paxoslab.visualizer.playback.narration.Quiz;
+import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.whatif.Branches;
@@ -98,6 +100,11 @@ final class Screens extends StackPane {
     put(presents ? slide : desk);
   }
 
+  /** True if {@link #back} leads to the slides. */
+  boolean presents() {
+    return presents;
+  }
+
   boolean compares() {
     return shown() == branches.screen();
   }
@@ -159,6 +166,7 @@ final class Screens extends StackPane {
   }
 
   void toggleHelp() {
+    help.forCluster(shown() instanceof ClusterView);
     help.setVisible(!help.isVisible());
   }
 
@@ -174,9 +182,10 @@ final class Screens extends StackPane {
 
   // ---- how ----
 
-  void toggleCode() {
+  /** Uses a control of the desk, if that is shown. */
+  void atDesk(Consumer<DeskView> action) {
     if (shown() == desk) {
-      desk.toggleCode();
+      action.accept(desk);
     }
   }
 

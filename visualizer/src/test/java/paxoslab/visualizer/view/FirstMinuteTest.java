@@ -136,6 +136,7 @@ class FirstMinuteTest {
                 List.of(),
                 run -> {},
                 pane.branches,
+                setup -> {},
                 tasks::add));
     assertThat(tasks).hasSize(1);
   }

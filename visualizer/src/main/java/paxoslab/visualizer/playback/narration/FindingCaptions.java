@@ -1,14 +1,12 @@
 package paxoslab.visualizer.playback.narration;
 
-import java.util.List;
-import java.util.Locale;
 import paxoslab.check.store.StoreChecks;
+import paxoslab.debug.Place;
 import paxoslab.diagnose.Question;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.source.Code;
 
 /** The rule and the question that are shown with a finding. */
 public final class FindingCaptions {
@@ -16,20 +14,11 @@ public final class FindingCaptions {
 
   /** The question about a finding, as the report asks it; empty for an unknown rule. */
   public static String question(Finding finding, Timeline timeline) {
-    return Code.Line.of(finding.line())
+    return Place.of(finding.line())
         .map(
             line ->
-                Question.of(
-                    finding, timeline.run(), "line " + line.number() + " of " + line.file()))
+                Question.of(finding, timeline.run(), "line " + line.line() + " of " + line.file()))
         .orElseGet(() -> Question.of(finding, timeline.run()));
-  }
-
-  /** The parts of messages that a question or its steps name, such as {@code prevLogIndex}. */
-  public static List<String> partsAsked(Timeline run, int index) {
-    return Evidence.about(run, index).stream()
-        .flatMap(one -> one.facts().fields().stream())
-        .filter(field -> !field.equals(field.toLowerCase(Locale.ROOT)))
-        .toList();
   }
 
   /**

@@ -12,7 +12,9 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
@@ -79,6 +81,23 @@ record Replicated(Timeline timeline) {
         .toList();
   }
 
+  /** The messages that fill a log of slots up to an event: a class counts them. */
+  BitSet phases(int last) {
+    Protocol protocol = Protocol.of(timeline);
+    Set<Phase> counted = Set.of(Phase.PREPARE, Phase.ACCEPT);
+    ServerLog log = ServerTable.of(timeline).log();
+    Predicate<Arrow> teaches =
+        a ->
+            log.hasSlots()
+                && a.isHeard()
+                && a.kind() == Arrow.Kind.REQUEST
+                && log.update(a.end(), a.to()).action() != ServerLog.Action.NONE;
+    Predicate<Arrow> ended = a -> !a.loopback() && a.end() >= 0 && a.end() <= last;
+    return timeline
+        .arrows()
+        .events(ended.and(teaches.or(a -> counted.contains(protocol.phase(a)))));
+  }
+
   /** The refusals that a server hears at some events, with the requests that were refused. */
   BitSet refused(Collection<Integer> topic) {
     return roundTrips(reply -> reply.rejected() && topic.contains(reply.end()));
@@ -112,11 +131,15 @@ record Replicated(Timeline timeline) {
    * events, such as whether the backup has the copy.
    */
   BitSet asked(BitSet shown) {
-    if (timeline.isPaxos() || !ServerTable.of(timeline).log().isEmpty()) {
+    if (!ServerTable.of(timeline).log().isEmpty()) {
       return new BitSet();
     }
     return roundTrips(
-        a -> !timeline.isClient(a.to()) && !a.loopback() && answersClient(a.end(), shown));
+        a ->
+            a.phase() == Phase.STORE
+                && !timeline.isClient(a.to())
+                && !a.loopback()
+                && answersClient(a.end(), shown));
   }
 
   /** The events at which some replies that are heard, and their requests, leave and arrive. */

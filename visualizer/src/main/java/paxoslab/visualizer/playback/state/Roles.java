@@ -10,10 +10,9 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.lab.Labs;
-import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
@@ -26,6 +25,7 @@ import paxoslab.wire.Value;
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
+  private final ChangingValues<Integer, Post> posts = new ChangingValues<>(Post.NONE);
   private final LeaderFields charge;
   private final String time;
   private final @Nullable SavedField saved;
@@ -65,25 +65,27 @@ public final class Roles {
     }
   }
 
+  /** A role other than the leader's, such as {@code backup}, in one view. */
+  private record Post(String title, int number) {
+    static final Post NONE = new Post("", -1);
+  }
+
   public static Roles of(Timeline timeline) {
     return timeline.cached(Roles.class, () -> new Roles(timeline));
   }
 
   private Roles(Timeline timeline) {
     // The leaders of a replicated service are those of its base.
-    String base = timeline.trace().header().params().getOrDefault(Header.ON, "");
+
     charge =
         new LeaderFields(
-            timeline
-                .lab()
-                .filter(lab -> !lab.leaders().isEmpty())
-                .or(() -> Labs.declaration(base)));
+            timeline.lab().filter(lab -> !lab.leaders().isEmpty()).or(timeline::baseLab));
     SortedMap<Integer, Value> sent = new TreeMap<>();
     String counted = "";
     // Backwards, because without a declaration only a leader's message shows what is counted.
-    for (int i = timeline.size() - 1; i >= 0 && !timeline.isPaxos(); i--) {
+    for (int i = timeline.size() - 1; i >= 0; i--) {
       Record message = timeline.carries(i);
-      if (message == null || timeline.isClient(timeline.lane(i))) {
+      if (Records.body(message) == null || timeline.isClient(timeline.lane(i))) {
         continue;
       }
       String name = timeline.laneName(timeline.lane(i));
@@ -116,6 +118,7 @@ public final class Roles {
       int lane = timeline.lane(i);
       if (event instanceof TraceEvent.Kill) {
         roles.set(i, lane, Role.NONE);
+        posts.set(i, lane, Post.NONE);
       } else if (event instanceof TraceEvent.Note note) {
         scripted.addAll(note.scripted());
       } else if (lane >= 0
@@ -147,6 +150,8 @@ public final class Roles {
     Record message = timeline.carries(sent);
     Role known = at(index, lane);
     Role next = charge.after(known, name, sender, message);
+    int view = charge.after(Role.NONE, name, sender, message).number();
+    charge.post(name, message).ifPresent(title -> posts.set(index, lane, new Post(title, view)));
     if (sent == own) {
       Role said = charge.after(Role.NONE, name, sender, message);
       roles.set(index, lane, falls(timeline, index, said) ? said : next);
@@ -255,6 +260,17 @@ public final class Roles {
   /** The role that a server believes it has right after an event. */
   public Role at(int index, int lane) {
     return roles.at(index, lane);
+  }
+
+  /** A server's role without its number, such as {@code primary} or {@code backup}; "" for none. */
+  public String title(int index, int lane) {
+    Role role = at(index, lane);
+    if (role.leads()) {
+      return role.words()
+          .replaceFirst("( of)? " + Pattern.quote(role.time() + " " + role.number()) + "$", "");
+    }
+    Post post = posts.at(index, lane);
+    return post.number() == role.number() ? post.title() : "";
   }
 
   /**

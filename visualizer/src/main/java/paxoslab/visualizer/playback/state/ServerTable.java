@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.StoreText;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Sentences;
+import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Round;
@@ -31,12 +31,9 @@ import paxoslab.wire.Value;
 
 /**
  * The state of a lab's servers as they last sent or saved it, in the columns that the lab declares;
- * none without them. A store's servers have one column, with what they hold for the key that the
- * run is about.
+ * none without them.
  */
 public final class ServerTable {
-  /** Of a longer text the end tells more. */
-  private static final int END = 12;
 
   private final Timeline timeline;
   private final List<String> heads = new ArrayList<>();
@@ -66,17 +63,24 @@ public final class ServerTable {
   }
 
   public static ServerTable of(Timeline timeline) {
-    return timeline.cached(ServerTable.class, () -> new ServerTable(timeline));
+    return timeline.cached(ServerTable.class, () -> new ServerTable(timeline, timeline.lab()));
   }
 
-  private ServerTable(Timeline timeline) {
+  /** For a service that declares no columns, the table of the lab that replicates it. */
+  public static ServerTable ofReplication(Timeline timeline) {
+    Optional<Lab> base = timeline.baseLab();
+    if (base.isEmpty() || !of(timeline).columns.isEmpty() || !of(timeline).log.head().isEmpty()) {
+      return of(timeline);
+    }
+    return timeline.cached(
+        List.of(ServerTable.class, Header.ON), () -> new ServerTable(timeline, base));
+  }
+
+  private ServerTable(Timeline timeline, Optional<Lab> lab) {
     this.timeline = timeline;
     this.slots = new SlotColumns(timeline);
-    if (timeline.foldsPaxos() && Findings.isOfAnswers(timeline.trace())) {
-      heads.add(ObjectHistory.of(timeline).name());
-    }
-    Map<Class<? extends Record>, String> declared =
-        timeline.lab().map(Lab::columns).orElse(Map.of());
+
+    Map<Class<? extends Record>, String> declared = lab.map(Lab::columns).orElse(Map.of());
     String time = Roles.of(timeline).time();
     if (!declared.isEmpty() && !time.isEmpty()) {
       heads.add(time);
@@ -180,7 +184,7 @@ public final class ServerTable {
   /** Such as {@code voted for s2}: what a server does at an event; "" if no column tells. */
   public String told(int index) {
     // Each frame of a page or an animation asks again.
-    return timeline.cached(List.of(ServerTable.class, index), () -> describe(index));
+    return timeline.cached(List.of(this, index), () -> describe(index));
   }
 
   private String describe(int index) {
@@ -231,6 +235,11 @@ public final class ServerTable {
     return log.hasSlots() && slots.proposes((Record) timeline.matter().asked(index));
   }
 
+  /** True for a request that announces chosen slots, and for all that becomes of it. */
+  public boolean isOfDecision(int index) {
+    return slots.announces((Record) timeline.matter().asked(index));
+  }
+
   /** True for a column that holds a server's vote, which lasts for one term. */
   private boolean isVoteColumn(int place) {
     return allColumns().anyMatch(its -> its.place() == place && its.isVote());
@@ -240,13 +249,13 @@ public final class ServerTable {
   private String answered(int index) {
     if (!timeline.answersClient(index) || !(timeline.carries(index) instanceof LabReply reply)) {
       return "";
-    } else if (StoreText.isRefusal(reply)) {
-      // A group with parts has one lane for all of its servers.
-      String server = timeline.laneName(timeline.lane(index));
-      return ShardHistory.of(timeline).isPresent() ? server + " rejects" : "rejects";
     }
-    // Parts that move show what their objects hold.
-    return ShardHistory.of(timeline).isPresent() ? "" : "replies " + StoreText.outcome(reply);
+    // A group has one lane for all of its servers, and its parts show what their objects hold.
+    boolean grouped = ShardHistory.of(timeline).isPresent();
+    if (StoreText.isRefusal(reply)) {
+      return grouped ? timeline.laneName(timeline.lane(index)) + " rejects" : "rejects";
+    }
+    return grouped ? "" : "replies " + StoreText.outcome(reply);
   }
 
   /**
@@ -255,7 +264,7 @@ public final class ServerTable {
    * it asks itself.
    */
   public String votes(int index, int lane) {
-    return timeline.cached(List.of(ServerTable.class, index, lane), () -> voters(index, lane));
+    return timeline.cached(List.of(this, index, lane), () -> voters(index, lane));
   }
 
   private String voters(int index, int lane) {
@@ -337,10 +346,7 @@ public final class ServerTable {
 
   /** What stands beside a server right after an event. */
   public String at(int index, int lane, int place) {
-    if (timeline.foldsPaxos()) {
-      String value = ServerStores.of(timeline).at(index, lane).getOrDefault(heads.get(place), "");
-      return ServerStores.of(timeline).quoted(value, END);
-    }
+
     int alive = Math.min(index, timeline.killedAt(lane) - 1); // A server's end wipes nothing.
     ColumnCells declared = cells.get(place);
     if (declared != null) {

@@ -22,7 +22,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
-import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.view.widgets.Appearance;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
@@ -86,8 +86,8 @@ public final class LanesView extends CanvasView {
     super(NAME + "; no trace is open");
     setFocusTraversable(true);
     paxos.setId("messages");
-    paxos.setFocusTraversable(false);
-    Styles.tooltip(paxos, "The messages between the servers");
+
+    Styles.tooltip(paxos, "The messages between the servers (A)");
     paxos.setOnAction(e -> unfold());
     Styles.shown(paxos, false);
     getChildren().add(paxos);
@@ -132,9 +132,9 @@ public final class LanesView extends CanvasView {
     look = ViewFilter.ofProof(true);
     zoom = 1;
     pan = 0;
-    Styles.shown(
-        paxos, newRun.timeline().foldsPaxos() || ShardHistory.of(newRun.timeline()).isPresent());
-    paxos.setText(newRun.timeline().isPaxos() ? "Paxos" : "Servers");
+    Optional<String> hidden = Protocol.of(newRun.timeline()).hiddenMessages();
+    Styles.shown(paxos, hidden.isPresent());
+    paxos.setText(hidden.orElse(""));
     unfold();
     paint(this::draw);
   }
@@ -157,6 +157,13 @@ public final class LanesView extends CanvasView {
   /** From now on, draws the marks that a function makes of the layout's own. */
   public void overlay(BiFunction<DiagramLayout, DrawingOptions, List<Mark>> marks) {
     overlay = marks;
+  }
+
+  /** Shows or hides the messages between the servers, in a run that hides them at first. */
+  public void toggleHiddenMessages() {
+    if (paxos.isVisible()) {
+      paxos.fire();
+    }
   }
 
   /** Draws all that the run's Paxos did, if somebody wants to see that. */

@@ -14,6 +14,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
+import paxoslab.debug.Place;
 import paxoslab.lab.Labs;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
@@ -22,7 +23,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code.Line;
+import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.Forgetting;
@@ -158,13 +159,13 @@ class EvidenceTest {
                     .at(arrow.end() - 1, arrow.to())
                     .contains(run.laneName(arrow.from())));
 
-    Holdings columns = Holdings.of(run, 0, waits);
+    Holdings columns = Protocol.of(run).holdings(0, waits);
     assertThat(columns.heads()).containsExactly("done", "min");
     assertThat(run.peerLanes())
         .map(lane -> columns.at(waits, lane, 0) + columns.at(waits, lane, 1))
         .containsExactly("00", "00", "–0");
     assertThat(columns.at(run.size() - 1, 1, 1)).isEqualTo("1");
-    assertThat(Holdings.of(run, 0, 0).forgetting()).as("before anybody is done").isFalse();
+    assertThat(Protocol.of(run).holdings(0, 0).hasBallots()).as("before anybody is done").isTrue();
   }
 
   @Test
@@ -178,7 +179,7 @@ class EvidenceTest {
 
   @Test
   void theLineThatAReportNamesIsThatOfItsEvent() {
-    Line lost = new Line("Acceptor.java", 36);
+    Place lost = new Place("Acceptor.java", 36);
     Timeline run =
         run("It lost that (event 6).", "Acceptor.prepare, Acceptor.java:36", PROMISE, ANSWER);
     assertThat(new EventLines(run).own(LOST)).contains(lost);
