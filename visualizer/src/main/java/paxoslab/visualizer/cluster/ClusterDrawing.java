@@ -31,6 +31,7 @@ public final class ClusterDrawing {
   private static final double MARGIN = 24;
   private static final double HEADLINE = 72;
   private static final double LINE = 25;
+  private static final double LEADING = 21;
   private static final Font LARGE = new Font(27, true);
   private static final Font MEDIUM = new Font(21, true);
 
@@ -163,23 +164,25 @@ public final class ClusterDrawing {
       at = at.plus(0, 28);
     }
     Font body = new Font(16, false);
-    double leading = 21;
-    at = new Point(area.x(), area.y() + leading / 2);
+    double y = area.y() + LEADING / 2;
     for (ViolationText.Section section : text.sections()) {
-      int rows = (int) ((area.bottom() - at.y()) / leading - 0.5);
-      if (rows < 1) {
-        return;
-      }
-      String heading = pen.fit(section.heading(), Pen.LABEL, area.width());
-      pen.text(heading, at, Pen.LABEL, pen.theme.text(), Pen.LEFT);
-      if (!section.text().isEmpty()) {
-        for (String line : pen.wrap(section.text(), body, area.width(), rows)) {
-          at = at.plus(0, leading);
-          pen.text(line, at, body, pen.theme.second(), Pen.LEFT);
-        }
-      }
-      at = at.plus(0, 1.35 * leading);
+      y = paragraph(pen, section.heading(), Pen.LABEL, pen.theme.text(), area, y);
+      y = paragraph(pen, section.text(), body, pen.theme.second(), area, y) + LEADING / 3;
     }
+  }
+
+  /** Draws as many lines as fit below a height, and returns the height of the next line. */
+  private static double paragraph(Pen pen, String text, Font font, int ink, Box area, double top) {
+    int rows = (int) ((area.bottom() - top) / LEADING + 0.5);
+    if (text.isEmpty() || rows < 1) {
+      return top;
+    }
+    double y = top;
+    for (String line : pen.wrap(text, font, area.width(), rows)) {
+      pen.text(line, new Point(area.x(), y), font, ink, Pen.LEFT);
+      y += LEADING;
+    }
+    return y;
   }
 
   /** The server at a point of the frame. */

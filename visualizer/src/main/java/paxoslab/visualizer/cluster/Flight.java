@@ -40,9 +40,10 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
     return end - start > crossing;
   }
 
-  /** True while it stands still halfway. */
+  /** True while it stands still halfway. One that the end of the run cuts short isn't late. */
   boolean isWaiting(double now) {
-    return waits() && share(now) == HALF && now < end;
+    boolean late = Double.isFinite(end) || now - start > crossing;
+    return late && waits() && share(now) == HALF && now < end;
   }
 
   /** The time at which it leaves the screen; a cross stays for a moment. */

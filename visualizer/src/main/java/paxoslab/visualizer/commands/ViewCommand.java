@@ -19,11 +19,11 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.lab.Labs;
 import paxoslab.report.Shell;
-import paxoslab.store.Assignment;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.WithoutRule;
+import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.view.LabWindow;
 import picocli.CommandLine.Command;
@@ -184,11 +184,8 @@ final class ViewCommand implements Callable<Integer> {
     if (live || without != null) {
       throw new UserError("--cluster and --live start different runs; use one of them");
     } else if (lab != null) {
-      Assignment assignment = Assignment.of(lab, ProjectRoot.ofProcess());
-      LiveCluster.of(assignment, peers);
-      if (solution != null) {
-        assignment.sources(solution, base == null, ProjectRoot.ofProcess());
-      }
+      // Compiler errors are easier to read in the terminal. The window finds the classes cached.
+      LiveSession.start(new LiveSession.Setup(lab, peers, solution, base), ProjectRoot.ofProcess());
     } else if (peers != null || solution != null || base != null) {
       throw new UserError("name the lab whose servers to start, as in --cluster --lab raft");
     }

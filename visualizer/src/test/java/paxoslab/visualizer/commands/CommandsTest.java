@@ -11,6 +11,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
+import javax.imageio.ImageIO;
+import javax.imageio.ImageReader;
+import javax.imageio.stream.ImageInputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +70,31 @@ class CommandsTest {
 
   private int export(Object... arguments) {
     return run(new ExportCommand(), arguments);
+  }
+
+  @Test
+  void theClusterViewIsExportedAsAnImageOrAnAnimation() throws IOException {
+    Path svg = directory.resolve("ring.svg");
+    assertThat(run(new ExportCommand(), trace, "--cluster", "--to", svg)).isZero();
+    assertThat(svg).content().contains("promise-kept");
+
+    Path gif = directory.resolve("ring.gif");
+    Object[] small = {
+      trace, "--cluster", "--to", gif, "--width=640", "--height=360", "--millis=50"
+    };
+    assertThat(run(new ExportCommand(), small)).isZero();
+    try (ImageInputStream in = ImageIO.createImageInputStream(gif.toFile())) {
+      ImageReader reader = ImageIO.getImageReaders(in).next();
+      reader.setInput(in);
+      assertThat(reader.getNumImages(true)).isGreaterThan(1);
+      // Later frames leave the unchanged background transparent.
+      assertThat(reader.read(0).getRGB(0, 0) >>> 24).isEqualTo(0xff);
+      assertThat(reader.read(1).getRGB(0, 0) >>> 24).isZero();
+    }
+
+    Path page = directory.resolve("ring.html");
+    assertThat(run(new ExportCommand(), trace, "--cluster", "--to", page)).isNotZero();
+    assertThat(page).doesNotExist();
   }
 
   @Test

@@ -202,7 +202,7 @@ public final class ClusterCommands {
     return state + suggestion();
   }
 
-  /** Leads a newcomer through one request and one fault. */
+  /** Leads a newcomer through a request, a crash and a partition. */
   private String suggestion() {
     List<LiveScript.Planned> steps = session().script(player.micros()).steps();
     if (steps.isEmpty()) {
@@ -212,6 +212,12 @@ public final class ClusterCommands {
     } else if (steps.stream().allMatch(it -> it.step().kind() == LiveStep.Kind.REQUEST)
         && Protocol.of(run()).node(player.now().index(), server()).leads()) {
       return "Now crash %s (C) while it sends a request on to the others.".formatted(name());
+    } else if (isDown() && crashObstacle().isEmpty()) {
+      return "Watch the others, then restart %s (C) with its disk.".formatted(name());
+    } else if (isIsolated()) {
+      return "Send a request (R) while %s is cut off, then heal it (I).".formatted(name());
+    } else if (steps.stream().noneMatch(it -> it.step().kind() == LiveStep.Kind.CUTOFF)) {
+      return "Try this: click a server and isolate it (I), or click a message and drop it (X).";
     }
     return "Click a server or a message to select it.";
   }
