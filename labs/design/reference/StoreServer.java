@@ -21,6 +21,8 @@ import paxoslab.api.Request;
 
 /** Raft. A handler builds its reply and then syncs, because other tasks run during the sync. */
 public class StoreServer implements Replica {
+  private static final int HEARTBEAT_MILLIS = 100;
+
   private record Term(int number, int votedFor) {}
 
   private final List<String> servers;
@@ -159,8 +161,9 @@ public class StoreServer implements Replica {
       } else if (env.now().compareTo(deadline) >= 0) {
         campaign();
       }
-      Duration left = deadline.minus(env.now());
-      env.sleep(Duration.ofMillis(leader == me ? 100 : Math.min(100, left.toMillis() + 1)));
+      // A slow sync in campaign may have outlasted the new deadline.
+      long left = Math.max(0, deadline.minus(env.now()).toMillis());
+      env.sleep(Duration.ofMillis(Math.min(HEARTBEAT_MILLIS, left + 1)));
     }
   }
 

@@ -80,7 +80,7 @@ class CourseFilesTest {
   @Test
   void labsOfAPlannedTermCountAHundredPoints(@TempDir Path folder) throws IOException {
     List<Markdown.Block> plans = Markdown.read(COURSE.resolve("syllabus.md")).blocks("json");
-    assertThat(plans).hasSize(5);
+    assertThat(plans).hasSize(6);
     for (Markdown.Block plan : plans) {
       Path file = Files.writeString(folder.resolve("course.json"), plan.text());
       assertThat(

@@ -1,7 +1,10 @@
 package paxoslab.junit;
 
+import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.junit.swarm.SwarmNetwork;
 import paxoslab.junit.swarm.SwarmRandom;
 import paxoslab.junit.swarm.SwarmRun;
@@ -40,12 +43,32 @@ public final class Swarm {
 
   /** A test in which clients issue random operations, in any lab or in part B. */
   public static Swarm of(Service<?> service) {
+    return of(service, service.operations());
+  }
+
+  /**
+   * The same with only these of the client's methods. Leave out those that overwrite the evidence
+   * of a bug, as a put does.
+   */
+  public static Swarm of(Service<?> service, String operation, String... more) {
+    List<Method> operations = new ArrayList<>();
+    for (String name : Stream.concat(Stream.of(operation), Stream.of(more)).toList()) {
+      operations.add(
+          service.operations().stream()
+              .filter(method -> method.getName().equals(name))
+              .findFirst()
+              .orElseThrow(() -> new IllegalArgumentException("the client has no method " + name)));
+    }
+    return of(service, operations);
+  }
+
+  private static Swarm of(Service<?> service, List<Method> operations) {
     SwarmRandom random = new SwarmRandom(service.random().nextLong());
     SearchSpace space = service.explored;
     return new Swarm(
         service,
         random,
-        new SwarmClients(service, random.fork()),
+        new SwarmClients(service, operations, random.fork()),
         space == null ? List.of(servers(service)) : space.majorityGroups());
   }
 
@@ -76,8 +99,21 @@ public final class Swarm {
 
   /** Runs the test. Afterwards all servers are up, and the network is whole and reliable. */
   public void play() {
+    newRun().play();
+  }
+
+  /**
+   * As {@link #play}, with only the faults that fall between the steps of competing operations: a
+   * changing majority, and messages that outlive a restart. Without invariants a bug has to reach a
+   * client, and these runs get it there most often.
+   */
+  public void playRaces() {
+    newRun().playRaces();
+  }
+
+  private SwarmRun newRun() {
     SwarmNetwork steps = new SwarmNetwork(network.world, network.supervisor, network.player);
-    new SwarmRun(steps, workload, groups, crashing, random).play();
+    return new SwarmRun(steps, workload, groups, crashing, random);
   }
 
   private static List<Integer> servers(LessonNetwork network) {

@@ -24,18 +24,20 @@ final class SwarmClients implements SwarmWorkload {
 
   private final Service<?> service;
   private final List<Integer> clients;
+  private final List<Method> allowed;
   private final List<Method> operations;
   private final int longestBurst;
 
   /** True if the first text of an operation names an object, as in {@code put(key, value)}. */
   private final boolean hasKeys;
 
-  SwarmClients(Service<?> service, SwarmRandom random) {
+  SwarmClients(Service<?> service, List<Method> allowed, SwarmRandom random) {
     this.service = service;
+    this.allowed = allowed;
     int first = service.servers();
     this.clients =
         random.allOrSubset(IntStream.range(first, first + service.clients()).boxed().toList());
-    this.operations = random.allOrSubset(service.operations());
+    this.operations = random.allOrSubset(allowed);
     this.longestBurst = random.onceIn(4) ? SHORT_BURST : LONG_BURST;
     this.hasKeys = service.operations().stream().anyMatch(SwarmClients::hasKeyAndValue);
   }
@@ -104,7 +106,7 @@ final class SwarmClients implements SwarmWorkload {
     int each = random.from(1, MOST_OPERATIONS_PER_RIVAL);
     for (int node : random.some(clients, Math.min(MOST_RIVALS, clients.size()))) {
       for (int asked = 0; asked < each; asked++) {
-        request(node, random.one(service.operations()), HOT_KEY, random);
+        request(node, random.one(allowed), HOT_KEY, random);
       }
     }
   }
@@ -118,8 +120,7 @@ final class SwarmClients implements SwarmWorkload {
   @Override
   public void fill(int count, List<Integer> servers, List<Integer> served, SwarmRandom random) {
     int node = random.one(served);
-    List<Method> writes =
-        service.operations().stream().filter(one -> !hasKeys || hasKeyAndValue(one)).toList();
+    List<Method> writes = allowed.stream().filter(one -> !hasKeys || hasKeyAndValue(one)).toList();
     for (int asked = 0; asked < count; asked++) {
       request(node, random.one(writes), "k" + asked, random);
     }
@@ -131,9 +132,7 @@ final class SwarmClients implements SwarmWorkload {
   public void revisit(List<Integer> servers, SwarmRandom random) {
     service.await();
     List<Method> all =
-        service.operations().stream()
-            .sorted(Comparator.comparingInt(Method::getParameterCount))
-            .toList();
+        allowed.stream().sorted(Comparator.comparingInt(Method::getParameterCount)).toList();
     for (String key : List.of(HOT_KEY, "k0")) {
       int node = random.one(clients);
       all.forEach(method -> request(node, method, key, random));
@@ -147,7 +146,7 @@ final class SwarmClients implements SwarmWorkload {
       burst(served, random);
     }
     // From all operations, because a run that only writes would never see a lost write.
-    served.forEach(node -> request(node, service.operations(), random));
+    served.forEach(node -> request(node, allowed, random));
     await(service, served);
   }
 

@@ -24,7 +24,7 @@ public final class NewLab {
   static final String TEMPLATE = "new-lab.txt";
 
   /** The letters with which no id of Paxos's lessons begins, nor one of a user's own. */
-  private static final String FREE = "HIJPQRSTUW";
+  private static final String FREE = "HIJTUVWZ";
 
   private static final Pattern ID = Pattern.compile("@Lesson\\([^)]*\\bid\\s*=\\s*\"(\\D*)");
 

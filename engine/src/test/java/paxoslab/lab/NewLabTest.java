@@ -152,9 +152,9 @@ class NewLabTest {
     assertThat(LessonMethod.of(lock)).extracting(LessonMethod::id).contains("H01");
     assertThat(LessonMethod.of(Labs.find("queue", root)))
         .extracting(LessonMethod::id)
-        .containsExactly("Q01", "Q02", "Q03");
-    NewLab.write("line", root, root);
-    assertThat(LessonMethod.of(Labs.find("line", root))).first().returns("I01", LessonMethod::id);
+        .containsExactly("I01", "I02", "I03");
+    NewLab.write("tickets", root, root);
+    assertThat(LessonMethod.of(Labs.find("tickets", root))).first().returns("T01", LessonMethod::id);
   }
 
   @ParameterizedTest

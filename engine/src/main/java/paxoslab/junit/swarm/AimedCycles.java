@@ -68,6 +68,20 @@ final class AimedCycles {
     mayInject("pause-" + cycle, this::pause);
   }
 
+  /** Runs one cycle whose faults fall between the steps of competing operations. */
+  void playRace(int cycle) {
+    mayInject(
+        "race-" + cycle,
+        1,
+        random -> {
+          if (random.onceIn(3)) {
+            delayPastRestarts(random);
+          } else {
+            changeMajority(random);
+          }
+        });
+  }
+
   /** Volume comes last, because a large state makes each later restart expensive. */
   void playAtEnd() {
     mayPlay("volume", SHARE_OF_VOLUME, this::returnAfterVolume);
@@ -81,9 +95,13 @@ final class AimedCycles {
   }
 
   private void mayInject(String name, Consumer<SwarmRandom> fault) {
+    mayInject(name, SHARE, fault);
+  }
+
+  private void mayInject(String name, double share, Consumer<SwarmRandom> fault) {
     mayPlay(
         name,
-        SHARE,
+        share,
         random -> {
           faults.healAll();
           network.player().part(Part.FAULT, () -> mayAddAnother(random.fork()));

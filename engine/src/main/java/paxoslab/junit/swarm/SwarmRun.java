@@ -10,6 +10,7 @@ import paxoslab.scenario.ScriptPlayer.Part;
  */
 public final class SwarmRun {
   private static final int CYCLES = 3;
+  private static final int RACES = 4;
   private static final int MOST_FAULTS_PER_CYCLE = 2;
   private static final int LONGEST_FAULT_MILLIS = 2_000;
 
@@ -60,6 +61,15 @@ public final class SwarmRun {
       }
     }
     aimed.playAtEnd();
+  }
+
+  /** As {@link #play}, but every cycle is a {@linkplain AimedCycles#playRace race}. */
+  public void playRaces() {
+    player.randomized();
+    for (int cycle = 1; cycle <= RACES; cycle++) {
+      aimed.playRace(cycle);
+    }
+    faults.healAll();
   }
 
   private void randomCycle(boolean last) {
