@@ -17,8 +17,9 @@ public record Output(Trace trace) {
 
   /** Returns this node's lines, or all nodes' lines if it printed nothing. */
   List<String> preferring(int node) {
-    List<String> own = lines(logs().filter(log -> log.peer() == node)).toList();
-    return own.isEmpty() ? lines() : own;
+    List<Log> printed = logs().filter(log -> !log.isClaim()).toList(); // Claims would bury them.
+    List<String> own = lines(printed.stream().filter(log -> log.peer() == node)).toList();
+    return own.isEmpty() ? lines(printed.stream()).toList() : own;
   }
 
   /** Returns all lines, marking with "+" those that an earlier recording of the run lacks. */

@@ -1,5 +1,6 @@
 package paxoslab.diagnose;
 
+import java.util.Objects;
 import java.util.Optional;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseReply;
@@ -89,6 +90,10 @@ public record Step(int id, String who, String what, String outcome, String line,
       return new Step(c.id(), index.name(c.peer()), words.call(c), "", "");
     } else if (event instanceof TraceEvent.Result r) {
       return new Step(r.id(), index.name(r.peer()), words.asked(r), words.answer(r), "");
+    } else if (event instanceof TraceEvent.Log log && log.isClaim()) {
+      String who = index.name(log.peer());
+      return new Step(
+          log.id(), who, Brief.oneLine(log.text()), "", Objects.requireNonNullElse(log.at(), ""));
     }
     return new Step(event.id(), "", words.sentence(event), "", "");
   }

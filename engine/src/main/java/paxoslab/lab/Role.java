@@ -25,8 +25,7 @@ public record Role(
   public Role {
     if (replicas < 0 || replicas > MOST_REPLICAS) {
       throw new IllegalArgumentException(
-          "%s: %d replicas; a server has 1 to %d"
-              .formatted(className, replicas, MOST_REPLICAS));
+          "%s: %d replicas; a server has 1 to %d".formatted(className, replicas, MOST_REPLICAS));
     }
   }
 

@@ -154,7 +154,9 @@ class NewLabTest {
         .extracting(LessonMethod::id)
         .containsExactly("I01", "I02", "I03");
     NewLab.write("tickets", root, root);
-    assertThat(LessonMethod.of(Labs.find("tickets", root))).first().returns("T01", LessonMethod::id);
+    assertThat(LessonMethod.of(Labs.find("tickets", root)))
+        .first()
+        .returns("T01", LessonMethod::id);
   }
 
   @ParameterizedTest

@@ -16,6 +16,9 @@ final class NodeOutput {
   /** A claim that something is null; in a trace, a whole value never is. */
   private static final Value NULL = new Value.Constant("null", "null");
 
+  /** The characters of a claimed value that its line of output shows. */
+  private static final int LONGEST_CLAIMED = 300;
+
   private final NodeExecutor node;
 
   /** The printed line that has no line feed yet, as far as it is kept, and its whole length. */
@@ -56,7 +59,8 @@ final class NodeOutput {
       keep(new Effect.LogLine(text, name, null, at), text.length() + name.length());
       return;
     }
-    String text = "claims that " + subject + " is " + Brief.of(value);
+    String text =
+        "claims that " + subject + " is " + Brief.fit(Brief.plain(value), LONGEST_CLAIMED);
     keep(
         new Effect.LogLine(text, name, value, at), text.length() + name.length() + value.letters());
   }

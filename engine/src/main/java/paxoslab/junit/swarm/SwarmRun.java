@@ -69,6 +69,7 @@ public final class SwarmRun {
     for (int cycle = 1; cycle <= RACES; cycle++) {
       aimed.playRace(cycle);
     }
+    faults.reconnectClients();
     faults.healAll();
   }
 
