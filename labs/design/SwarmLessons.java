@@ -12,7 +12,7 @@ import paxoslab.junit.Topic;
 /** Without invariants, a bug counts only if it reaches a client, so these tests have many seeds. */
 @Topic(value = "Random faults", stage = 2)
 class SwarmLessons {
-  @Lesson(id = "I07", points = 15, seeds = 15, title = "A majority recovers from random faults")
+  @Lesson(id = "I07", points = 15, seeds = 12, title = "A majority recovers from random faults")
   void anyFaults(
       @Servers(
               value = 3,

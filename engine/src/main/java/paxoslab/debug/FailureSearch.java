@@ -7,6 +7,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -156,6 +157,9 @@ final class FailureSearch {
   }
 
   private @Nullable Position restoreOf(Position at) throws DebugException {
+    if (failure.rule().equals(LabRules.CLAIMS_AGREE.id())) {
+      return null; // Two claims can be far apart, so a restart between them proves nothing.
+    }
     int first = failure.evidence().stream().min(Integer::compare).orElse(Integer.MAX_VALUE);
     Position last = null;
     for (Turn turn : debugger.record(at.node()).turns()) {

@@ -1,6 +1,5 @@
 package paxoslab.diagnose;
 
-import java.util.Objects;
 import java.util.Optional;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseReply;
@@ -91,9 +90,9 @@ public record Step(int id, String who, String what, String outcome, String line,
     } else if (event instanceof TraceEvent.Result r) {
       return new Step(r.id(), index.name(r.peer()), words.asked(r), words.answer(r), "");
     } else if (event instanceof TraceEvent.Log log && log.isClaim()) {
-      String who = index.name(log.peer());
-      return new Step(
-          log.id(), who, Brief.oneLine(log.text()), "", Objects.requireNonNullElse(log.at(), ""));
+      // Two claims may come from different lines, so even a table of key events names them.
+      String line = log.at() == null ? "" : "at " + log.at();
+      return new Step(log.id(), index.name(log.peer()), Brief.oneLine(log.text()), line, "");
     }
     return new Step(event.id(), "", words.sentence(event), "", "");
   }
