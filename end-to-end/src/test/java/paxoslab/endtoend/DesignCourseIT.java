@@ -20,7 +20,8 @@ class DesignCourseIT extends CourseScenario {
         """
         "labs": [
           {"lab": "A", "leaveOut": "%s", "due": "2026-09-01T23:59:00+02:00"},
-          {"lab": "design", "leaveOut": "I02 I04 I05 I06 I07 I08 I1"}]
+          {"lab": "design", "leaveOut": "I02 I04 I05 I06 I07 I08 I10 I11 I12",
+           "lessons": [{"id": "I13", "seeds": 1}]}]
         """
             .formatted(MOST_OF_A));
   }

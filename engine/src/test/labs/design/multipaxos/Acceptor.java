@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import paxoslab.api.Env;
-import paxoslab.student.design.Messages.Snapshot;
-import paxoslab.student.design.Messages.Vote;
+import paxoslab.student.design.Protocol.Snapshot;
+import paxoslab.student.design.Protocol.Vote;
 
 /** The state that survives a crash. Callers sync the disk before others may rely on a change. */
 final class Acceptor {

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import paxoslab.api.Env;
 import paxoslab.api.Request;
-import paxoslab.student.design.Messages.Answer;
+import paxoslab.student.design.Protocol.Answer;
 
 /** Sends a request to all servers, this one included, until a majority agrees. */
 final class Quorum {

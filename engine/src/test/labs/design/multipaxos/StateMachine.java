@@ -3,10 +3,10 @@ package paxoslab.student.design;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import paxoslab.student.design.Messages.Command;
-import paxoslab.student.design.Messages.Entry;
-import paxoslab.student.design.Messages.Session;
-import paxoslab.student.design.Messages.Snapshot;
+import paxoslab.student.design.Protocol.Command;
+import paxoslab.student.design.Protocol.Entry;
+import paxoslab.student.design.Protocol.Session;
+import paxoslab.student.design.Protocol.Snapshot;
 
 /** The keys and values, and the sessions that make a repeated command harmless. */
 final class StateMachine {

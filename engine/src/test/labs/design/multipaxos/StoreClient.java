@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.api.Env;
-import paxoslab.student.design.Messages.Command;
-import paxoslab.student.design.Messages.Kind;
-import paxoslab.student.design.Messages.Result;
+import paxoslab.student.design.Protocol.Command;
+import paxoslab.student.design.Protocol.Kind;
+import paxoslab.student.design.Protocol.Result;
 
 /** Tries the servers in turn, starting with the last known leader. */
 public class StoreClient implements Store {

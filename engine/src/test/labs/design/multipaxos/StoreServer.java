@@ -12,20 +12,20 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import paxoslab.api.Env;
-import paxoslab.student.design.Messages.Accept;
-import paxoslab.student.design.Messages.Ack;
-import paxoslab.student.design.Messages.Answer;
-import paxoslab.student.design.Messages.Command;
-import paxoslab.student.design.Messages.Heartbeat;
-import paxoslab.student.design.Messages.Install;
-import paxoslab.student.design.Messages.Poll;
-import paxoslab.student.design.Messages.Prepare;
-import paxoslab.student.design.Messages.Promise;
-import paxoslab.student.design.Messages.Result;
-import paxoslab.student.design.Messages.Session;
-import paxoslab.student.design.Messages.Snapshot;
-import paxoslab.student.design.Messages.Status;
-import paxoslab.student.design.Messages.Vote;
+import paxoslab.student.design.Protocol.Accept;
+import paxoslab.student.design.Protocol.Ack;
+import paxoslab.student.design.Protocol.Answer;
+import paxoslab.student.design.Protocol.Command;
+import paxoslab.student.design.Protocol.Heartbeat;
+import paxoslab.student.design.Protocol.Install;
+import paxoslab.student.design.Protocol.Poll;
+import paxoslab.student.design.Protocol.Prepare;
+import paxoslab.student.design.Protocol.Promise;
+import paxoslab.student.design.Protocol.Result;
+import paxoslab.student.design.Protocol.Session;
+import paxoslab.student.design.Protocol.Snapshot;
+import paxoslab.student.design.Protocol.Status;
+import paxoslab.student.design.Protocol.Vote;
 
 /**
  * Multi-Paxos (Lamport, "Paxos Made Simple", section 3). The leader proposes one slot at a time,

@@ -4,8 +4,8 @@ import java.util.List;
 import paxoslab.api.Request;
 
 /** Everything that is sent or written to disk. */
-final class Messages {
-  private Messages() {}
+final class Protocol {
+  private Protocol() {}
 
   enum Kind { GET, PUT, APPEND }
 
