@@ -52,13 +52,18 @@ public record LiveScript(List<Planned> steps) {
   }
 
   private static Planned planned(String key, long at, int nodes) {
+    int number = numberOf(key);
     LiveStep step = LiveStep.of(key.substring(key.indexOf('/', STEP.length()) + 1));
     if (step.highestPeer() >= nodes) {
       throw new IllegalArgumentException(
           "the choice \"%s\" is about peer %d of %d".formatted(key, step.highestPeer(), nodes));
     }
+    return new Planned(number, at, key, step);
+  }
+
+  private static int numberOf(String key) {
     try {
-      return new Planned(Integer.parseInt(key.split("/", -1)[1]), at, key, step);
+      return Integer.parseInt(key.split("/", -1)[1]);
     } catch (NumberFormatException e) {
       throw new IllegalArgumentException(
           "the choice \"" + key + "\" is no step of a live run: its second part is no number", e);

@@ -1,7 +1,9 @@
 package paxoslab.visualizer.cluster;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -42,6 +44,7 @@ public final class ClusterDrawing {
   private final List<NodeState> nodes;
   private final @Nullable LogTerms log;
   private final @Nullable Finding violation;
+  private final Map<Box, News.Item> newsRows = new HashMap<>();
   private @Nullable Drawn drawn;
 
   private record Drawn(double scale, Ring ring, MessageMarks messages) {}
@@ -120,7 +123,7 @@ public final class ClusterDrawing {
       headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
       news(pen, past, rest);
     } else {
-      violation(pen, text, width - 2 * MARGIN, rest);
+      violation(pen, text, overlay.advice(), width - 2 * MARGIN, rest);
     }
     return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
   }
@@ -152,14 +155,20 @@ public final class ClusterDrawing {
       Font font = new Font(16, item.fault());
       int ink = item.fault() ? pen.theme.text() : pen.theme.second();
       pen.text(pen.fit(item.text(), font, area.right() + 12 - at.x()), at, font, ink, Pen.LEFT);
+      newsRows.put(new Box(area.x(), at.y() - LINE / 2, area.width(), LINE), item);
       at = at.plus(0, LINE);
     }
   }
 
-  private static void violation(Pen pen, ViolationText text, double width, Box area) {
+  private static void violation(
+      Pen pen, ViolationText text, String advice, double width, Box area) {
     Font font = pen.width(text.headline(), LARGE) <= width ? LARGE : MEDIUM;
     Point at = new Point(MARGIN, 25);
-    for (String line : pen.wrap(text.headline(), font, width, 2)) {
+    List<String> lines = pen.wrap(text.headline(), font, width, 2);
+    if (lines.size() == 1) {
+      headline(pen, "", advice, width);
+    }
+    for (String line : lines) {
       pen.text(line, at, font, pen.theme.violation(), Pen.LEFT);
       at = at.plus(0, 28);
     }
@@ -190,6 +199,13 @@ public final class ClusterDrawing {
     return drawn == null
         ? OptionalInt.empty()
         : drawn.ring().serverAt(new Point(x / drawn.scale(), y / drawn.scale()));
+  }
+
+  /** The line of the event list at a point of the frame. */
+  public Optional<News.Item> newsAt(double x, double y) {
+    double scale = drawn == null ? 1 : drawn.scale();
+    Box point = Box.around(new Point(x / scale, y / scale), 0.1, 0.1);
+    return newsRows.keySet().stream().filter(point::overlaps).findFirst().map(newsRows::get);
   }
 
   /** The message at a point of the frame, if it is still under way. */

@@ -121,10 +121,14 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
 
   private void legend(Point left) {
     int ink = pen.theme.muted();
-    pen.outline(Box.around(left.plus(8, 0), 16, 14), 3, 2, ink);
+    Palette palette = new Palette(run, pen.theme);
+    int newest = nodes.stream().mapToInt(NodeState::number).max().orElse(-1);
+    int held = palette.cell(new NodeState.Cell("", newest, false));
+    pen.outline(Box.around(left.plus(8, 0), 16, 14), 3, 2, held);
     Point next =
         left.plus(36 + pen.text(terms.held(), left.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
-    pen.fill(Box.around(next.plus(8, 0), 16, 14), 3, ink);
+    pen.fill(
+        Box.around(next.plus(8, 0), 16, 14), 3, palette.cell(new NodeState.Cell("", newest, true)));
     next = next.plus(36 + pen.text(terms.sure(), next.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
     if (!terms.number().isEmpty()) {
       pen.text("corner: " + terms.number(), next, Pen.SMALL, ink, Pen.LEFT);

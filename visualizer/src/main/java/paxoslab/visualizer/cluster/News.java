@@ -58,7 +58,9 @@ public final class News {
   private String fault(int index) {
     TraceEvent event = run.event(index);
     if (event instanceof TraceEvent.Kill) {
-      return run.laneName(run.lane(index)) + " crashes";
+      boolean loses = entries(index, run.lane(index)) < entries(index - 1, run.lane(index));
+      return run.laneName(run.lane(index))
+          + (loses ? " crashes, and loses what it had not synced" : " crashes");
     } else if (event instanceof TraceEvent.Restart) {
       return run.laneName(run.lane(index)) + " restarts";
     } else if (event instanceof TraceEvent.Heal) {
@@ -71,6 +73,10 @@ public final class News {
       return lost.map(arrow -> "Dropped: " + describe(arrow, run)).orElse("");
     }
     return "";
+  }
+
+  private long entries(int index, int lane) {
+    return protocol.node(index, lane).log().stream().filter(cell -> !cell.text().isEmpty()).count();
   }
 
   /** Such as {@code accept 4 from s0 to s1}. */

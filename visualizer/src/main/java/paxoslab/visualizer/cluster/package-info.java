@@ -3,10 +3,10 @@
  * paxoslab.visualizer.cluster.Motion} maps screen time to moments of the run, and {@link
  * paxoslab.visualizer.cluster.ClusterDrawing} draws one moment.
  *
- * <p>Imports {@code diagnose}, {@code sim}, {@code trace}, {@code visualizer.drawing}, {@code
- * visualizer.drawing.canvas}, {@code visualizer.playback}, {@code visualizer.playback.narration},
- * {@code visualizer.playback.protocol}, {@code visualizer.playback.source}, {@code
- * visualizer.playback.state}.
+ * <p>Imports {@code diagnose}, {@code rules}, {@code sim}, {@code trace}, {@code
+ * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.source}, {@code visualizer.playback.state}.
  *
  * <pre>{@code
  * Moment moment = Motion.of(timeline).atSecond(2.5);

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileTrouble;
@@ -22,6 +23,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.cluster.ClusterWindow;
 import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.widgets.Background;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 
@@ -70,6 +72,13 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   }
 
   boolean press(KeyEvent key) {
+    if (key.getCode() == KeyCode.S
+        && window.watches()
+        && showsLiveDiagram()
+        && !window.branches.isOn()) {
+      save();
+      return true;
+    }
     return view != null && isShown() && view.press(key);
   }
 
@@ -96,6 +105,15 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
         "Starting the servers of lab " + setup.lab() + " …",
         () -> started(LiveSession.start(setup, root), 0),
         started -> showLive(started).play());
+  }
+
+  /** Lets the start screen return to the last live run. */
+  void offerOn(StartView start) {
+    ClusterView open = live;
+    if (open != null) {
+      String title = open.player().run().timeline().trace().header().title();
+      start.offerOpenCluster(title, () -> show(open));
+    }
   }
 
   private Started started(LiveSession session, long until) {
@@ -243,6 +261,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
           window.show(run);
           liveDiagram = window.run();
           window.showDiagram(index, debugger);
+          say("K returns to the live cluster, and S saves it.");
         });
   }
 

@@ -77,10 +77,15 @@ final class HelpPane extends StackPane {
       PageUp PageDown   previous headline; play up to the next
       Home End          the start; the latest moment
       +  -              faster or slower
-
-      Look closer
       K                 the space-time diagram, and back
       D                 the debugger: lines and variables
+
+      In the picture
+      filled server     it believes that it leads
+      shrinking arc     time until its timer or its disk sync
+      grey halo         the selected server
+      thin arrow        a heartbeat or a repetition, or its reply
+      cross             lost, or nobody receives it
 
       In a live run
       R  E              send a request; type one
@@ -89,7 +94,7 @@ final class HelpPane extends StackPane {
       M                 select the next message (or click one)
       X  L              drop it; delay it by a second
       Z  S              undo the last command; save the run
-      L                 take control of a saved run
+      O                 take control of a saved run
 
       Window
       G                 the start screen

@@ -364,7 +364,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       player.pause();
       leftCluster = cluster.isShown();
       Background background = new Background("gallery");
-      screens.put(
+      StartView start =
           new StartView(
               gallery,
               settings.file("results.json"),
@@ -372,7 +372,9 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
               this::openOrContinue,
               branches,
               cluster::start,
-              background));
+              background);
+      cluster.offerOn(start);
+      screens.put(start);
     } else if (leftCluster) {
       cluster.show();
     } else if (branches.hasChosen()) {

@@ -209,9 +209,8 @@ public final class ClusterCommands {
       return proposes() ? "Try this: propose a value (R)." : "Try this: send a request (R).";
     } else if (steps.size() == 1 && steps.get(0).step().kind() == LiveStep.Kind.START) {
       return "Now click another peer, and propose there before the first value is chosen.";
-    } else if (steps.stream().allMatch(it -> it.step().kind() == LiveStep.Kind.REQUEST)
-        && Protocol.of(run()).node(player.now().index(), server()).leads()) {
-      return "Now crash %s (C) while it sends a request on to the others.".formatted(name());
+    } else if (steps.stream().allMatch(it -> it.step().kind() == LiveStep.Kind.REQUEST)) {
+      return beforeFirstFault();
     } else if (isDown() && crashObstacle().isEmpty()) {
       return "Watch the others, then restart %s (C) with its disk.".formatted(name());
     } else if (isIsolated()) {
@@ -220,5 +219,20 @@ public final class ClusterCommands {
       return "Try this: click a server and isolate it (I), or click a message and drop it (X).";
     }
     return "Click a server or a message to select it.";
+  }
+
+  private String beforeFirstFault() {
+    Protocol protocol = Protocol.of(run());
+    int index = player.now().index();
+    NodeState selected = protocol.node(index, server());
+    if (selected.leads() && selected.log().stream().anyMatch(cell -> !cell.sure())) {
+      return "%s has the request. Crash it now (C), and watch its successor.".formatted(name());
+    }
+    for (int lane = 0; lane < run().laneNames().size(); lane++) {
+      if (run().isClient(lane) && !protocol.node(index, lane).role().isEmpty()) {
+        return "Watch the request. If a server rejects it, as followers do, the client tries another.";
+      }
+    }
+    return "Try this: send another request (R), and crash a server (C) before it completes.";
   }
 }

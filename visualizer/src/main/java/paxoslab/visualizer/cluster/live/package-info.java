@@ -1,10 +1,10 @@
 /**
  * Plays the cluster view without a screen: the playhead, and the user's commands in a live run.
  *
- * <p>Imports {@code cli.common}, {@code course}, {@code diagnose}, {@code explore}, {@code runner},
- * {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code visualizer.branch}, {@code
- * visualizer.cluster}, {@code visualizer.playback}, {@code visualizer.playback.protocol}, {@code
- * visualizer.playback.source}.
+ * <p>Imports {@code cli.common}, {@code course}, {@code diagnose}, {@code explore}, {@code lab},
+ * {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code
+ * visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.playback}, {@code
+ * visualizer.playback.protocol}, {@code visualizer.playback.source}.
  *
  * <pre>{@code
  * LiveSession session = LiveSession.start(new LiveSession.Setup("raft", 5, null, null), root);

@@ -33,6 +33,9 @@ public final class ClusterView extends BorderPane {
   /** After a stall, the run continues where it was instead of jumping ahead. */
   private static final double LONGEST_FRAME_SECONDS = 0.2;
 
+  private static final String AT_VIOLATION =
+      "Press D for the code and its variables, K for the events that led here, or ← to go back.";
+
   private final ClusterPlayer player;
   private final ClusterCommands commands;
   private final ClusterWindow window;
@@ -110,7 +113,7 @@ public final class ClusterView extends BorderPane {
             Styles.label(code, "quiet"),
             Styles.space());
     if (window.canResume(player)) {
-      bar.getChildren().add(keys.button("Take control", "L", "Continue this run", window::resume));
+      bar.getChildren().add(keys.button("Take control", "O", "Continue this run", window::resume));
     }
     bar.getChildren()
         .addAll(
@@ -152,6 +155,7 @@ public final class ClusterView extends BorderPane {
       }
     }
     play.setText(player.isPlaying() ? "Pause" : "Play");
+    play.setDisable(player.isAtViolation() && player.session().isPresent());
     Styles.toggle(debug, "urgent", player.isAtViolation());
     clock.setText(String.format(Locale.ROOT, "%,.1f ms", player.now().micros() / 1e3));
     double factor = player.speed();
@@ -168,7 +172,8 @@ public final class ClusterView extends BorderPane {
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
     drawn = drawing;
     if (!player.takesCommands()) {
-      return drawing.draw(ClusterDrawing.Overlay.of(player.run().violation()));
+      String next = player.isAtViolation() ? AT_VIOLATION : "";
+      return drawing.draw(new ClusterDrawing.Overlay(-1, -1, next, player.run().violation()));
     }
     int message = commands.message().map(flight -> flight.arrow().start()).orElse(-1);
     return drawing.draw(
@@ -189,14 +194,25 @@ public final class ClusterView extends BorderPane {
   }
 
   private boolean isTarget(MouseEvent mouse) {
-    return drawn != null
-        && player.takesCommands()
-        && (drawn.serverAt(mouse.getX(), mouse.getY()).isPresent()
-            || drawn.messageAt(mouse.getX(), mouse.getY()).isPresent());
+    if (drawn == null) {
+      return false;
+    }
+    double x = mouse.getX();
+    double y = mouse.getY();
+    boolean selects = drawn.serverAt(x, y).isPresent() || drawn.messageAt(x, y).isPresent();
+    return (selects && player.takesCommands()) || drawn.newsAt(x, y).isPresent();
+  }
+
+  private void rewindTo(int index) {
+    player.pause();
+    player.whenComputed(() -> player.goTo(player.run().motion().atEvent(index).micros()));
   }
 
   private void click(MouseEvent mouse) {
     requestFocus();
+    if (drawn != null) {
+      drawn.newsAt(mouse.getX(), mouse.getY()).ifPresent(item -> rewindTo(item.index()));
+    }
     if (drawn == null || !player.takesCommands()) {
       return;
     }
@@ -230,7 +246,7 @@ public final class ClusterView extends BorderPane {
       case MINUS, SUBTRACT, OPEN_BRACKET -> player.changeSpeed(false);
       case K -> diagram(false);
       case D -> diagram(true);
-      case L -> window.resume();
+      case O -> window.resume();
       case F5, P -> window.toggleFullScreen();
       default -> {
         return false;

@@ -50,6 +50,8 @@ public final class StartView extends BorderPane {
   private final VBox menu = Styles.styled(new VBox(), "labs");
   private final ToggleGroup entries = new ToggleGroup();
   private final ScrollPane page = new ScrollPane(new VBox());
+  private final HBox own = Styles.styled(new HBox(), "own", "below");
+  private final VBox recentRuns = new VBox(2, Styles.label("Continue", "heading"));
   private final ToggleButton clusters;
   private boolean remoteHasChosen;
 
@@ -71,12 +73,15 @@ public final class StartView extends BorderPane {
       Executor background) {
     cards = new RunCards(open, background);
     List<Mistake> mistakes = Mistake.in(results);
-    HBox own = Styles.styled(new HBox(), "own", "below");
-    mistakes(mistakes, own);
+    mistakes(mistakes);
     List<Path> failed = mistakes.stream().map(Mistake::trace).map(Chapters::normal).toList();
     Predicate<Path> elsewhere = run -> Chapters.holds(run, gallery) || failed.contains(run);
-    recent(recent.stream().filter(elsewhere.negate()).limit(MOST_RECENT).toList(), own);
-    setTop(own.getChildren().isEmpty() ? null : own);
+    recent(recent.stream().filter(elsewhere.negate()).limit(MOST_RECENT).toList());
+    if (!mistakes.isEmpty()) {
+      setTop(own);
+    } else if (!own.getChildren().isEmpty()) {
+      putBelow();
+    }
 
     Map<String, List<Path>> labs = Chapters.in(gallery);
     labs(labs, Chapters.current(labs, recent, mistakes));
@@ -98,6 +103,24 @@ public final class StartView extends BorderPane {
 
   private static String letters(Number width) {
     return "-fx-font-size: " + Math.max(14, Math.min(20, width.intValue() / LETTERS)) + "px;";
+  }
+
+  /** At the top, the list of recent runs would move the menu from one visit to the next. */
+  private void putBelow() {
+    own.getStyleClass().setAll("own", "above");
+    setBottom(own);
+  }
+
+  /** Offers a live cluster that is still open, before the saved runs. */
+  public void offerOpenCluster(String title, Runnable show) {
+    Button back = Styles.button(Icon.CLUSTER, title + " (still open)", "Return to it", show, "row");
+    recentRuns.getChildren().add(1, back);
+    if (recentRuns.getParent() == null) {
+      own.getChildren().add(recentRuns);
+    }
+    if (getTop() == null) {
+      putBelow();
+    }
   }
 
   /** Turns to the page that starts a live cluster. */
@@ -166,7 +189,7 @@ public final class StartView extends BorderPane {
 
   // ---- one's own work ----
 
-  private void mistakes(List<Mistake> all, HBox own) {
+  private void mistakes(List<Mistake> all) {
     if (all.isEmpty()) {
       return;
     }
@@ -178,17 +201,18 @@ public final class StartView extends BorderPane {
   }
 
   /** By their titles; where two are the same, by the names of their files as well. */
-  private void recent(List<Path> latest, HBox own) {
+  private void recent(List<Path> latest) {
     List<String> titles = latest.stream().map(RunTitles::of).toList();
-    VBox list = new VBox(2, Styles.label("Continue", "heading"));
     for (Path trace : latest) {
       String title = titles.get(latest.indexOf(trace));
       String file = Collections.frequency(titles, title) > 1 ? trace.getFileName() + "  " : "";
       Runnable open = () -> cards.open().accept(trace);
-      list.getChildren().add(Styles.button(Icon.PLAY, file + title, "Open " + trace, open, "row"));
+      recentRuns
+          .getChildren()
+          .add(Styles.button(Icon.PLAY, file + title, "Open " + trace, open, "row"));
     }
     if (!latest.isEmpty()) {
-      own.getChildren().add(list);
+      own.getChildren().add(recentRuns);
     }
   }
 

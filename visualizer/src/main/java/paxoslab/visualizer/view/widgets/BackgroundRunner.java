@@ -88,6 +88,6 @@ public final class BackgroundRunner {
     Throwable cause = failure instanceof ExecutionException ? failure.getCause() : failure;
     return cause instanceof NoWhatIfException || cause instanceof SolutionException
         ? String.valueOf(cause.getMessage())
-        : "The branch can't be run: " + cause;
+        : "The run can't be computed: " + cause;
   }
 }
