@@ -89,6 +89,10 @@ public record Step(int id, String who, String what, String outcome, String line,
       return new Step(c.id(), index.name(c.peer()), words.call(c), "", "");
     } else if (event instanceof TraceEvent.Result r) {
       return new Step(r.id(), index.name(r.peer()), words.asked(r), words.answer(r), "");
+    } else if (event instanceof TraceEvent.Log log && log.isClaim()) {
+      // Two claims may come from different lines, so even a table of key events names them.
+      String line = log.at() == null ? "" : "at " + log.at();
+      return new Step(log.id(), index.name(log.peer()), Brief.oneLine(log.text()), line, "");
     }
     return new Step(event.id(), "", words.sentence(event), "", "");
   }

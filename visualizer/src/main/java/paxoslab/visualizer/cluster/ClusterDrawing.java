@@ -1,7 +1,9 @@
 package paxoslab.visualizer.cluster;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
@@ -31,6 +33,7 @@ public final class ClusterDrawing {
   private static final double MARGIN = 24;
   private static final double HEADLINE = 72;
   private static final double LINE = 25;
+  private static final double LEADING = 21;
   private static final Font LARGE = new Font(27, true);
   private static final Font MEDIUM = new Font(21, true);
 
@@ -41,6 +44,7 @@ public final class ClusterDrawing {
   private final List<NodeState> nodes;
   private final @Nullable LogTerms log;
   private final @Nullable Finding violation;
+  private final Map<Box, News.Item> newsRows = new HashMap<>();
   private @Nullable Drawn drawn;
 
   private record Drawn(double scale, Ring ring, MessageMarks messages) {}
@@ -119,7 +123,7 @@ public final class ClusterDrawing {
       headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
       news(pen, past, rest);
     } else {
-      violation(pen, text, width - 2 * MARGIN, rest);
+      violation(pen, text, overlay.advice(), width - 2 * MARGIN, rest);
     }
     return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
   }
@@ -151,35 +155,43 @@ public final class ClusterDrawing {
       Font font = new Font(16, item.fault());
       int ink = item.fault() ? pen.theme.text() : pen.theme.second();
       pen.text(pen.fit(item.text(), font, area.right() + 12 - at.x()), at, font, ink, Pen.LEFT);
+      newsRows.put(new Box(area.x(), at.y() - LINE / 2, area.width(), LINE), item);
       at = at.plus(0, LINE);
     }
   }
 
-  private static void violation(Pen pen, ViolationText text, double width, Box area) {
+  private static void violation(
+      Pen pen, ViolationText text, String advice, double width, Box area) {
     Font font = pen.width(text.headline(), LARGE) <= width ? LARGE : MEDIUM;
     Point at = new Point(MARGIN, 25);
-    for (String line : pen.wrap(text.headline(), font, width, 2)) {
+    List<String> lines = pen.wrap(text.headline(), font, width, 2);
+    if (lines.size() == 1) {
+      headline(pen, "", advice, width);
+    }
+    for (String line : lines) {
       pen.text(line, at, font, pen.theme.violation(), Pen.LEFT);
       at = at.plus(0, 28);
     }
     Font body = new Font(16, false);
-    double leading = 21;
-    at = new Point(area.x(), area.y() + leading / 2);
+    double y = area.y() + LEADING / 2;
     for (ViolationText.Section section : text.sections()) {
-      int rows = (int) ((area.bottom() - at.y()) / leading - 0.5);
-      if (rows < 1) {
-        return;
-      }
-      String heading = pen.fit(section.heading(), Pen.LABEL, area.width());
-      pen.text(heading, at, Pen.LABEL, pen.theme.text(), Pen.LEFT);
-      if (!section.text().isEmpty()) {
-        for (String line : pen.wrap(section.text(), body, area.width(), rows)) {
-          at = at.plus(0, leading);
-          pen.text(line, at, body, pen.theme.second(), Pen.LEFT);
-        }
-      }
-      at = at.plus(0, 1.35 * leading);
+      y = paragraph(pen, section.heading(), Pen.LABEL, pen.theme.text(), area, y);
+      y = paragraph(pen, section.text(), body, pen.theme.second(), area, y) + LEADING / 3;
     }
+  }
+
+  /** Draws as many lines as fit below a height, and returns the height of the next line. */
+  private static double paragraph(Pen pen, String text, Font font, int ink, Box area, double top) {
+    int rows = (int) ((area.bottom() - top) / LEADING + 0.5);
+    if (text.isEmpty() || rows < 1) {
+      return top;
+    }
+    double y = top;
+    for (String line : pen.wrap(text, font, area.width(), rows)) {
+      pen.text(line, new Point(area.x(), y), font, ink, Pen.LEFT);
+      y += LEADING;
+    }
+    return y;
   }
 
   /** The server at a point of the frame. */
@@ -187,6 +199,13 @@ public final class ClusterDrawing {
     return drawn == null
         ? OptionalInt.empty()
         : drawn.ring().serverAt(new Point(x / drawn.scale(), y / drawn.scale()));
+  }
+
+  /** The line of the event list at a point of the frame. */
+  public Optional<News.Item> newsAt(double x, double y) {
+    double scale = drawn == null ? 1 : drawn.scale();
+    Box point = Box.around(new Point(x / scale, y / scale), 0.1, 0.1);
+    return newsRows.keySet().stream().filter(point::overlaps).findFirst().map(newsRows::get);
   }
 
   /** The message at a point of the frame, if it is still under way. */
