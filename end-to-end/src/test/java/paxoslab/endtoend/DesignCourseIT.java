@@ -7,10 +7,8 @@ import org.junit.jupiter.api.Tag;
 @Tag("nightly")
 class DesignCourseIT extends CourseScenario {
   DesignCourseIT() {
-    // A leader that appends a retried command again executes it twice.
-    super(
-        new Solution("design", "Log.java", "if (!hasDone(command)) {", "if (command != null) {"),
-        20);
+    // A client that numbers each retry anew has its operations executed twice.
+    super(new Solution("design", "StoreClient.java", "(leader), request)", "(leader), new Submit(me, ++operations, kind, key, value))"), 20);
   }
 
   @Override
