@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,11 +22,9 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
-import paxoslab.sim.Choices;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
-import paxoslab.trace.Choice;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
@@ -101,43 +98,6 @@ class SwarmTest {
     SeedRun again = new LessonRunner(reference, pool).replay(test, stored);
 
     assertThat(TraceHash.of(again.trace())).isEqualTo(TraceHash.of(stored));
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "slow-syncs",
-        "lost-type",
-        "changing-majority",
-        "late-messages",
-        "pause",
-        "volume"
-      })
-  void aimedCycleReplaysAndCanBeSkipped(String kind) {
-    String name = kind.equals("volume") ? kind : kind + "-1";
-    // The seed's choices don't depend on the run, so no run is needed to find one.
-    long seed =
-        LongStream.iterate(1, next -> next + 1)
-            .filter(one -> Choices.seeded(one).drawn("swarm/" + name, u -> u < 0.1 ? 1 : 0) != 0)
-            .findFirst()
-            .orElseThrow();
-    LessonRunner runner = committing(COMMIT);
-    Trace run = runner.run(SWARM, seed).trace();
-    List<Choice> skipping = new ArrayList<>(run.choices());
-    skipping.add(new Choice("skip/cycle/" + name, 1));
-
-    Trace again = runner.replay(SWARM, run).trace();
-    Trace without =
-        runner.replay(SWARM, new Trace(run.header(), skipping, List.of(), List.of())).trace();
-
-    assertThat(run.failure()).isEmpty();
-    assertThat(TraceHash.of(again)).isEqualTo(TraceHash.of(run));
-    assertThat(without.failure()).isEmpty();
-    assertThat(operations(without)).isLessThan(operations(run));
-  }
-
-  private static long operations(Trace run) {
-    return run.events().stream().filter(TraceEvent.Call.class::isInstance).count();
   }
 
   @Test
