@@ -297,7 +297,9 @@ class CompetingProposersLessons {
 
   @Lesson(id = "B19")
   void onePeerIsYours(@Peers(5) Cluster cluster) {
-    cluster.storm(0, new HonestPeers(cluster)::peer).play();
+    HonestPeers others = new HonestPeers(cluster);
+    cluster.storm(0, others::peer).play();
+    others.playRareOrders();
   }
 
   @Lesson(id = "B20")

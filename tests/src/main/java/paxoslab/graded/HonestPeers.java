@@ -1,5 +1,8 @@
 package paxoslab.graded;
 
+import static paxoslab.graded.Durations.millis;
+import static paxoslab.graded.Durations.seconds;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -20,6 +23,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqReply;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.HonestServer;
+import paxoslab.sim.Channel;
 
 /**
  * The peers that a storm plays beside the student's. They keep the rules of Paxos, but ask only
@@ -31,6 +35,9 @@ public final class HonestPeers {
    * for five peers, and for ballots that have room for 8, 10, 16, 20, 32 or 100.
    */
   private static final int BETWEEN_BALLOTS = 800;
+
+  /** The next scripted ballot of p2 is negative as a byte and as a short. */
+  private static final int FAR_BALLOT = 44 * BETWEEN_BALLOTS;
 
   private final Cluster cluster;
 
@@ -58,6 +65,54 @@ public final class HonestPeers {
     Peer peer = new Peer(index);
     peers.add(peer);
     return peer;
+  }
+
+  /**
+   * Two orders of messages that a storm seldom finds. B24, B26 and B27 have them too, but their
+   * timing is too fast for a proposer that calls one peer after another. The student's peer is p0.
+   */
+  void playRareOrders() {
+    cluster.clearRules();
+    cluster.heal();
+    cluster.channel(Channel.reliable());
+    acceptArrivesAfterTheDecision(latest + 10);
+    ownAcceptorKeepsAnOlderValue(latest + 11);
+  }
+
+  private void acceptArrivesAfterTheDecision(int seq) {
+    Round older = played(1).newRound(seq, 0);
+    played(1).send(older, 0, 0, 2);
+    Round chosen = played(4).newRound(seq, 0);
+    played(4).send(chosen, 0, 2, 3);
+    played(4).send(chosen, 1, 2, 3);
+    played(4).send(chosen, 2, 0);
+    played(1).send(older, 1, 0);
+  }
+
+  private void ownAcceptorKeepsAnOlderValue(int seq) {
+    Round older = played(1).newRound(seq, 0);
+    played(1).send(older, 0, 0, 2);
+    played(1).send(older, 1, 0);
+    Round newer = played(2).newRound(seq, FAR_BALLOT);
+    played(2).send(newer, 0, 3, 4);
+    played(2).send(newer, 1, 3, 4);
+    // A higher prepare reaches only p0, while p0 collects promises. So the others accept its
+    // proposal, and its own acceptor doesn't.
+    cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).late(millis(100)));
+    cluster.peer(0).start(seq, "too late");
+    for (int poll = 0; poll < 60 && highestPromise(seq) == newer.prepare.n(); poll++) {
+      cluster.run(millis(50));
+    }
+    played(4).send(played(4).newRound(seq, highestPromise(seq)), 0, 0);
+    cluster.run(seconds(2));
+  }
+
+  private int highestPromise(int seq) {
+    return peers.stream().mapToInt(peer -> peer.votes(seq).promised).max().orElseThrow();
+  }
+
+  private Peer played(int index) {
+    return peers.stream().filter(peer -> peer.me == index).findFirst().orElseThrow();
   }
 
   /** What an acceptor has promised and accepted in one instance. */
@@ -146,16 +201,33 @@ public final class HonestPeers {
       Round round = rounds.get(old ? random.nextInt(rounds.size()) : rounds.size() - 1);
       int step = earned(round);
       step = random.nextInt(4) == 0 ? random.nextInt(step + 1) : step;
-      if (step > 0 && !round.proposed) {
-        // A student's learner may take an accept for its sender's vote.
+      if (step == 0 || acceptsOwn(round)) {
+        for (int to : listeners(round, step, random)) {
+          say(round, step, to);
+        }
+      }
+    }
+
+    /** A student's learner may take an accept for its sender's vote. */
+    private boolean acceptsOwn(Round round) {
+      if (!round.proposed) {
         round.proposed = true;
         hears(round, me, answer(request(round, 1)));
       }
-      if (step > 0 && !round.accepts.contains(me)) {
-        return;
-      }
-      for (int to : listeners(round, step, random)) {
-        cluster.say(me, to, request(round, step), reply -> hears(round, to, reply));
+      return round.accepts.contains(me);
+    }
+
+    private void say(Round round, int step, int to) {
+      cluster.say(me, to, request(round, step), reply -> hears(round, to, reply));
+    }
+
+    /** Takes a step if the round has earned it, which it may not have in a shortened run. */
+    private void send(Round round, int step, int... listeners) {
+      if (earned(round) >= step && (step == 0 || acceptsOwn(round))) {
+        for (int to : listeners) {
+          say(round, step, to);
+        }
+        cluster.run(millis(10));
       }
     }
 
@@ -176,17 +248,23 @@ public final class HonestPeers {
     /** The instance is one that the student's peer works on, or will. */
     private void begin(Random random) {
       int seq = Math.max(0, latest + (random.nextBoolean() ? 1 : random.nextInt(3) - 1));
-      int above = Math.max(votes(seq).promised, outbid.getOrDefault(seq, -1));
+      Round round = newRound(seq, outbid.getOrDefault(seq, -1));
+      round.alone = random.nextBoolean();
+    }
+
+    /** Starts a round with a ballot above this one, and promises it. */
+    private Round newRound(int seq, int outbidBy) {
+      int above = Math.max(votes(seq).promised, outbidBy);
       int ballot = me;
       while (ballot <= above || ballots.putIfAbsent(List.of(seq, ballot), true) != null) {
         ballot += BETWEEN_BALLOTS;
       }
       Round round = new Round(new PrepareArgs(seq, ballot), "p%d's %d".formatted(me, ballot));
       cluster.peer(me).start(seq, round.value);
-      round.alone = random.nextBoolean();
       said.add(round.prepare);
       rounds.add(round);
       hears(round, me, answer(round.prepare));
+      return round;
     }
 
     /** 0 for prepare, 1 for accept, 2 for choose: the latest that the round has earned. */
