@@ -15,8 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import multipaxos.api.AcceptArgs;
 import multipaxos.api.Appender;
+import multipaxos.api.Command;
 import multipaxos.api.HeartbeatReply;
 import multipaxos.api.PrepareArgs;
+import multipaxos.api.Proposal;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -124,7 +126,8 @@ class CrashLessons {
   void slowLeader(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     // The scripted followers reply within 0.2 ms, long before a sync of s0 ends.
     paxos.channel(new Channel(Latency.uniform(50, 100), List.of()));
-    paxos.play(1, new ScriptedFollower(1, ScriptedFollower.proposal(1, 1, "a"))::answer);
+    Proposal read = new Proposal(1, 1, new Command(9, 1, "")); // changes no result if it is chosen
+    paxos.play(1, new ScriptedFollower(1, read)::answer);
     paxos.play(2, new ScriptedFollower(1)::answer);
     paxos.say(1, 0, new PrepareArgs(1, 1));
 
