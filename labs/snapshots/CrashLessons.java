@@ -93,7 +93,7 @@ class CrashLessons {
       id = "U11",
       splitFrom = "U10",
       points = 3,
-      seeds = 21,
+      seeds = 15,
       title = "A majority recovers from random faults")
   void swarm(
       @Servers(

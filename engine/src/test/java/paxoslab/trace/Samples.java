@@ -137,7 +137,6 @@ final class Samples {
     }
     all.add(new TraceEvent.Log(all.size(), 11, 1, "a\nb\tc\r\"\\", 3, AT));
     all.add(new TraceEvent.Log(all.size(), 11, 1, "", -1, null));
-    all.add(new TraceEvent.Note(all.size(), 11, 1, "resumes"));
     all.add(new TraceEvent.Note(all.size(), Long.MAX_VALUE, "é € 😀 \u2028 \u0000 \u0085 \ud83d"));
     return all;
   }

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Holds docs/formats/trace.md against the code. */
@@ -129,9 +130,13 @@ class TraceFormatDocTest {
   private static Map<String, Set<String>> writtenFields() {
     Map<String, Set<String>> result = new LinkedHashMap<>();
     List<String> common = List.of("id", "t", "kind");
-    Samples.text(Samples.everything())
-        .lines()
-        .skip(1)
+    // These are not among the samples, whose hash must stay the same.
+    Stream<String> withOptionalFields =
+        Stream.of(
+                new TraceEvent.Note(0, 0, 1, "resumes"),
+                new TraceEvent.Log(0, 0, 1, "a claim", "leader", Samples.X, -1, null))
+            .map(event -> String.valueOf(LineEncoder.full().event(event)));
+    Stream.concat(Samples.text(Samples.everything()).lines().skip(1), withOptionalFields)
         .map(TraceFormatDocTest::parse)
         .forEach(
             line -> {
