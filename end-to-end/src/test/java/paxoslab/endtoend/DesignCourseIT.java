@@ -8,7 +8,13 @@ import org.junit.jupiter.api.Tag;
 class DesignCourseIT extends CourseScenario {
   DesignCourseIT() {
     // A client that numbers each retry anew has its operations executed twice.
-    super(new Solution("design", "StoreClient.java", "(leader), request)", "(leader), new Submit(me, ++operations, kind, key, value))"), 20);
+    super(
+        new Solution(
+            "design",
+            "StoreClient.java",
+            "(leader), request)",
+            "(leader), new Submit(me, ++operations, kind, key, value))"),
+        20);
   }
 
   @Override

@@ -46,7 +46,7 @@ class DesignBugRates {
         "cas-read-skips-write-back");
   }
 
-  /** A bug that the default seeds miss can't be among the lab's seeded bugs. */
+  /** The lab's own seeded bugs are those in Raft that its tests detect quickly. */
   private static Sources with(String bug) {
     Sources correct =
         bug.startsWith("cas-")
