@@ -7,9 +7,13 @@ import org.junit.jupiter.api.Tag;
 @Tag("nightly")
 class DesignCourseIT extends CourseScenario {
   DesignCourseIT() {
-    // A leader that appends a retried command again executes it twice.
+    // A client that numbers each retry anew has its operations executed twice.
     super(
-        new Solution("design", "Log.java", "if (!hasDone(command)) {", "if (command != null) {"),
+        new Solution(
+            "design",
+            "StoreClient.java",
+            "(leader), request)",
+            "(leader), new Submit(me, ++operations, kind, key, value))"),
         20);
   }
 
