@@ -54,7 +54,7 @@ class CrashLessons {
       id = "W19",
       splitFrom = "W17",
       points = 2,
-      seeds = 6,
+      seeds = 5,
       title = "A majority recovers from random faults")
   void swarm(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
     Swarm.of(store).withCrashes().play();

@@ -10,7 +10,7 @@ import paxoslab.junit.Topic;
 /** All faults together. */
 @Topic(value = "All together", title = "Random crashes and network faults", stage = 6)
 class SwarmLessons {
-  @Lesson(id = "H21", points = 7, seeds = 24, title = "A majority recovers from random faults")
+  @Lesson(id = "H21", points = 7, seeds = 30, title = "A majority recovers from random faults")
   void swarm(
       @Servers(
               value = 3,

@@ -30,6 +30,8 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceReader;
 
 /**
  * A correct solution passes all tests of its lab, whatever its style.
@@ -122,8 +124,6 @@ class OtherSolutionsTest {
     "snapshots/reference/leader-disregards.txt, raft, T06, 2",
     "snapshots/keeps-its-leader/probes-first.txt, snapshots, U10, 1",
     "snapshots/reference/spare-snapshot.txt, snapshots, U01, 1",
-    "snapshots/callbacks, snapshots, U11, 366",
-    "raft/callbacks, raft, T26, 338",
     "raft/reference/beats-itself.txt, raft, T04, 1",
     "kv/plain-gets/unnumbered-gets.txt, kv, J01, 3",
     "counter/reference/doubles-its-pauses.txt, counter, Z07, 1",
@@ -131,6 +131,23 @@ class OtherSolutionsTest {
   void runThatOnlySeemsWrongPasses(String solution, String lab, String id, long seed)
       throws IOException {
     assertThat(run(solution, lab, id, seed).failure()).isEmpty();
+  }
+
+  /** The same for swarm tests, whose seeds give other runs whenever the swarm gains a fault. */
+  @ParameterizedTest
+  @CsvSource({"snapshots/callbacks, snapshots-U11-366", "raft/callbacks, raft-T26-338"})
+  void storedRunThatOnlySeemsWrongPasses(String solution, String name) throws IOException {
+    Path file = ROOT.resolve("engine/src/test/resources/paxoslab/lab/" + name + ".jsonl.gz");
+    Trace stored = TraceReader.read(file).trace();
+    InstalledLab lab = labOf(solution);
+    try (CarrierPool pool = new CarrierPool()) {
+      SeedRun again =
+          new LessonRunner(compile(solution, lab), pool)
+              .replay(FaultyRun.lesson(lab, stored.header().scenario()), stored);
+
+      assertThat(again.failure()).isEmpty();
+      assertThat(again.trace().length()).isEqualTo(stored.length());
+    }
   }
 
   @Test

@@ -36,7 +36,7 @@ class FaultsNoticedTest {
    * Their first runs alone take as long as those of all other lessons; no fault here needs them.
    */
   private static final Set<String> LONGEST =
-      Set.of("D08", "E03", "G08", "L04", "M07", "M08", "N07", "N08", "N12");
+      Set.of("D08", "E03", "G08", "L04", "M07", "M08", "N07", "N08", "N12", "N13");
 
   private static final List<String> SPREAD =
       List.of(

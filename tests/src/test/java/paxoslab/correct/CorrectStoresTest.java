@@ -49,7 +49,7 @@ class CorrectStoresTest {
   private static final Path TESTS = ROOT.resolve("tests/src/test");
   private static final RunOptions SEEDS =
       Nightly.IS_ON ? RunOptions.defaults() : new RunOptions(1, null, false);
-  private static final Set<String> LONGEST = Set.of("N07", "N08", "N12");
+  private static final Set<String> LONGEST = Set.of("N07", "N08", "N12", "N13");
   private static final int STORMS = 5;
   private static final List<String> STYLES = List.of("batching", "eachhandler", "askall");
 

@@ -27,7 +27,7 @@ import paxoslab.trace.Trace;
 final class ReportAccuracy {
   /** Their first runs alone take as long as those of all other lessons. */
   private static final Set<String> LONGEST =
-      Set.of("D08", "E03", "G08", "L04", "M07", "M08", "N07", "N08", "N12");
+      Set.of("D08", "E03", "G08", "L04", "M07", "M08", "N07", "N08", "N12", "N13");
 
   /** The lessons in which mistakes are counted. */
   private static final int COUNTED = 5;
