@@ -71,7 +71,8 @@ final class Script {
   /** See {@link ScriptPlayer#parts}. */
   List<List<String>> parts() {
     return parts.values().stream()
-        .map(ofKind -> ofKind.keySet().stream().filter(key -> !ofKind.get(key)).toList())
+        .map(ofKind -> ofKind.entrySet().stream().filter(part -> !part.getValue()))
+        .map(taken -> taken.map(Map.Entry::getKey).toList())
         .toList();
   }
 
