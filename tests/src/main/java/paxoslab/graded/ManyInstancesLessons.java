@@ -7,6 +7,8 @@ import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.sim.Channel;
+import paxoslab.sim.Rule;
+import paxoslab.sim.Verdict;
 
 /** Instances are independent of each other, and run at the same time. */
 class ManyInstancesLessons {
@@ -39,6 +41,18 @@ class ManyInstancesLessons {
       cluster.peer(seq % 3).start(seq, seq);
     }
     cluster.awaitAllDecided(1_000, 3);
+
+    // p2 misses one instance, and proposes in it after many later ones.
+    Rule lost = MessageFilter.requests().to(2).lost();
+    cluster.rule((m, choices) -> m.seq() == 1_000 ? lost.judge(m, choices) : Verdict.PASS);
+    cluster.peer(0).start(1_000, "missed");
+    cluster.awaitDecided(1_000, 2, seconds(30));
+    for (int seq = 1_001; seq <= 1_130; seq++) {
+      cluster.peer(seq % 3).start(seq, seq);
+    }
+    cluster.awaitRangeDecided(1_001, 1_131, 2);
+    cluster.peer(2).start(1_000, "late");
+    cluster.awaitDecided(1_000, 3, seconds(30));
   }
 
   @Lesson(id = "E04")
@@ -46,9 +60,7 @@ class ManyInstancesLessons {
     // Every message about instance 0 gets lost on the way.
     cluster.rule(
         (m, choices) ->
-            m.seq() == 0
-                ? MessageFilter.requests().lost().judge(m, choices)
-                : paxoslab.sim.Verdict.PASS);
+            m.seq() == 0 ? MessageFilter.requests().lost().judge(m, choices) : Verdict.PASS);
     cluster.peer(0).start(0, "stuck");
     for (int seq = 1; seq <= 20; seq++) {
       cluster.peer(0).start(seq, seq);
