@@ -40,6 +40,19 @@ class CrashLessons {
     }
     fill(raft, 0, 1);
     expectShort(raft);
+
+    // A follower crashes during half of its syncs, and so also between the writes of a snapshot.
+    int follower = (leader(raft) + 1) % 3;
+    for (int word = 0; word < 4 * MANY; word++) {
+      String text = "b" + word;
+      raft.client(0).ask(c -> c.write(text));
+      raft.run(millis(3));
+      if (raft.random().nextBoolean()) {
+        raft.crash(follower, 1 + raft.random().nextInt(3));
+        raft.restart(follower);
+      }
+      raft.await();
+    }
   }
 
   @Lesson(id = "U08", points = 5, seeds = 4, title = "A follower crashes as it installs a snapshot")

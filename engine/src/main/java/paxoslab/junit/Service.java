@@ -153,6 +153,11 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     cluster.peer(server).crash();
   }
 
+  /** As {@link #crash(int)}, but the disk also keeps this many of the earliest unsynced writes. */
+  public void crash(int server, int kept) {
+    cluster.peer(server).crash(kept);
+  }
+
   /** Constructs a server that has crashed again, with its disk. */
   public void restart(int server) {
     cluster.peer(server).restart();
