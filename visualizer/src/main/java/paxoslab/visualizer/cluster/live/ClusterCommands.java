@@ -3,6 +3,7 @@ package paxoslab.visualizer.cluster.live;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
+import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.store.LiveCluster;
@@ -26,6 +27,9 @@ public final class ClusterCommands {
   /** The index of the event that sent the selected message. */
   private int message = NONE;
 
+  private @Nullable LiveSession parsed;
+  private LiveScript allSteps = new LiveScript(List.of());
+
   public ClusterCommands(ClusterPlayer player) {
     this.player = player;
   }
@@ -38,6 +42,15 @@ public final class ClusterCommands {
     return player.session().orElseThrow();
   }
 
+  /** The steps up to now. Each frame asks several times, so a session is parsed only once. */
+  private LiveScript script() {
+    if (!session().equals(parsed)) {
+      parsed = session();
+      allSteps = parsed.script(Long.MAX_VALUE);
+    }
+    return allSteps.upTo(player.micros());
+  }
+
   // ---- the selection ----
 
   /** The selected server. Until the user picks one, it is the newest leader that can crash. */
@@ -45,6 +58,11 @@ public final class ClusterCommands {
     if (server != NONE) {
       return server;
     }
+    // Each frame asks several times.
+    return run().cached(List.of(ClusterCommands.class, player.now().index()), this::leader);
+  }
+
+  private int leader() {
     int first = NONE;
     int leader = NONE;
     int highest = Integer.MIN_VALUE;
@@ -102,11 +120,11 @@ public final class ClusterCommands {
   }
 
   public boolean isDown() {
-    return session().script(player.micros()).isDown(server());
+    return script().isDown(server());
   }
 
   public boolean isIsolated() {
-    return session().script(player.micros()).isolated().contains(server());
+    return script().isolated().contains(server());
   }
 
   /** True if the application proposes at a peer, and false if clients send requests. */
@@ -155,7 +173,7 @@ public final class ClusterCommands {
   /** Cuts the selected server off from the other servers, or reconnects it. */
   public String isolateOrHeal() {
     server = server();
-    SortedSet<Integer> isolated = session().script(player.micros()).isolated();
+    SortedSet<Integer> isolated = script().isolated();
     if (!isolated.remove(server)) {
       isolated.add(server);
     }
@@ -204,7 +222,7 @@ public final class ClusterCommands {
 
   /** Leads a newcomer through a request, a crash and a partition. */
   private String suggestion() {
-    List<LiveScript.Planned> steps = session().script(player.micros()).steps();
+    List<LiveScript.Planned> steps = script().steps();
     if (steps.isEmpty()) {
       return proposes() ? "Try this: propose a value (R)." : "Try this: send a request (R).";
     } else if (steps.size() == 1 && steps.get(0).step().kind() == LiveStep.Kind.START) {
