@@ -93,19 +93,37 @@ final class KeyEvents {
     return all.stream().skip(Math.max(0, all.size() - (isOneStep(finding) ? 1 : MOST_CRASHES)));
   }
 
-  /** The latest pauses and slow syncs amid the evidence, at its nodes. */
+  /** The latest pauses and slow syncs at the nodes of the evidence. */
   private static Stream<TraceEvent> delays(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent.Note> all =
         RunIndex.all(trace.events(), TraceEvent.Note.class)
             .filter(note -> note.peer() != TraceEvent.NONE && note.id() < finding.at())
-            .filter(note -> evidence.stream().anyMatch(one -> isLaterAtSameNode(note, one)))
+            .filter(note -> evidence.stream().anyMatch(one -> isRelevant(note, one, trace)))
             .toList();
     return all.stream().skip(Math.max(0, all.size() - MOST_DELAYS)).map(note -> note);
   }
 
-  private static boolean isLaterAtSameNode(TraceEvent event, TraceEvent other) {
-    return event.peer() == other.peer() && event.id() > other.id();
+  /** True if the note follows this evidence at its node, or is about a sync that lasts until it. */
+  private static boolean isRelevant(TraceEvent note, TraceEvent evidence, Trace trace) {
+    if (note.peer() != evidence.peer()) {
+      return false;
+    } else if (note.id() > evidence.id()) {
+      return true;
+    }
+    boolean syncing = false;
+    for (TraceEvent event : trace.events()) {
+      if (event.peer() != note.peer() || event.id() >= evidence.id()) {
+        continue;
+      }
+      if (event instanceof TraceEvent.Disk && event.id() == note.id() - 1) {
+        syncing = true; // The note of a slow sync directly follows that sync.
+      } else if (event instanceof TraceEvent.Kill
+          || (event instanceof TraceEvent.Disk end && end.cause() == note.id() - 1)) {
+        syncing = false;
+      }
+    }
+    return syncing;
   }
 
   private static List<TraceEvent> allCrashes(
