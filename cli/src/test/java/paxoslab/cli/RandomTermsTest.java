@@ -26,10 +26,10 @@ import paxoslab.trace.Folders;
  */
 @Tag("slow")
 class RandomTermsTest {
-  private static final int TERMS = Integer.getInteger("lab.terms", Nightly.IS_ON ? 5 : 1);
+  private static final int TERMS = Integer.getInteger("lab.terms", Nightly.ALL_CASES ? 5 : 1);
   private static final int FIRST_SEED = Integer.getInteger("lab.terms.from", 1);
   private static final int MOST_PEOPLE =
-      Integer.getInteger("lab.terms.people", Nightly.IS_ON ? 20 : 8);
+      Integer.getInteger("lab.terms.people", Nightly.ALL_CASES ? 20 : 8);
 
   /** One for all terms, so that each lab is compiled once. */
   @TempDir private static Path project;

@@ -16,7 +16,7 @@ import paxoslab.junit.Nightly;
 /** What is clever gives what the definition gives, on ten thousand small histories. */
 @Tag("slow")
 class CrossCheckTest {
-  private static final int HISTORIES = Nightly.IS_ON ? 100_000 : 10_000;
+  private static final int HISTORIES = Nightly.ALL_CASES ? 100_000 : 10_000;
 
   private static void forAll(BiConsumer<List<Operation>, HistoryVerdict> check) {
     for (int seed = 0; seed < HISTORIES; seed++) {

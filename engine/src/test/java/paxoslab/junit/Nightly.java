@@ -6,11 +6,14 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
-/** A test that takes too long for each build: {@code -Pnightly} and {@code .ci/run} play it. */
+/** Marks a test that is too slow for each build. {@code -Pnightly} and {@code .ci/run} run it. */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("nightly")
 public @interface Nightly {
-  /** True in such a build: then other tests play all cases, not only the most telling ones. */
+  /** True in a nightly build and in CI, where other tests run more cases too. */
   boolean IS_ON = Boolean.getBoolean("lab.nightly");
+
+  /** False in CI, which has no time for every combination of solution, test and seed. */
+  boolean ALL_CASES = IS_ON && !Boolean.getBoolean("lab.sample");
 }

@@ -66,7 +66,7 @@ class OnAnyLogTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool);
       for (LessonMethod lesson : LessonMethod.of(queue)) {
-        for (int seed = 1; seed <= (Nightly.IS_ON ? 5 : 2); seed++) {
+        for (int seed = 1; seed <= (Nightly.ALL_CASES ? 5 : 2); seed++) {
           assertThat(runner.run(lesson, seed).failure())
               .as("%s, seed %d", lesson.id(), seed)
               .isEmpty();

@@ -38,7 +38,7 @@ class ShardRoutesTest {
 
   static List<Path> routes() throws IOException {
     try (Stream<Path> files = Files.list(ROUTES.resolve("shards"))) {
-      return files.sorted().limit(Nightly.IS_ON ? Long.MAX_VALUE : 1).toList();
+      return files.sorted().limit(Nightly.ALL_CASES ? Long.MAX_VALUE : 1).toList();
     }
   }
 
@@ -64,7 +64,7 @@ class ShardRoutesTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(other, pool);
       List<LessonMethod> lessons = LessonMethod.of(lab);
-      for (int i = 0; i < lessons.size(); i += Nightly.IS_ON ? 1 : 3) {
+      for (int i = 0; i < lessons.size(); i += Nightly.ALL_CASES ? 1 : 3) {
         LessonMethod lesson = lessons.get(i);
         assertThat(runner.run(lesson, options).firstFailure().flatMap(SeedRun::failure))
             .as(lesson.id())

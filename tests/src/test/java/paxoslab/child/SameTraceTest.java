@@ -91,7 +91,7 @@ class SameTraceTest {
   static List<String> lessons() {
     String always = "A09 D04 F05 M05";
     String more = always + " A01 B05 C03 E03 F14 G02 N09 O03";
-    return List.of((Nightly.IS_ON ? more : always).split(" "));
+    return List.of((Nightly.ALL_CASES ? more : always).split(" "));
   }
 
   @ParameterizedTest
@@ -115,7 +115,7 @@ class SameTraceTest {
   }
 
   static List<String> crashes() {
-    return Nightly.IS_ON ? List.of("P04", "S03") : List.of("P04");
+    return Nightly.ALL_CASES ? List.of("P04", "S03") : List.of("P04");
   }
 
   /** Crashes and disks; with tokens, a disk holds what the child wrote, and the trace the words. */
@@ -145,7 +145,7 @@ class SameTraceTest {
   }
 
   static List<String> audits() {
-    return Nightly.IS_ON ? List.of("F14", "F19") : List.of("F14");
+    return Nightly.ALL_CASES ? List.of("F14", "F19") : List.of("F14");
   }
 
   /** A task that has ended holds no value, though its carrier may still be reading the pipe. */

@@ -51,7 +51,7 @@ class SoloReplayTest {
    */
   static List<String> lessons() {
     String always = "A09 D04 F05";
-    return List.of((Nightly.IS_ON ? always + " B05 B14 E03 F14" : always).split(" "));
+    return List.of((Nightly.ALL_CASES ? always + " B05 B14 E03 F14" : always).split(" "));
   }
 
   @ParameterizedTest
@@ -105,7 +105,7 @@ class SoloReplayTest {
             "System.identityHashCode(new Object())",
             "ProcessHandle.current().pid()",
             "Math.random()");
-    return Nightly.IS_ON ? all : all.subList(0, 1);
+    return Nightly.ALL_CASES ? all : all.subList(0, 1);
   }
 
   @ParameterizedTest

@@ -32,7 +32,7 @@ class CorrectPeersAtRandomTest {
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
   private static final Long ONLY = Long.getLong("lab.random.seed");
   private static final int MOST_TOLD = 5;
-  private static final int EXPLORED = Nightly.IS_ON ? 200 : 25;
+  private static final int EXPLORED = Nightly.ALL_CASES ? 200 : 25;
 
   private final CarrierPool pool = new CarrierPool();
 

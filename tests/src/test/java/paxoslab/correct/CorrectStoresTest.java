@@ -48,7 +48,7 @@ class CorrectStoresTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Path TESTS = ROOT.resolve("tests/src/test");
   private static final RunOptions SEEDS =
-      Nightly.IS_ON ? RunOptions.defaults() : new RunOptions(1, null, false);
+      Nightly.ALL_CASES ? RunOptions.defaults() : new RunOptions(1, null, false);
   private static final Set<String> LONGEST = Set.of("N07", "N08", "N12", "N13");
   private static final int STORMS = 5;
   private static final List<String> STYLES = List.of("batching", "eachhandler", "askall");
@@ -75,7 +75,7 @@ class CorrectStoresTest {
     List<LessonMethod> all = StoreSuite.lessons();
     int third = STYLES.indexOf(style);
     return IntStream.range(0, all.size())
-        .filter(i -> Nightly.IS_ON || i % 3 == third && !LONGEST.contains(all.get(i).id()))
+        .filter(i -> Nightly.ALL_CASES || i % 3 == third && !LONGEST.contains(all.get(i).id()))
         .mapToObj(all::get)
         .toList();
   }

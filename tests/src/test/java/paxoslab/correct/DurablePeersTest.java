@@ -34,7 +34,7 @@ class DurablePeersTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Scope CRASHES = new Scope(3, 3, 0, true);
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
-  private static final RunOptions SEEDS = new RunOptions(Nightly.IS_ON ? 50 : 2, null, true);
+  private static final RunOptions SEEDS = new RunOptions(Nightly.ALL_CASES ? 50 : 2, null, true);
 
   /** An entry for each change; one record for all; two names for each instance. */
   @ParameterizedTest

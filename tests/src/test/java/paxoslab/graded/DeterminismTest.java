@@ -19,10 +19,10 @@ import paxoslab.junit.Nightly;
  */
 @Tag("slow")
 class DeterminismTest {
-  private static final int SEEDS = Nightly.IS_ON ? 2 : 1;
+  private static final int SEEDS = Nightly.ALL_CASES ? 2 : 1;
 
   /** Lessons from one that is played to the next. */
-  private static final int STEP = Nightly.IS_ON ? 1 : 5;
+  private static final int STEP = Nightly.ALL_CASES ? 1 : 5;
 
   private static final Path ROOT = Path.of(System.getProperty("lab.root", ".")).toAbsolutePath();
 

@@ -41,12 +41,12 @@ class ReportAccuracyTest {
             .filter(row -> AccuracyPage.isNear(row.line()))
             .toList();
     assertThat(near).isNotEmpty();
-    for (Part part : Nightly.IS_ON ? List.of(Part.values()) : List.of(Part.A)) {
+    for (Part part : Nightly.ALL_CASES ? List.of(Part.values()) : List.of(Part.A)) {
       ReportAccuracy reports = new ReportAccuracy(part, ROOT);
       List<FaultFile> faults = new ArrayList<>(reports.faults());
       faults.removeIf(fault -> near.stream().noneMatch(row -> row.fault().equals(fault.name())));
       Collections.shuffle(faults, new Random(near.hashCode()));
-      for (FaultFile fault : faults.subList(0, Nightly.IS_ON ? faults.size() / 2 : SAMPLE)) {
+      for (FaultFile fault : faults.subList(0, Nightly.ALL_CASES ? faults.size() / 2 : SAMPLE)) {
         Known known =
             near.stream().filter(row -> row.fault().equals(fault.name())).findFirst().orElseThrow();
         assertThat(reports.row(fault, known.lesson()).line())

@@ -38,10 +38,10 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 /**
- * A diagram shows only what its trace shows, and all that its cards name. A usual build checks the
- * galleries and a sample of the seeded bugs; the nightly build checks all. {@code
- * -Dlab.traces=FOLDER} checks the traces in a folder instead of the galleries, and {@code
- * -Dlab.bugs=raft/} the seeded bugs whose names begin so.
+ * A diagram shows only what its trace shows, and all that its cards name. CI checks the galleries
+ * and a sample of the seeded bugs; the nightly build checks all. {@code -Dlab.traces=FOLDER} checks
+ * the traces in a folder instead of the galleries, and {@code -Dlab.bugs=raft/} the seeded bugs
+ * whose names begin so.
  */
 @Tag("slow")
 class DiagramsMatchTracesTest {
@@ -66,8 +66,8 @@ class DiagramsMatchTracesTest {
     if (prefix != null) {
       return SeededBug.all().stream().filter(bug -> bug.toString().startsWith(prefix));
     }
-    return SeededBug.all().stream()
-        .filter(bug -> Boolean.getBoolean("lab.nightly") || SAMPLE.contains(bug.toString()));
+    boolean all = Boolean.getBoolean("lab.nightly") && !Boolean.getBoolean("lab.sample");
+    return SeededBug.all().stream().filter(bug -> all || SAMPLE.contains(bug.toString()));
   }
 
   static List<Path> saved() throws IOException {
