@@ -17,7 +17,7 @@ import paxoslab.lab.Lab;
 import paxoslab.lab.Law;
 import paxoslab.lab.Role;
 
-/** A primary, its backup, and a view service that watches them. */
+/** Declares the primary-backup lab: a bank on a primary and a backup, with a view service. */
 public final class BackupLab implements Lab {
   @Override
   public List<Role> servers() {
@@ -68,7 +68,7 @@ public final class BackupLab implements Lab {
     return Map.of(View.class, "{primary} is primary of view {number}");
   }
 
-  /** The bank on one machine. */
+  /** The sequential model of the bank, for the linearizability check. */
   record Balances(Map<String, Integer> all) {
     After deposit(String account, int amount) {
       Map<String, Integer> next = new TreeMap<>(all);

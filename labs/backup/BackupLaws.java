@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** The rules between the bank's servers, whatever their clients see of them. */
+/** Lists the lab's invariants, and defines those on view changes and stale state transfers. */
 final class BackupLaws {
   private BackupLaws() {}
 
@@ -65,13 +65,13 @@ final class BackupLaws {
             });
   }
 
-  /** Judges a view when the view service first tells somebody of it. */
+  /** Checks a view when the view service first announces it. */
   @FunctionalInterface
   interface Begun {
     void judge(Moment now, View view, Views.Known last);
   }
 
-  /** The last view is the latest one with a primary that anybody was told of. */
+  /** Adds a check of each new view against the latest announced view that had a primary. */
   static Law begins(Law law, Begun begun) {
     Views told = new Views();
     BiConsumer<Moment, View> judge =
@@ -125,7 +125,7 @@ final class BackupLaws {
         });
   }
 
-  /** Tests cut a view's primary off from its backup, or crash it, and count on the other one. */
+  /** Tests crash a view's primary or partition it from its backup, so the two must differ. */
   private static Law oneRole() {
     Law law =
         Law.of("one-role", "The primary and the backup of a view are different servers.")

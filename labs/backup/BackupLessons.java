@@ -20,7 +20,7 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Storm;
 import paxoslab.junit.Topic;
 
-/** Servers die, links break, and no account may lose or gain anything by it. */
+/** Tests that no deposit is lost or duplicated when servers crash and the network fails. */
 @Topic(value = "Primary and backup", stage = 1)
 class BackupLessons {
   @Lesson(id = "V01", points = 3, seeds = 1, title = "A primary without a backup")
@@ -37,7 +37,7 @@ class BackupLessons {
     depositAll(bank);
     long before = bank.remoteCalls();
     settle(bank);
-    // The handout's rate takes 24 pings in these three seconds.
+    // At the handout's rate, the servers send 24 pings in these three seconds.
     bank.warnAboveRemoteCalls(before, 150);
     depositAll(bank);
   }
@@ -131,7 +131,7 @@ class BackupLessons {
     settle(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
     bank.await();
-    // Only its pings get lost: it takes itself for the primary as before.
+    // Only the primary's pings are lost, so it still believes that it is the primary.
     bank.rule(requests(PingArgs.class).from(primaryOf(bank)).lost());
     bank.run(seconds(3));
     bank.client(1).ask(c -> c.deposit("ada", 1));
@@ -194,7 +194,7 @@ class BackupLessons {
         "c1 got a result, although b0 was unreachable, and none of its state transfers had arrived");
     bank.heal();
     bank.await();
-    // Now that copies arrive, it gets the accounts after all.
+    // Now that state transfers arrive, b1 gets the accounts.
     settle(bank);
     bank.kill(primaryOf(bank));
     bank.client(0).ask(c -> c.deposit("ada", 0));
@@ -219,7 +219,7 @@ class BackupLessons {
     storm.play();
   }
 
-  /** b0 learns that it has a backup, and then an older answer says that it has none. */
+  /** b0 learns that it has a backup, and then a delayed older reply says that it has none. */
   private static void firstViewComesLate(Service<Teller> bank) {
     bank.heal();
     bank.rule(repliesTo(PingArgs.class).to(bank.node("b0")).late(millis(300)));
@@ -231,7 +231,7 @@ class BackupLessons {
     }
   }
 
-  /** The yes of b1 arrives when b2 is the backup, and has got nothing. */
+  /** b1's acknowledgement arrives after b2, which has no state yet, has become the backup. */
   private static void oldBackupAnswersLate(Service<Teller> bank, HonestViews views) {
     bank.run(millis(500));
     bank.rule(requests(CopyArgs.class).to(bank.node("b2")).lost());
@@ -243,7 +243,7 @@ class BackupLessons {
     bank.clearRules();
   }
 
-  /** A deposit and its copy arrive again after the next ones, and then the backup takes over. */
+  /** Duplicates of a deposit and its state transfer arrive late, and then the backup takes over. */
   private static void oldRequestsComeAgain(Service<Teller> bank, HonestViews views) {
     bank.run(seconds(2));
     bank.client(0).ask(c -> c.deposit("bob", 0));
@@ -283,7 +283,7 @@ class BackupLessons {
     knowsMoreThanItsPrimary(bank);
   }
 
-  /** A primary with deposits that nobody has confirmed becomes the backup, and takes over again. */
+  /** A primary with unacknowledged deposits becomes the backup, and then takes over again. */
   private static void knowsMoreThanItsPrimary(Service<Teller> bank) {
     settle(bank);
     View view = view(bank);
@@ -307,7 +307,7 @@ class BackupLessons {
     bank.await();
   }
 
-  /** Until there is a primary with a backup that has all accounts. */
+  /** Waits long enough for the primary to have a backup with all accounts. */
   private static void settle(Service<Teller> bank) {
     bank.run(seconds(3));
     viewWithBackup(bank);
@@ -321,7 +321,7 @@ class BackupLessons {
                 PingArgs.class,
                 ping -> ping.server().equals(view.primary()) && ping.ready() == view.number())
             .isPresent();
-    // The view may have begun just now, and without need: then its primary is not to blame.
+    // The view service may just have started a needless view, which isn't the primary's bug.
     Optional<View> previous =
         bank.latest(PingReply.class, reply -> reply.view().number() < view.number())
             .map(PingReply::view)
@@ -343,7 +343,7 @@ class BackupLessons {
         ready || lostBackup || !view.backup().isEmpty(),
         alone + unready + before + ".",
         "When does a primary report that it is ready? If this is not the first view, why did the view service start it?");
-    // Without a question of the test's own, the law view-ends may explain it.
+    // This expectation has no question, so the invariant view-ends may explain the failure.
     bank.expect(!view.backup().isEmpty(), alone + (ready ? "" : unready) + before);
     return view;
   }
@@ -365,7 +365,7 @@ class BackupLessons {
     return view;
   }
 
-  /** Tests crash the primary or cut it off, which no service survives without a backup. */
+  /** Requires a backup, because the caller will crash or partition the primary. */
   private static int primaryOf(Service<Teller> bank) {
     return bank.node(viewWithBackup(bank).primary());
   }

@@ -14,11 +14,11 @@ import java.util.Set;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** The rules for what a backup learns from its primary, and keeps. */
+/** Invariants on the state that a primary transfers, and that its backup keeps. */
 final class CopyLaws {
-  /** A copy, and when a server got it. */
+  /** A state transfer, and the moment at which a server received or sent it. */
   record Copy(CopyArgs args, Moment since) {
-    /** True if both copies hold the same accounts and operations, in any order. */
+    /** Whether both transfers hold the same accounts and operations, in any order. */
     boolean isLike(CopyArgs other) {
       return Set.copyOf(args.accounts()).equals(Set.copyOf(other.accounts()))
           && Set.copyOf(args.done()).equals(Set.copyOf(other.done()));
@@ -29,7 +29,7 @@ final class CopyLaws {
           .anyMatch(one -> one.clientId() == deposit.clientId() && one.opId() >= deposit.opId());
     }
 
-    /** The least that a server with this copy may answer if nobody takes money out. */
+    /** The lowest balance that a server with this state may return, if no amount is negative. */
     int least(DepositArgs deposit) {
       return args.done().stream()
           .filter(one -> one.clientId() == deposit.clientId() && one.opId() >= deposit.opId())
@@ -52,8 +52,8 @@ final class CopyLaws {
   private CopyLaws() {}
 
   /**
-   * No message tells which copy a server has kept. The law learns it from the copies that the
-   * server sends later, and from its answers to clients.
+   * No message shows which state a backup kept, so this invariant infers it from the server's later
+   * state transfers and replies to clients.
    */
   static Law newestCopy() {
     Map<List<Object>, Moment> arrivals = new HashMap<>();
@@ -138,8 +138,8 @@ final class CopyLaws {
   }
 
   /**
-   * Servers may have other ways to tell each other what is done, so a copy alone proves nothing. It
-   * counts once its receiver returns more money than all deposits together.
+   * Servers may share executed operations in other ways, so an incomplete transfer proves nothing.
+   * It is a violation only once its receiver returns more than the sum of all deposits.
    */
   static Law wholeCopy() {
     Map<List<Object>, Moment> asked = new HashMap<>();

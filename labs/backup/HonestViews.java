@@ -18,8 +18,8 @@ import paxoslab.sim.Message;
 import paxoslab.sim.Verdict;
 
 /**
- * The view service that a lesson plays for the student's bank servers. It keeps the handout's rules
- * about who may follow whom, but has no clock: it may take any server for silent.
+ * A scripted view service for testing the student's bank servers. It follows the handout's rules on
+ * view changes, but has no clock, so it may consider any server dead.
  */
 final class HonestViews implements HonestServer {
   private static final int MOST_AHEAD = 4;
@@ -29,14 +29,14 @@ final class HonestViews implements HonestServer {
   private boolean ready;
 
   /**
-   * The servers that seem silent in a view.
+   * A planned view change, in which one server is considered dead.
    *
-   * @param primary false for the backup
-   * @param next picks the next backup among the idle servers, or none
+   * @param primary true if that is the primary, false for the backup
+   * @param next selects the next backup among the idle servers, or none
    */
   private record Silence(boolean primary, int next) {}
 
-  /** One for each view that it will end as soon as it may. */
+  /** The planned view changes. Each happens as soon as the primary is ready. */
   private final Deque<Silence> silences = new ArrayDeque<>();
 
   /** Continues from a view with a primary and no backup. */
@@ -65,19 +65,19 @@ final class HonestViews implements HonestServer {
     }
   }
 
-  /** As soon as it may, it makes an idle server the backup. */
+  /** Plans a view change that makes an idle server the backup. */
   void replaceBackup() {
     silences.add(new Silence(false, 0));
   }
 
-  /** As soon as it may, it makes the backup the primary. */
+  /** Plans a view change that promotes the backup. */
   void replacePrimary() {
     silences.add(new Silence(true, 0));
   }
 
   /**
-   * Keeps clients from a backup that may still take itself for the primary. The handout asks no
-   * server to learn of a view from a copy, so a lesson takes no points for that.
+   * Drops deposits to the backup, which may still believe that it is the primary. The handout
+   * doesn't require a server to learn a view from a state transfer, so that must not cost points.
    */
   Verdict shieldBackup(Message message, Service<?> bank) {
     boolean shielded =

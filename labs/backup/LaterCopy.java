@@ -9,14 +9,14 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
 /**
- * A server that was the primary once, and has accounts of its own where it should have its new
- * primary's. That only shows in a wrong answer, after it has taken over again.
+ * Detects a former primary that keeps its own accounts instead of the new primary's state. The bug
+ * shows only as a wrong result, after that server has taken over again.
  */
 final class LaterCopy {
-  /** A server's earlier state, and the copy that it may have ignored because of its version. */
+  /** A server's earlier state, and the transfer that it may have ignored because of its version. */
   private record Ignored(Copy had, Copy copy) {}
 
-  /** By server: the copy with the highest version that it has sent or taken. */
+  /** By server: the transfer with the highest version that it has sent or acknowledged. */
   private final Map<String, Copy> own = new HashMap<>();
 
   private final Map<String, Ignored> ignored = new HashMap<>();

@@ -10,16 +10,16 @@ import java.util.Map;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** The rule for pings, which matters when a living server is taken for dead. */
+/** Detects a server that pings too rarely, so that the view service considers it dead. */
 final class PingLaws {
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
-  /** Fewer in that time may all get lost; a server should send eight. */
+  /** A server should send eight pings in that time; fewer than this many may all be lost. */
   private static final int ENOUGH = 6;
 
   private PingLaws() {}
 
-  /** It explains why clients wait for a dead primary, and breaks no run by itself. */
+  /** Only explains why clients wait for a dead primary, and never fails a run by itself. */
   static Law steadyPings() {
     Map<String, List<Moment>> pings = new HashMap<>();
     Map<String, Moment> dropped = new HashMap<>();

@@ -15,14 +15,14 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** The rules for the primary, and for servers that take themselves for it. */
+/** Invariants for the primary, and for servers that wrongly act as the primary. */
 final class PrimaryLaws {
-  /** The copies that others have confirmed to each server, or it to them. */
+  /** Tracks the acknowledged state transfers that each server has sent or received. */
   private static final class Confirmed {
-    /** By server, the last time that another one said yes to its copy. */
+    /** By server: when it last received an acknowledgement of a state transfer. */
     private final Map<String, Moment> latest = new HashMap<>();
 
-    /** By server and client, the last operation that is in such a copy, or was answered before. */
+    /** By server and client: the last opId in an acknowledged transfer or in an earlier reply. */
     private final Map<List<Object>, Integer> operations = new HashMap<>();
 
     static Confirmed learnedIn(Law law) {
@@ -53,7 +53,7 @@ final class PrimaryLaws {
       operations.merge(List.of(now.node(), client), operation, Math::max);
     }
 
-    /** True if the server may give this answer, whoever is the primary now; asked once for each. */
+    /** Whether the reply is safe, whoever is the primary now. Call it once for each reply. */
     boolean covers(Moment now, DepositArgs deposit) {
       Moment last = latest.get(now.node());
       int known = operations.getOrDefault(List.of(now.node(), deposit.clientId()), 0);
@@ -64,7 +64,7 @@ final class PrimaryLaws {
 
   private PrimaryLaws() {}
 
-  /** A server that a late answer has taken back to a view in which it was the primary alone. */
+  /** Detects a server that a late reply took back to a view in which it had no backup. */
   static Law lateView() {
     Law law =
         Law.of(
@@ -262,7 +262,7 @@ final class PrimaryLaws {
             proof);
   }
 
-  /** It matters when the backup takes over, and only if it lacks something then. */
+  /** Reported only when the backup takes over, and only if it then lacks a deposit. */
   static Law copyBeforeReady() {
     Map<List<Object>, Moment> arrived = new HashMap<>();
     Map<String, Map<DepositArgs, Moment>> deposits = new HashMap<>();
@@ -311,7 +311,7 @@ final class PrimaryLaws {
           Moment ping = ready.get(List.of(old, last.view().number()));
           Moment copy = copies.get(List.of(old, next));
           if (ping != null && !next.equals(old) && next.equals(last.view().backup())) {
-            // A primary may repeat an answer that its backup has from an earlier copy.
+            // A primary may repeat a result that its backup has from an earlier transfer.
             deposits.getOrDefault(old, Map.of()).entrySet().stream()
                 .filter(
                     its ->

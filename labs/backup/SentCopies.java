@@ -11,10 +11,11 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
 /**
- * A primary's own copies show its mistakes. These laws only explain an answer that proves wrong.
+ * Finds bugs in the state transfers that a primary sends. These invariants only explain a result
+ * that is already known to be wrong.
  */
 final class SentCopies {
-  /** An operation's answer, and the copy that held it. */
+  /** An operation's result, and the moment at which a state transfer carried it. */
   private record Noted(int balance, Moment since) {}
 
   private SentCopies() {}
@@ -109,7 +110,7 @@ final class SentCopies {
             });
   }
 
-  /** Nobody reads the answer to a late copy of a client's earlier request. */
+  /** Used to skip replies to late duplicates of a client's earlier request, which nobody reads. */
   private static boolean isLater(List<Object> one, List<Object> other) {
     return one.get(1).equals(other.get(1)) && (int) one.get(2) > (int) other.get(2);
   }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Why clients wait in vain: a view that should have ended has not. */
+/** Explains a stalled run by a view change that should have happened and didn't. */
 final class StuckView {
   /** Milliseconds without a ping after which the handout considers a server dead. */
   private static final int SILENCE = 2_000;
 
-  /** Milliseconds: the handout's two seconds of silence, and as long again. */
+  /** Milliseconds until a view change is overdue: twice the handout's timeout. */
   private static final int OVERDUE = 2 * SILENCE;
 
   /** Milliseconds after which an idle server should be the backup. */
@@ -23,10 +23,10 @@ final class StuckView {
 
   private View view = new View(0, "", "");
 
-  /** The view that the view service told of before that one. */
+  /** The view that the view service announced before the current one. */
   private View before = view;
 
-  /** When the view service first and last told of that view. */
+  /** When the view service first and last announced the current view. */
   private @Nullable Moment begun;
 
   private @Nullable Moment told;

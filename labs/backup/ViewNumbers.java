@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Why clients wait in vain: servers rightly ignore a new view whose number isn't higher. */
+/** Explains a stalled run by a new view whose number isn't higher, which servers rightly ignore. */
 final class ViewNumbers {
   /** The view that was announced last, and the first announcement of it. */
   private Views.@Nullable Known latest;

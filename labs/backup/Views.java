@@ -12,16 +12,16 @@ import java.util.function.Predicate;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** The views that each server knows, because the view service has told it of them. */
+/** Tracks the views that each server has learned from the view service. */
 final class Views {
-  /** A view, and when a server learned or told of it. */
+  /** A view, and the moment at which a server learned or announced it. */
   record Known(View view, Moment since) {
-    /** The step at which a bank server is told of the view. */
+    /** The report's step in which a bank server learns the view. */
     Moment told() {
       return step("is told of");
     }
 
-    /** The step at which the view service tells of it. */
+    /** The report's step in which the view service announces the view. */
     Moment announced() {
       return step("announces");
     }
@@ -41,10 +41,10 @@ final class Views {
 
   private final Map<String, List<Known>> all = new HashMap<>();
 
-  /** By server: the view in its latest answer, if it knew a later one by then. */
+  /** By server: the view in the last reply that it got, if it already knew a later one. */
   private final Map<String, Known> late = new HashMap<>();
 
-  /** Follows what servers learn while the law judges a run. */
+  /** Adds handlers to an invariant that record the views which servers learn. */
   static Views learnedIn(Law law) {
     Views views = new Views();
     law.receivesAnswer(PingArgs.class, (now, ping, answer) -> views.add(now, answer.view()))
@@ -52,7 +52,7 @@ final class Views {
     return views;
   }
 
-  /** Notes a view if it is later than all that the node knows; says whether it was. */
+  /** Records a view if it is later than any that the node knows, and returns whether it was. */
   boolean add(Moment now, View view) {
     boolean later = latest(now.node(), its -> its.view().number() >= view.number()).isEmpty();
     if (later) {
@@ -66,12 +66,12 @@ final class Views {
     return later;
   }
 
-  /** The older view that a late answer has just told a node. */
+  /** The stale view in the last reply that a node got, if any. */
   Optional<Known> late(String node) {
     return Optional.ofNullable(late.get(node));
   }
 
-  /** The latest of a node's views that passes a test. */
+  /** The latest of a node's views that matches a predicate. */
   Optional<Known> latest(String node, Predicate<Known> test) {
     return all.getOrDefault(node, List.of()).stream().filter(test).reduce((old, next) -> next);
   }

@@ -8,7 +8,7 @@ import java.util.Map;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Role;
 
-/** Exactly once over a bad network. */
+/** Declares the counter lab: exactly-once RPC over an unreliable network. */
 public final class CounterLab implements Lab {
   @Override
   public List<Role> servers() {
@@ -30,7 +30,7 @@ public final class CounterLab implements Lab {
     return Map.of(AddReply.class, "sum {sum}");
   }
 
-  /** The counter on one machine. */
+  /** The sequential model of the counter, for the linearizability check. */
   record Sum(int value) {
     After add(int by) {
       return After.of(new Sum(value + by), value + by);

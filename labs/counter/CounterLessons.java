@@ -13,7 +13,7 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 
-/** One network that keeps its word, and all the ways in which a real one doesn't. */
+/** Tests the counter on a reliable network, and then with lost, late and duplicate messages. */
 @Topic(value = "Exactly once", stage = 1)
 class CounterLessons {
   @Lesson(id = "Z01", points = 2, seeds = 1, title = "One client adds")
@@ -58,7 +58,7 @@ class CounterLessons {
     counter.client(0).ask(c -> c.add(5));
     counter.run(millis(500));
     counter.clearRules();
-    // The copy is still on its way when its client has gone on.
+    // The duplicate is still in flight when the client starts its next operation.
     counter.client(0).ask(c -> c.add(3));
     counter.run(seconds(3));
     counter.client(1).ask(c -> c.add(1));

@@ -18,7 +18,7 @@ import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 
-/** Servers lose their memory, and come back. */
+/** Tests the store when servers crash and restart. */
 @Topic(value = "Servers crash", title = "Crashes", stage = 3)
 class CrashLessons {
   @Lesson(id = "J07", points = 5, title = "Servers crash one after another")
@@ -34,7 +34,7 @@ class CrashLessons {
     readAll(store);
   }
 
-  /** The client asks again when its operation is so old that no log need have it any more. */
+  /** The client retries when its operation is so old that every log may have discarded it. */
   @Lesson(id = "J08", points = 5, title = "All servers crash while a reply is in flight")
   void lostAnswer(@Servers(value = 1, clients = 2) Service<Store> store) {
     store.client(1).tell(c -> c.put("b", "first"));

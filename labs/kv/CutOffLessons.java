@@ -11,7 +11,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
-/** One of three servers can't reach the others. */
+/** Tests the store when one of three servers is partitioned from the others. */
 @Topic(value = "A server is cut off", title = "Partitions", stage = 2)
 class CutOffLessons {
   @Lesson(id = "J05", points = 5, seeds = 3, title = "Clients continue with the majority")

@@ -42,7 +42,7 @@ final class EndlessRetries {
         .answers(Operation.class, all::replies);
   }
 
-  /** Only an immediate retry counts: a client may overlook replies after a timeout of its own. */
+  /** Only an immediate retry counts, because a client may ignore replies after its own timeout. */
   private void sends(Moment now, Operation operation) {
     List<Moment> replies = rounds(acknowledged, now.node(), operation, now);
     Moment reply = justAcknowledged.remove(List.of(now.node(), operation));

@@ -14,7 +14,7 @@ import kv.api.Operation.Kind;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** The rules between clients and servers. What servers tell each other is up to their log. */
+/** Invariants on messages between clients and servers. The log's own lab checks the others. */
 final class KvLaws {
   /** A client's latest operation, and the moment at which it was first sent. */
   private record Latest(Operation operation, Moment sent) {}
@@ -38,7 +38,7 @@ final class KvLaws {
             Operation.class,
             (now, asked) -> {
               if (asked.kind() == Kind.GET) {
-                return; // It changes nothing, so servers need not tell a retry from a new one.
+                return; // A get changes nothing, so servers needn't detect its retries.
               }
               Latest its = latest.get(now.node());
               if (its == null || its.operation().opId() < asked.opId()) {
@@ -118,7 +118,7 @@ final class KvLaws {
             });
   }
 
-  /** Values may look alike, so this only explains an answer that has proved wrong. */
+  /** Values may be equal by chance, so this only explains a result that is known to be wrong. */
   private static Law countsOnce() {
     Map<Operation, List<Moment>> writes = new LinkedHashMap<>();
     return Law.of(
@@ -174,7 +174,7 @@ final class KvLaws {
             == 1;
   }
 
-  /** A message takes time, so an answer at the moment of the question comes from memory. */
+  /** Messages take time, so a reply at the moment of the request can't have used the log. */
   private static Law ownMemory() {
     Map<Operation, List<Moment>> arrivals = new HashMap<>();
     return Law.of(

@@ -14,7 +14,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
-/** All servers are there, and the network may lose what clients send. */
+/** Tests the state machine and exactly-once execution, with faults only in clients' messages. */
 @Topic(value = "One store on three servers", title = "The state machine, exactly once", stage = 1)
 class OnceLessons {
   @Lesson(id = "J01", points = 4, seeds = 3, title = "One client writes and reads")

@@ -5,11 +5,11 @@ import static paxoslab.graded.Durations.millis;
 import kv.api.Store;
 import paxoslab.junit.Service;
 
-/** Steps that several lessons take. */
+/** Steps that several tests share. */
 final class Steps {
   private Steps() {}
 
-  /** Each client writes and reads, all of them the same two keys; nobody waits for them. */
+  /** Each client starts writes and a read on the same two keys. Doesn't wait for them. */
   static void work(Service<Store> store, int round) {
     for (int client = 0; client < store.clients(); client++) {
       String value = "%c%d".formatted('x' + client, round);
@@ -19,7 +19,7 @@ final class Steps {
     }
   }
 
-  /** A client makes this many operations, which fill the log. */
+  /** Starts this many puts at a client, to make the log grow. */
   static void fillLog(Service<Store> store, int client, int operations) {
     for (int i = 1; i <= operations; i++) {
       String value = String.valueOf(i);
@@ -37,7 +37,7 @@ final class Steps {
     }
   }
 
-  /** Both keys, as a client reads them at the end. */
+  /** Reads both keys, and waits for all operations. */
   static void readAll(Service<Store> store) {
     store.client(0).ask(c -> c.get("a"));
     store.client(0).ask(c -> c.get("b"));

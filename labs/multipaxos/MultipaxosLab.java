@@ -21,9 +21,9 @@ import paxoslab.lab.Lab;
 import paxoslab.lab.Law;
 import paxoslab.lab.Role;
 
-/** An append-only string, replicated by Multi-Paxos with a stable leader. */
+/** Declares the Multi-Paxos lab: an append-only string, replicated with a stable leader. */
 public final class MultipaxosLab implements Lab {
-  /** The string on one machine. */
+  /** The sequential model of the string, for the linearizability check. */
   record Contents(String value) {
     After append(String text) {
       return After.of(new Contents(value + text), value + text);

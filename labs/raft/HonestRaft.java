@@ -28,8 +28,8 @@ import raft.api.Writer;
 import raft.invariants.RaftLaws;
 
 /**
- * A server that lessons play beside the student's. It says whatever figure 2 of the paper allows:
- * also what few real leaders say, such as the whole log again, or a commit index of some time ago.
+ * A scripted Raft server that tests run beside the student's. It sends any message that figure 2 of
+ * the paper allows, including unusual ones such as the whole log again, or an old commit index.
  */
 public final class HonestRaft implements HonestServer {
   private final Service<Writer> raft;
@@ -39,7 +39,7 @@ public final class HonestRaft implements HonestServer {
   private int term;
   private String votedFor = "";
 
-  /** Asks for votes again and again in one term. */
+  /** Whether it repeats its vote requests in one term, instead of starting a new term. */
   private final boolean patient;
 
   private boolean leads;
@@ -52,7 +52,7 @@ public final class HonestRaft implements HonestServer {
 
   private boolean sendsSnapshots;
 
-  /** One that sends its log as entries only. */
+  /** Creates a server that sends only entries, and no snapshots. */
   public HonestRaft(Service<Writer> raft, int me) {
     this.raft = raft;
     this.me = me;
@@ -60,14 +60,14 @@ public final class HonestRaft implements HonestServer {
     this.patient = me % 2 == 0;
   }
 
-  /** One that also sends snapshots, of any entries that are committed. */
+  /** Creates a server that also sends snapshots, of any committed prefix of its log. */
   public static HonestRaft withSnapshots(Service<Writer> raft, int me) {
     HonestRaft server = new HonestRaft(raft, me);
     server.sendsSnapshots = true;
     return server;
   }
 
-  /** Plays all servers but one. */
+  /** Scripts all servers except the student's, and returns them. */
   public static List<HonestRaft> beside(int student, Service<Writer> raft) {
     List<HonestRaft> all = new ArrayList<>();
     for (int server = 0; server < raft.servers(); server++) {
@@ -131,7 +131,7 @@ public final class HonestRaft implements HonestServer {
     return true;
   }
 
-  /** This server keeps its whole log, so it looks up in the run what a snapshot stands for. */
+  /** Looks up the entries of a snapshot in the run, because this server keeps its whole log. */
   private List<Entry> entriesUpTo(Place last) {
     List<Entry> all = new ArrayList<>();
     Place end = last;
@@ -141,7 +141,7 @@ public final class HonestRaft implements HonestServer {
           raft.latest(EntriesArgs.class, args -> RaftLaws.piece(args).places().indexOf(wanted) > 0)
               .orElse(null);
       if (sent == null) {
-        return List.of(); // A law reports such a snapshot.
+        return List.of(); // An invariant reports such a snapshot.
       }
       all.addAll(0, sent.entries().subList(0, end.index() - sent.prevLogIndex()));
       end = new Place(sent.prevLogIndex(), sent.prevLogTerm());
@@ -165,8 +165,8 @@ public final class HonestRaft implements HonestServer {
   }
 
   /**
-   * Asks for votes: once more, or in a later term. If nobody has heard it for a while, it has stood
-   * in some terms by now, and comes to that in which somebody else stands.
+   * Requests votes, again in the same term or in a later one. It may jump to another candidate's
+   * term, as a server would that had timed out several times while it was partitioned.
    */
   private void stand(Random random) {
     int latest = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
@@ -203,7 +203,7 @@ public final class HonestRaft implements HonestServer {
     int known = stored.getOrDefault(other, 0);
     int after = random.nextBoolean() ? known : random.nextInt(log.size() + 1);
     int end = random.nextBoolean() ? log.size() : after + random.nextInt(log.size() - after + 1);
-    // A snapshot is news to a follower that has its entries, and doesn't know they are committed.
+    // A low commit index makes a later snapshot new to a follower that already has its entries.
     int told =
         random.nextInt(4) > (sendsSnapshots ? 2 : 0) ? committed : random.nextInt(committed + 1);
     told = commitsBeyond() ? told : Math.min(told, end);
@@ -255,8 +255,9 @@ public final class HonestRaft implements HonestServer {
   }
 
   /**
-   * True once the student's leader has told a commit index beyond its message's last entry. If it
-   * never does, its followers may commit up to the end of their logs, and no client would suffer.
+   * Whether the student's leader has ever sent a commit index beyond its message's last entry. If
+   * it never does, its followers may safely commit up to the end of their logs, so this server must
+   * not send one either.
    */
   private boolean commitsBeyond() {
     commitsBeyond =
@@ -275,7 +276,7 @@ public final class HonestRaft implements HonestServer {
     }
   }
 
-  /** A client that is refused asks again, until its entry is committed. */
+  /** Rejects a write until its entry is committed, and relies on the client to retry. */
   private WriteReply write(WriteArgs write) {
     if (!leads) {
       return new WriteReply(false, "");

@@ -12,9 +12,9 @@ import raft.api.VoteArgs;
 import raft.api.VoteReply;
 import raft.api.Writer;
 
-/** Steps that several lessons take, and questions about their leader. */
+/** Steps that several tests share, and queries for the current leader and term. */
 public final class Steps {
-  /** Some twenty elections: with random timeouts one succeeds, even if timers are coarse. */
+  /** About twenty elections. With random timeouts one succeeds, even if timers are coarse. */
   private static final int TO_ELECT_MILLIS = 10_000;
 
   private static final int TO_LOG_MILLIS = 5_000;
@@ -84,7 +84,7 @@ public final class Steps {
     return newest;
   }
 
-  /** Each client asks for some words, such as a1 and a2; nobody waits for them. */
+  /** Starts writes such as a1 and a2 at each client, without waiting for them. */
   public static void write(Service<Writer> raft, int first, int last) {
     for (int word = first; word <= last; word++) {
       for (int client = 0; client < raft.clients(); client++) {
@@ -94,7 +94,7 @@ public final class Steps {
     }
   }
 
-  /** Lets a client ask for a word, and waits until a leader has it in its log. */
+  /** Starts a write, and waits until a leader sends its entry. */
   public static void writeToLog(Service<Writer> raft, int client, String word) {
     raft.client(client).ask(c -> c.write(word));
     runUntil(
@@ -107,7 +107,7 @@ public final class Steps {
                 .isPresent());
   }
 
-  /** Cuts some servers, and the clients named, off from the rest. */
+  /** Partitions these servers and the named clients from the rest. */
   public static void cutOff(Service<Writer> raft, String clients, int... servers) {
     String some = names(raft, IntStream.of(servers));
     String rest =

@@ -9,7 +9,9 @@ import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 import shards.api.ShardedStore;
 
-/** Servers that come back have only their disks, so the log below them must be on disk too. */
+/**
+ * Tests crash recovery. A restarted server has only its disk, so the group's log must be durable.
+ */
 @Topic(value = "Crashes, for more", title = "Crash recovery", stage = 5)
 class CrashLessons {
   @Lesson(id = "W17", points = 1, seeds = 3, title = "Servers crash and restart one by one")

@@ -19,10 +19,10 @@ import shards.api.ShardedStore;
 
 @Topic(value = "Groups that hand over", title = "Shard migration", stage = 2)
 class HandOverLessons {
-  /** Of five shards. */
+  /** Keys in five different shards. */
   private static final List<String> KEYS = List.of("a", "c", "e", "g", "i");
 
-  /** The shard that moves where the lesson says so. */
+  /** The shard that the tests move explicitly. */
   private static final int OF_A = Config.shardOf("a");
 
   @Lesson(id = "W05", points = 2, seeds = 2, title = "One group owns all shards")
@@ -46,7 +46,7 @@ class HandOverLessons {
     KEYS.forEach(key -> store.client(0).tell(c -> c.append(key, "1")));
     store.client(0).ask(c -> c.leave(1));
     store.await();
-    store.run(seconds(2)); // Also a slow hand-over is complete, of which client 1 knows nothing.
+    store.run(seconds(2)); // Even a slow migration is complete, unknown to client 1.
     KEYS.forEach(key -> store.client(1).ask(c -> c.get(key)));
     store.await();
     store.expectSnapshotsRestore("g1a", "g1b", "g1c", "g2a", "g2b", "g2c");

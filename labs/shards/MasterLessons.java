@@ -18,7 +18,7 @@ import shards.api.JoinArgs;
 import shards.api.MoveArgs;
 import shards.api.ShardedStore;
 
-/** These need no ShardServer: clients ask the master alone. */
+/** Tests the shard master. Clients contact only the master, so no ShardServer is needed. */
 @Topic(value = "The master alone", title = "The shard master", stage = 1)
 class MasterLessons {
   @Lesson(id = "W01", points = 2, seeds = 2, title = "Groups join and leave")
@@ -48,7 +48,7 @@ class MasterLessons {
     config = changed(store, config, c -> c.join(1));
     config = changed(store, config, c -> c.leave(3));
     config = changed(store, config, c -> c.leave(2));
-    config = move(store, config, 0, 2); // Group 2 is no member now.
+    config = move(store, config, 0, 2); // Group 2 is not a member now.
     config = changed(store, config, c -> c.join(2));
     for (int shard = 0; shard < Config.SHARDS; shard++) {
       config = move(store, config, shard, config.owners().get(shard) == 1 ? 2 : 1);
@@ -79,7 +79,7 @@ class MasterLessons {
     store.rule(repliesTo(JoinArgs.class).lost());
     store.client(0).ask(c -> c.join(2));
     store.run(seconds(1));
-    store.client(1).ask(c -> c.leave(3)); // Its answer shows that group 2 has joined.
+    store.client(1).ask(c -> c.leave(3)); // The reply to that shows that group 2 has joined.
     store.client(1).ask(c -> c.leave(2));
     store.run(seconds(2));
     store.clearRules();
@@ -104,7 +104,7 @@ class MasterLessons {
     store.await();
   }
 
-  /** The configuration after a change, whose shards must be shared out well. */
+  /** Makes a change, and checks that the new configuration is balanced with the fewest moves. */
   private static Config changed(
       Service<ShardedStore> store, Config before, Consumer<ShardedStore> change) {
     Config after = after(store, before, change);
@@ -123,7 +123,7 @@ class MasterLessons {
     return after;
   }
 
-  /** The configuration after a move, which changes one owner at most. */
+  /** Moves a shard, checks that no other owner changes, and returns the new configuration. */
   private static Config move(Service<ShardedStore> store, Config before, int shard, int group) {
     Config after = after(store, before, c -> c.move(shard, group));
     List<Integer> owners = new ArrayList<>(before.owners());
@@ -159,7 +159,7 @@ class MasterLessons {
             .count();
   }
 
-  /** The shards that have to move if the groups that own most now may keep one more. */
+  /** The fewest moves that balance the shards: the largest groups keep the extra ones. */
   private static int enough(Config before, List<Integer> groups) {
     List<Integer> sizes = sizes(before.owners(), groups);
     int kept = 0;
@@ -170,7 +170,7 @@ class MasterLessons {
     return Config.SHARDS - kept;
   }
 
-  /** How many shards the groups own, the most first. */
+  /** The number of shards that each group owns, in descending order. */
   private static List<Integer> sizes(List<Integer> owners, List<Integer> groups) {
     return groups.stream()
         .map(group -> Collections.frequency(owners, group))

@@ -28,9 +28,9 @@ import shards.api.Shard;
 import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
-/** The rules that a hand-over must obey, whichever way it goes; they watch one run. */
+/** Invariants on the group that hands over a shard, whether it is pushed or pulled. */
 final class ShardLaws {
-  /** An operation that a group has answered, and the configuration that gave it the shard. */
+  /** An operation that a group has acknowledged, and the configuration that gave it the shard. */
   private record Answered(
       int shard, int since, Operation asked, String value, String text, Moment moment) {
     Moment step() {
@@ -38,7 +38,7 @@ final class ShardLaws {
     }
   }
 
-  /** A configuration, and when the first server of a group heard of it. */
+  /** A configuration, and the moment at which a group's first server received it. */
   private record Told(Config config, Moment moment) {
     boolean gives(int shard, int group) {
       return shard < config.owners().size() && config.owners().get(shard) == group;
@@ -127,16 +127,16 @@ final class ShardLaws {
   }
 
   /**
-   * Watches the shards that leave their group.
+   * Checks each shard that leaves its group.
    *
-   * @param kept whether the law is about copies that may have the values, or about those that lack
-   *     some
+   * @param kept true to check shards that may have the written values, false to check those that
+   *     lack some
    */
   private Law leaving(Law law, boolean kept) {
     return law.receivesAnswer(
             QueryArgs.class,
             (now, query, answer) -> {
-              if (now.node().startsWith("g")) { // Clients ask, too.
+              if (now.node().startsWith("g")) { // Clients query the master, too.
                 told.putIfAbsent(
                     List.of(groupOf(now), answer.config().number()),
                     new Told(answer.config(), now));
@@ -172,8 +172,8 @@ final class ShardLaws {
   }
 
   /**
-   * A client may repeat its latest operation, and no earlier one. A server that is behind hands a
-   * shard over again, without what the next owner has answered meanwhile.
+   * Checks only each client's latest operation, because a client retries no earlier one. A lagging
+   * server may repeat a hand-over, which then lacks the next owner's writes.
    */
   private void leaves(Moment now, int config, int to, Shard shard, boolean kept) {
     arrivals.merge(List.of(shard.number(), to), config, Math::max);
@@ -239,7 +239,7 @@ final class ShardLaws {
             proof);
   }
 
-  /** A server may finish what its group's log has before the new configuration. */
+  /** Compares log positions, because a server may finish writes that precede the configuration. */
   private static boolean isAfter(Answered write, Told news) {
     Moment answer = write.moment();
     OptionalInt moved = answer.chosenAt(news.config());
@@ -293,8 +293,8 @@ final class ShardLaws {
   }
 
   /**
-   * A group may remember the answer to an operation that it got while it owned the shard. And if
-   * the shard comes back, one server may serve it before another one has confirmed its arrival.
+   * A group may return a stored result for an operation that arrived while it owned the shard. And
+   * if the shard moves back, one server may serve it before another has acknowledged its arrival.
    */
   private void answered(Moment now, Operation operation, StoreReply answer) {
     int shard = Config.shardOf(operation.key());

@@ -24,7 +24,9 @@ import shards.api.QueryArgs;
 import shards.api.Shard;
 import shards.api.StoreReply;
 
-/** What the messages say about the shard of a get, put or append that servers keep rejecting. */
+/**
+ * Describes the state of a shard for the report, when servers keep rejecting an operation on it.
+ */
 final class ShardStatus {
   private record Rejected(int shard, Moment moment) {}
 
@@ -51,7 +53,7 @@ final class ShardStatus {
 
   private ShardStatus() {}
 
-  /** Follows the run while the law judges it. */
+  /** Adds handlers to an invariant that track the shards during the run. */
   static Law addedTo(Law law) {
     ShardStatus status = new ShardStatus();
     return law.answers(QueryArgs.class, (now, query, reply) -> status.reports(reply.config()))

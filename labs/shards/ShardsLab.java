@@ -19,9 +19,9 @@ import shards.api.MasterService;
 import shards.api.ShardService;
 import shards.api.ShardedStore;
 
-/** A store whose keys are shared out among groups, each on a log of its own. */
+/** Declares the lab of a sharded store, in which each group has its own replicated log. */
 public final class ShardsLab implements Lab {
-  /** As many groups as any lesson has; a group that isn't there can't join. */
+  /** The most groups that any test has. A group that doesn't exist can't join. */
   static final int MOST_GROUPS = 3;
 
   @Override
@@ -89,7 +89,7 @@ public final class ShardsLab implements Lab {
                 FetchArgs.class, "{shards} to g{to}")));
   }
 
-  /** Whoever owns a shard, there is one store. */
+  /** The sequential model for the linearizability check: one store, whoever owns the shards. */
   record Store(Map<String, String> values, List<Integer> groups) {
     After get(String key) {
       return After.of(this, value(key));

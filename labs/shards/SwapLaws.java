@@ -24,11 +24,11 @@ import shards.api.Shard;
 import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
-/** The rules of swaps, whichever way they go; they watch one run. */
+/** Invariants on cross-shard swaps, whichever protocol implements them. */
 final class SwapLaws {
   private static final String SOURCE = "handout, \"Swap\"";
 
-  /** A server answers a client that has read a key, or written to it. */
+  /** A server's reply to a client's read or write of a key. */
   private record Access(Operation asked, String operation, String value, Moment moment) {}
 
   /** A swap whose participant has acknowledged the commit for one of its keys. */
@@ -45,7 +45,7 @@ final class SwapLaws {
     }
   }
 
-  /** A shard that left its group without a swap that held one of its keys. */
+  /** A shard that was handed over without the record of a swap that had locked one of its keys. */
   private record Forgotten(HalfDone half, Shard shard, Moment moment) {}
 
   /** By client and operation, the arrival of its first request. */
@@ -138,7 +138,7 @@ final class SwapLaws {
     }
   }
 
-  /** The group's log tells the order; without that, only what was over when the other one began. */
+  /** Uses the order in the group's log, or else whether one completed before the other began. */
   private boolean isBefore(Access one, Access other) {
     OptionalInt first = one.moment().chosenAt((Record) one.asked());
     OptionalInt second = other.moment().chosenAt((Record) other.asked());
@@ -188,9 +188,7 @@ final class SwapLaws {
     }
   }
 
-  /**
-   * The next owner may have other ways to learn of the swap: a wrong answer shows that it didn't.
-   */
+  /** The next owner may learn of the swap in other ways, so this only explains a wrong result. */
   private void seen(Moment now, GetArgs get, StoreReply answer) {
     for (Forgotten one : forgotten) {
       SwapArgs swap = one.half().swap();

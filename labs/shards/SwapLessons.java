@@ -72,7 +72,7 @@ class SwapLessons {
     store.client(2).tell(c -> c.move(Config.shardOf("a"), 2));
     store.run(seconds(3));
     store.clearRules();
-    // The swap may take effect after the first answer, but then the third one shows it.
+    // The swap may take effect after the first read, but then the third read shows it.
     store.client(1).ask(c -> c.get("a"));
     store.client(1).ask(c -> c.get("b"));
     store.client(1).ask(c -> c.get("a"));
@@ -103,7 +103,7 @@ class SwapLessons {
     AtOnceLessons.readAll(store);
   }
 
-  /** Key a belongs to group 1, and key b to group 2. */
+  /** Assigns key a to group 1, and key b to group 2. */
   private static void apart(Service<ShardedStore> store) {
     store.client(0).tell(c -> c.put("a", "1"));
     store.client(1).tell(c -> c.put("b", "2"));

@@ -12,7 +12,7 @@ import shards.api.PartArgs;
 import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
-/** How far the participant got with a swap that servers keep rejecting. */
+/** Describes a participant's progress for the report, when servers keep rejecting a swap. */
 final class SwapStatus {
   private record Rejected(SwapArgs swap, Moment moment) {}
 
@@ -29,7 +29,7 @@ final class SwapStatus {
 
   private SwapStatus() {}
 
-  /** Follows the run while the law judges it. */
+  /** Adds handlers to an invariant that track the swaps during the run. */
   static Law addedTo(Law law) {
     SwapStatus status = new SwapStatus();
     return law.sends(PartArgs.class, (now, part) -> status.sent.put(part, now))

@@ -21,13 +21,13 @@ import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
 /**
- * The rules for a group that gets a shard; they watch one run. Its servers may tell each other in
- * many ways, so a mistake counts once a client suffers from it.
+ * Invariants on the group that receives a shard. Its servers may share the shard in many ways, so a
+ * bug is reported only once it affects a client.
  */
 final class TakeOverLaws {
   private static final String SOURCE = "handout, \"Suggested order\", step 4";
 
-  /** A server says that its group has got a shard. */
+  /** A server's acknowledgement that its group has received a shard. */
   private record Taken(GiveArgs give, Shard shard, Moment moment) {
     String value(String key) {
       return shard.entries().stream()
@@ -50,16 +50,16 @@ final class TakeOverLaws {
     }
   }
 
-  /** By shard, its latest hand-over, and after it older ones that came again. */
+  /** By shard: its latest hand-over, followed by repeated and older ones that arrived later. */
   private final Map<Integer, List<Taken>> taken = new HashMap<>();
 
-  /** By key, the latest answer to somebody who wrote to it. */
+  /** By key: the latest acknowledgement of a write to it. */
   private final Map<String, Moment> writes = new HashMap<>();
 
-  /** Shards that groups have asked for: no message tells when they have them. */
+  /** Shards that groups have fetched. No message shows when they install them. */
   private final Set<Integer> fetched = new HashSet<>();
 
-  /** Keys that a swap may have changed, or a put of "" may have deleted: no message tells when. */
+  /** Keys that a swap may have changed, or a put of "" deleted. No message shows when. */
   private final Set<String> uncertain = new HashSet<>();
 
   List<Law> all() {
@@ -182,7 +182,7 @@ final class TakeOverLaws {
     }
   }
 
-  /** The hand-overs of a key's shard to the group that has answered a get; mostly one. */
+  /** The hand-overs of a key's shard to the group that replied to a get; usually one. */
   private List<Taken> takenBy(Moment server, GetArgs get, StoreReply answer) {
     return taken.getOrDefault(Config.shardOf(get.key()), List.of()).stream()
         .filter(its -> answer.ok() && !uncertain.contains(get.key()))

@@ -21,7 +21,7 @@ import raft.HonestRaft;
 import raft.api.SnapshotArgs;
 import raft.api.Writer;
 
-/** Servers come back with a snapshot and a short log. */
+/** Tests servers that restart from a snapshot and a compacted log. */
 @Topic(value = "Crashes", stage = 3)
 class CrashLessons {
   @Lesson(id = "U07", points = 5, seeds = 2, title = "All servers restart from their snapshots")

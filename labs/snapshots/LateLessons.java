@@ -21,7 +21,7 @@ import raft.api.EntriesArgs;
 import raft.api.SnapshotArgs;
 import raft.api.Writer;
 
-/** Messages arrive that a snapshot has overtaken. */
+/** Tests stale messages that arrive after a newer snapshot. */
 @Topic(value = "Late messages", title = "Stale messages", stage = 2)
 class LateLessons {
   @Lesson(id = "U05", points = 5, seeds = 2, title = "Duplicate entries arrive after a snapshot")
@@ -45,7 +45,7 @@ class LateLessons {
       title = "A snapshot is duplicated, and its reply is late")
   void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int away = (firstLeader(raft) + 1) % 3;
-    // The first copy comes when some entries follow the snapshot, the second after the next one.
+    // The first duplicate arrives a few entries after the snapshot, the second after the next one.
     for (int words : List.of(3, MANY)) {
       raft.crash(away);
       fill(raft, 0, MANY);

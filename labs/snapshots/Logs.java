@@ -13,14 +13,14 @@ import raft.api.Entry;
 import raft.api.Snapshot;
 import raft.api.Writer;
 
-/** Steps that several lessons take, and the question whether a log is short. */
+/** Steps that several tests share, and the check that a log has been compacted. */
 final class Logs {
-  /** After so many words each server has dropped entries. */
+  /** Enough writes to make each server compact its log. */
   static final int MANY = Snapshot.MOST_ENTRIES + 5;
 
   private Logs() {}
 
-  /** A client writes so many words, such as a7 and a8, and the lesson waits for them. */
+  /** A client writes this many strings, such as a7 and a8, and the test waits for them. */
   static void fill(Service<Writer> raft, int client, int words) {
     for (int word = 0; word < words; word++) {
       String text = "%c%d".formatted('a' + client, word);
@@ -29,7 +29,7 @@ final class Logs {
     raft.await(List.of(raft.client(client)));
   }
 
-  /** A server that keeps its whole log breaks no law, so each lesson ends with this. */
+  /** Each test ends with this, because a server that keeps its whole log violates no invariant. */
   static void expectShort(Service<Writer> raft) {
     raft.run(millis(1_000));
     for (int server = 0; server < raft.servers(); server++) {
@@ -59,7 +59,10 @@ final class Logs {
         "When does a server create a snapshot, and what does it then delete from its disk?");
   }
 
-  /** This one of three servers takes over: the leader is cut off, and the third lacks a word. */
+  /**
+   * Makes this one of three servers the leader: the third misses a write, and the old leader is
+   * then cut off.
+   */
   static void makeLeader(Service<Writer> raft, int server) {
     int old = leader(raft);
     if (old != server) {

@@ -24,12 +24,12 @@ import raft.api.EntriesArgs;
 import raft.api.WriteArgs;
 import raft.api.Writer;
 
-/** Servers drop the beginning of their logs, and followers that lack it get a snapshot. */
+/** Tests that servers compact their logs, and send snapshots to lagging followers. */
 @Topic(value = "Short logs", title = "Taking and sending snapshots", stage = 1)
 class ShortLogLessons {
   @Lesson(id = "U01", points = 5, seeds = 2, title = "Logs stay short")
   void shortLogs(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    // The first word is also a state, and a client's result.
+    // Not the first write, because its string is also a state and a client's result.
     raft.followValues(List.of("a1", "a2"));
     fill(raft, 0, MANY);
     expectShort(raft);
@@ -53,13 +53,13 @@ class ShortLogLessons {
     expectShort(raft);
   }
 
-  /** Whenever a server makes its snapshot, some election finds no entry after it. */
+  /** Whenever a server creates its snapshot, some election follows with no entry after it. */
   @Lesson(id = "U03", points = 5, seeds = 4, title = "An election after each command")
   void elections(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     for (int word = 1; word <= MANY; word++) {
       write(raft, word, word);
       raft.await();
-      // One follower learns only from the next leader that the word is committed.
+      // One follower learns only from the next leader that the entry is committed.
       raft.rule(requests(EntriesArgs.class).to((leader(raft) + 1) % 3).lost());
       raft.run(millis(150));
       raft.clearRules();
@@ -86,7 +86,7 @@ class ShortLogLessons {
     raft.run(millis(50));
     raft.rule(requests(WriteArgs.class).from(client).lost());
     fill(raft, 1, MANY);
-    // Only a snapshot tells this follower that the word is done.
+    // This follower learns only from a snapshot that the write was executed.
     raft.heal();
     raft.run(seconds(3));
     makeLeader(raft, away);

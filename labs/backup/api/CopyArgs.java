@@ -13,7 +13,7 @@ import paxoslab.api.Request;
  */
 public record CopyArgs(int view, int version, List<Account> accounts, List<Done> done)
     implements Request<CopyReply> {
-  /** Refuses null in place of a list. */
+  /** Rejects null in place of a list. */
   public CopyArgs {
     if (accounts == null || done == null) {
       throw new IllegalArgumentException("a list of CopyArgs is null: use an empty list");

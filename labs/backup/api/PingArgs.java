@@ -10,7 +10,7 @@ import paxoslab.api.Request;
  *     backup, if it has one, has acknowledged the state
  */
 public record PingArgs(String server, int ready) implements Request<PingReply> {
-  /** Refuses a ping without an address. */
+  /** Rejects a ping without an address. */
   public PingArgs {
     if (server == null) {
       throw new IllegalArgumentException("the server of PingArgs is null, but must be an address");

@@ -2,7 +2,7 @@ package backup.api;
 
 /** The view service's reply to {@link PingArgs}: the view as it is now. */
 public record PingReply(View view) {
-  /** Refuses a view that is or contains null. */
+  /** Rejects a view that is or contains null. */
   public PingReply {
     View.requireComplete(view);
   }

@@ -1,2 +1,2 @@
-/** A bank on a primary and its backup, with a view service that says which is which. */
+/** The API of the primary-backup lab: a replicated bank and its view service. */
 package backup.api;

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import paxoslab.api.Env;
 
-/** The staff's client: it remembers the primary until that gives no answer. */
+/** The reference client. It keeps using the same primary until a request fails. */
 public class BankClient implements Teller {
   private static final Duration PAUSE = Duration.ofMillis(50);
 
@@ -35,7 +35,7 @@ public class BankClient implements Teller {
           return reply.get().balance();
         }
       }
-      // Without news from the view service the old primary may still be the right one.
+      // If the view service doesn't reply, the old primary may still be the right one.
       env.call(servers.get(0), new ViewArgs())
           .await()
           .ifPresent(reply -> primary = reply.view().primary());

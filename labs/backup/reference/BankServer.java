@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import paxoslab.api.Env;
 
 /**
- * The staff's bank server. A primary answers only what its backup knows, reads included: a backup
- * that refuses has been told of a later view, in which somebody else may be the primary.
+ * The reference bank server. The primary replies only after its backup has the state, even for a
+ * read. A backup that rejects the state knows of a later view, which may have another primary.
  */
 public class BankServer implements Bank {
   private static final Duration BETWEEN_PINGS = Duration.ofMillis(250);
@@ -33,7 +33,7 @@ public class BankServer implements Bank {
   private View view = new View(0, "", "");
   private int ready;
 
-  /** The view and version of the state: a copy replaces an older one only. */
+  /** The view and version of the state. A transfer replaces only an older state. */
   private int stateView;
 
   private int version;
@@ -59,7 +59,7 @@ public class BankServer implements Bank {
     }
   }
 
-  /** Gives a new backup all accounts; only then may the view service let it take over. */
+  /** Sends a new backup all accounts. Only then may the view service promote it. */
   private void prepare() {
     int number = view.number();
     if (isPrimary() && backupKnows()) {
@@ -67,7 +67,7 @@ public class BankServer implements Bank {
     }
   }
 
-  /** A copy may tell of a later view before the view service does. */
+  /** A state transfer may reveal a later view before the view service does. */
   private boolean isPrimary() {
     return view.primary().equals(name) && stateView <= view.number();
   }
@@ -87,7 +87,7 @@ public class BankServer implements Bank {
     return backupKnows() ? new DepositReply(true, done.balance()) : new DepositReply(false, 0);
   }
 
-  /** True once the backup has all that this server knows now; false if the view ends before. */
+  /** Sends the current state to the backup. False if it is rejected or the view ends first. */
   private boolean backupKnows() {
     View now = view;
     while (view == now) {

@@ -13,8 +13,8 @@ import java.util.Map;
 import paxoslab.api.Env;
 
 /**
- * The staff's view service. It leaves a view only once its primary was ready: then the backup has
- * all accounts, and can take over.
+ * The reference view service. It changes the view only after the primary has reported ready,
+ * because only then does the backup have all accounts.
  */
 public class ViewServer implements ViewService {
   private static final Duration SILENCE = Duration.ofSeconds(2);
@@ -68,7 +68,7 @@ public class ViewServer implements ViewService {
     return last != null && env.now().minus(last).compareTo(SILENCE) < 0;
   }
 
-  /** A server that lives and has nothing to do; "" if there is none. */
+  /** A live server that is neither primary nor backup; "" if there is none. */
   private String idle() {
     for (String server : heard.keySet()) {
       if (isAlive(server) && !server.equals(view.primary()) && !server.equals(view.backup())) {

@@ -1,2 +1,2 @@
-/** The staff's bank. */
+/** The reference solution of the primary-backup lab. */
 package backup.reference;

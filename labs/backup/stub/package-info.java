@@ -1,2 +1,2 @@
-/** Your part of the lab on a primary and its backup. */
+/** Your part of the primary-backup lab. */
 package backup.stub;

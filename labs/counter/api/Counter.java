@@ -1,6 +1,6 @@
 package counter.api;
 
-/** The server: it adds once for each operation, however often the network brings the request. */
+/** The server. It executes each operation once, however often the request arrives. */
 public interface Counter {
   /**
    * The handler of {@link AddArgs}. The simulator calls it for each request that arrives.

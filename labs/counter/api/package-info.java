@@ -1,2 +1,2 @@
-/** Exactly once over a bad network: one server counts, clients add. */
+/** The API of the counter lab: exactly-once RPC over an unreliable network. */
 package counter.api;

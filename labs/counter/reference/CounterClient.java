@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import paxoslab.api.Env;
 
-/** The staff's client: it repeats the same request until an answer comes. */
+/** The reference client. It retries the same request until it gets a reply. */
 public class CounterClient implements Adder {
   private final List<String> servers;
   private final int me;

@@ -9,8 +9,8 @@ import java.util.Map;
 import paxoslab.api.Env;
 
 /**
- * The staff's server. A client does one thing at a time, so its latest operation is all that the
- * server has to remember of it.
+ * The reference server. A client runs one operation at a time, so the server needs to remember only
+ * each client's latest operation.
  */
 public class CounterServer implements Counter {
   private record Done(int opId, AddReply reply) {}
@@ -28,7 +28,7 @@ public class CounterServer implements Counter {
       done = new Done(args.opId(), new AddReply(sum));
       latest.put(args.clientId(), done);
     }
-    // To an older operation the client has its answer: nobody reads this one.
+    // For an older operation this reply is wrong, but the client no longer waits for it.
     return done.reply();
   }
 }

@@ -8,7 +8,7 @@ import kv.api.Operation.Kind;
 import kv.api.Store;
 import paxoslab.api.Env;
 
-/** The staff's client: it asks one server after the other. */
+/** The reference client. It tries the servers in turn. */
 public class StoreClient implements Store {
   private final List<String> servers;
   private final int me;

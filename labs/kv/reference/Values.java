@@ -7,7 +7,7 @@ import kv.api.Answer;
 import kv.api.Operation;
 import paxoslab.api.StateMachine;
 
-/** The store on one machine, and each client's latest operation with its answer. */
+/** The state machine: the keys' values, and each client's latest operation and result. */
 class Values implements StateMachine<Operation, Answer, Values.State> {
   record State(List<Value> values, List<Done> latest) {}
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** An acceptor keeps its promise, and remembers its votes. */
+/** Checks that an acceptor keeps its promise and reports its votes. */
 final class AcceptorLaws {
   private record Promised(int ballot, String deed, Moment moment) {}
 

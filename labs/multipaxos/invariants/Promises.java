@@ -14,7 +14,7 @@ import multipaxos.api.PrepareReply;
 import multipaxos.api.Proposal;
 import paxoslab.lab.Moment;
 
-/** The promises that each leader has received from other servers. Its own needs no message. */
+/** Tracks the promises that each leader receives from others. Its own promise needs no message. */
 final class Promises {
   /** A promise, and the moment when it was sent or arrived. */
   record Promise(PrepareArgs args, PrepareReply reply, Moment moment) {
@@ -48,7 +48,7 @@ final class Promises {
     return ballotsOf(leader).computeIfAbsent(ballot, any -> new ArrayList<>());
   }
 
-  /** How many servers have promised the ballot to this moment's node, if it has itself. */
+  /** How many servers have promised the ballot to this moment's node, counting that node itself. */
   int count(Moment now, int ballot) {
     return acceptors(of(now.node(), ballot).stream()) + 1;
   }

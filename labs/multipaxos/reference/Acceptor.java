@@ -12,7 +12,7 @@ import multipaxos.api.Snapshot;
 import paxoslab.api.Disk;
 
 /**
- * All that a server persists: one promise for all slots, a snapshot, and one proposal for each
+ * A server's persistent state: one promise for all slots, a snapshot, and one proposal for each
  * later slot. A handler builds its reply and then syncs, because other tasks run during the sync.
  */
 final class Acceptor {

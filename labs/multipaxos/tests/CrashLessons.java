@@ -26,7 +26,7 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
-/** Servers crash, and restart with their disks. */
+/** Tests servers that crash and restart from their disks. */
 @Topic(value = "Crashes", stage = 4)
 class CrashLessons {
   @Lesson(id = "H12", points = 5, seeds = 4, title = "All servers crash, and the log survives")

@@ -13,7 +13,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
-/** Phase 1 and heartbeats. These tests need no client. */
+/** Tests phase 1 and heartbeats, which need no client. */
 @Topic(value = "A stable leader", stage = 1)
 class ElectionLessons {
   @Lesson(id = "H01", points = 5, seeds = 3, title = "A leader is elected, and stays")

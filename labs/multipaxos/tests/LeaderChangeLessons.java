@@ -32,7 +32,7 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
-/** A new leader takes over the slots of earlier ones. */
+/** Tests how a new leader takes over the slots of earlier leaders. */
 @Topic(value = "Leader changes", stage = 3)
 class LeaderChangeLessons {
   @Lesson(id = "H08", points = 6, seeds = 5, title = "A deposed leader gets nothing chosen")

@@ -24,7 +24,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
-/** Phase 2, learning and executing. */
+/** Tests phase 2, and how chosen commands are learned and executed. */
 @Topic(value = "The log", stage = 2)
 class LogLessons {
   @Lesson(id = "H03", points = 5, seeds = 3, title = "Concurrent clients append and read")
@@ -87,7 +87,7 @@ class LogLessons {
       paxos.clearRules();
       paxos.await();
     }
-    // A copy of each request arrives after the client's later operations.
+    // A duplicate of each request arrives after the client's later operations.
     paxos.rule(requests(SubmitArgs.class).twice(millis(300)));
     complete(paxos, 0, 3);
     paxos.run(millis(500));

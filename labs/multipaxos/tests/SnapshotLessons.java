@@ -28,7 +28,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
 
-/** Garbage collection, and catching up with a snapshot. */
+/** Tests log compaction, and catching up from a snapshot. */
 @Topic(value = "Snapshots", stage = 5)
 class SnapshotLessons {
   /** Enough commands to force a snapshot. */

@@ -16,9 +16,9 @@ import multipaxos.api.Snapshot;
 import paxoslab.junit.Service;
 import paxoslab.sim.Verdict;
 
-/** Steps that several tests take. */
+/** Steps that several tests share. */
 final class Steps {
-  /** Some twenty election timeouts. */
+  /** About twenty election timeouts. */
   static final Duration ELECTION = seconds(10);
 
   private static final int POLLS = 500;
@@ -97,12 +97,12 @@ final class Steps {
     }
   }
 
-  /** A client begins to append; nobody waits for it. */
+  /** Starts an append at a client, without waiting for it. */
   static void append(Service<Appender> paxos, int client, String text) {
     paxos.client(client).ask(c -> c.append(text));
   }
 
-  /** A client that is free appends this many strings, such as A1 and A2, and the test waits. */
+  /** An idle client appends this many strings, such as A1 and A2, and the test waits for them. */
   static void complete(Service<Appender> paxos, int client, int commands) {
     int before = paxos.client(client).completed();
     for (int i = 1; i <= commands; i++) {

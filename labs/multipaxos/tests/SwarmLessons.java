@@ -7,7 +7,7 @@ import paxoslab.junit.Service;
 import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 
-/** All faults together. */
+/** Tests random combinations of crashes and network faults. */
 @Topic(value = "All together", title = "Random crashes and network faults", stage = 6)
 class SwarmLessons {
   @Lesson(id = "H21", points = 7, seeds = 30, title = "A majority recovers from random faults")

@@ -8,7 +8,7 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
-/** A server whose messages of one term give an entry of its log two terms. */
+/** Detects a server that, within one term, reports two different terms for one of its entries. */
 final class AppendOnly {
   /** An index in a server's log, within one term and between two crashes. */
   private record Slot(String server, int life, int term, int index) {}

@@ -18,11 +18,11 @@ import raft.api.Entry;
 import raft.api.WriteArgs;
 
 /**
- * Nobody sees which entries a server applies, until it leads and tells a client the whole text.
- * Then the first word that isn't its log's shows which entry it took for committed, or for new.
+ * Infers which entries a server has applied from the string that it returns to a client. The first
+ * difference from its log shows which entry it wrongly treated as committed, or as new.
  */
 final class AppliedEntries {
-  /** A message with entries, as a follower got it. */
+  /** An AppendEntries request, and the moment at which a follower received it. */
   private record Told(EntriesArgs args, Moment since) {
     int end() {
       return args.prevLogIndex() + args.entries().size();
@@ -31,19 +31,19 @@ final class AppliedEntries {
 
   private record Operation(int clientId, int opId) {}
 
-  /** The first difference between a server's text and its log. */
+  /** The first difference between the string that a server returned and its log. */
   private sealed interface Difference {}
 
-  /** The text has an operation again that an earlier entry has done. */
+  /** The string repeats an operation that an earlier entry had executed. */
   private record Twice(Place first, Place again) implements Difference {}
 
-  /** The text has another entry that the server had at this index. */
+  /** The string contains another entry that the server once had at this index. */
   private record Other(Place logs, Place texts) implements Difference {}
 
-  /** The text lacks the word of an entry. */
+  /** The string lacks an entry's command. */
   private record LeftOut(Place place) implements Difference {}
 
-  /** The text goes on after the entry for which it is the answer. */
+  /** The string includes entries after the client's own. */
   private record Longer(Place place) implements Difference {}
 
   private final ServerLogs<List<Integer>> logs;
@@ -64,7 +64,7 @@ final class AppliedEntries {
     this.entries = entries;
   }
 
-  /** The two laws that read texts. */
+  /** The two invariants that inspect the returned strings. */
   record Laws(Law confirmedFirst, Law countsOnce) {}
 
   static Laws laws(ServerLogs<List<Integer>> logs, SentEntries entries) {
@@ -117,7 +117,7 @@ final class AppliedEntries {
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
-              // Nobody reads the answer to a late copy of an earlier request.
+              // Nobody reads the reply to a late duplicate of an earlier request.
               if (!reply.ok()
                   || RaftLaws.isOfMachine(reply)
                   || !write.equals(awaited.get(write.clientId()))) {
@@ -155,7 +155,7 @@ final class AppliedEntries {
     return logs.of(latest.getOrDefault(node, 0));
   }
 
-  /** Finds the first word of a server's text that doesn't come from its log; null if all do. */
+  /** Finds the first difference between a returned string and the server's log; null if none. */
   private @Nullable Difference compare(String node, WriteArgs write, String text) {
     Map<Operation, Place> done = new HashMap<>();
     Operation answered = new Operation(write.clientId(), write.opId());
@@ -182,14 +182,14 @@ final class AppliedEntries {
     return longer;
   }
 
-  /** The words of lessons end with a number: a1 is not the beginning of a12. */
+  /** The tests' commands end with a number, so a1 must not match the beginning of a12. */
   private static boolean hasAt(String text, String word, int at) {
     int end = at + word.length();
     return text.startsWith(word, at)
         && (word.isEmpty() || end == text.length() || !Character.isDigit(text.charAt(end)));
   }
 
-  /** Another entry that the server had at this index, and with which the text goes on. */
+  /** Another entry that the server had at this index, and that matches the rest of the string. */
   private Optional<Place> other(String node, Place place, String text, Set<Operation> done) {
     return entries.at(place.index()).stream()
         .filter(its -> !its.equals(place) && logs.hasSeen(node, its))
@@ -256,7 +256,7 @@ final class AppliedEntries {
     return told.getOrDefault(now.node(), List.of());
   }
 
-  /** A server answers for an entry that no majority has: has it applied that entry itself? */
+  /** Checks whether a server that replied for an entry without a majority had applied it. */
   private void answeredAlone(Moment now, Place own, String text) {
     Set<Operation> done = new HashSet<>();
     String its =
@@ -277,7 +277,7 @@ final class AppliedEntries {
     }
   }
 
-  /** Why a server has applied an entry that its leader doesn't have. */
+  /** The event that made a server apply an entry which its leader lacks, and an explanation. */
   private record Deed(Moment at, String text) {}
 
   private Optional<Deed> tooEarly(Moment now, Place own) {
@@ -324,7 +324,7 @@ final class AppliedEntries {
             text));
   }
 
-  /** No leader had committed as far while the server had that entry. */
+  /** Explains the case in which no later leader had sent a commit index that covers the entry. */
   private Optional<Deed> unasked(Moment now, Place own, String word) {
     Moment had = entries.first(own);
     boolean replaced = logs.replaced(now.node(), own).isPresent();

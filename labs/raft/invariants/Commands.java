@@ -6,11 +6,11 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.Entry;
 import raft.api.WriteArgs;
 
-/** How sentences name clients' commands, entries and logs. */
+/** Formats clients' commands, entries and logs for reports. */
 final class Commands {
   private Commands() {}
 
-  /** Empty for a read, a no-op, and the encoded command of another lab, which no student wrote. */
+  /** Empty for a read, a no-op, and another lab's encoded command, which students can't read. */
   static Optional<String> quoted(String word) {
     return word.isEmpty() || word.contains("(") ? Optional.empty() : Optional.of('"' + word + '"');
   }
@@ -39,7 +39,7 @@ final class Commands {
     return last.index() == 0 ? "is empty" : "ends with " + last;
   }
 
-  /** How a server showed its log. Whether it really stored that log is unknown. */
+  /** Describes how a server showed its log. Whether it really stored that log is unknown. */
   static String shown(Held held) {
     if (held.last().index() == 0) {
       return held.isAcknowledged() ? "acknowledged a heartbeat" : "sent a heartbeat";
@@ -48,7 +48,7 @@ final class Commands {
         + held.last();
   }
 
-  /** The same for one entry of that log, as a label. */
+  /** As {@link #shown}, as a diagram label for one entry. */
   static String shows(Held held, Object entry) {
     return (held.isAcknowledged() ? "confirms " : "leads with ") + entry;
   }

@@ -15,13 +15,13 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.WriteArgs;
 
-/** The rules of the paper's figures 2, 3 and 8 about committed entries. */
+/** Invariants on committed entries, from figures 2, 3 and 8 of the Raft paper. */
 final class CommitLaws {
   private record Committed(int term, int leaderTerm, Moment since) {}
 
   private CommitLaws() {}
 
-  /** Only its disk shows that a server has kept its entry: else it may have answered too soon. */
+  /** Only the disk proves that a server kept its entry; otherwise it may have replied too early. */
   static Law conflictingEntry(ServerLogs<List<Integer>> logs, SentEntries entries) {
     return Law.of(
             "conflicting-entry",
@@ -78,7 +78,7 @@ final class CommitLaws {
                   || its.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {
                 return;
               }
-              // A server that has added the word again has committed that entry too early.
+              // If the server appended the command again, its bug is an early commit instead.
               if (its.entrySet().stream()
                   .anyMatch(
                       added ->
@@ -127,7 +127,7 @@ final class CommitLaws {
             EntriesArgs.class,
             (now, args) -> {
               int index = args.leaderCommit();
-              // Each commit is judged once, at the leader that first tells of it.
+              // Each commit is checked once, at the leader that first announces it.
               if (index > told.getOrDefault(now.node(), 0)
                   && index > logs.committed(now)
                   && index <= logs.onMajority(now)) {
@@ -166,7 +166,7 @@ final class CommitLaws {
             });
   }
 
-  /** The answers for an old entry. The leader may have committed it at any that has a majority. */
+  /** The acknowledgements of an old entry. Any that completes a majority may be the cause. */
   private static List<Moment> counted(Moment now, List<Moment> answers, String word, int term) {
     List<Moment> proof = new ArrayList<>();
     Set<String> from = new TreeSet<>();

@@ -8,25 +8,24 @@ import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
 import raft.api.SnapshotArgs;
 
-/** A leader that makes too little of the answer to its snapshot, or too much. */
+/** Detects a leader that ignores a snapshot's acknowledgement, or credits it with too much. */
 final class ConfirmedSnapshots {
-  /** A leader's heartbeats go on while an answer is on its way, but not for this long. */
+  /** Milliseconds for which a leader may keep resending while a reply is in flight. */
   private static final long TO_GO_ON_MILLIS = 1_000;
 
-  /**
-   * The answer to a snapshot up to {@code sent} came when the leader's own was up to {@code own}.
-   */
+  /** The snapshot up to {@code sent} was acknowledged when the leader's ended at {@code own}. */
   private record Overtaken(int sent, int own, Moment since) {}
 
   private record Confirmed(int index, Moment since, int resent) {}
 
   /**
-   * By follower and term: the first answer to a snapshot, until the leader goes on after it, or a
-   * refusal sends it back. A correct leader may then send the same snapshot again.
+   * By follower and term: the first acknowledgement of a snapshot. It is removed when the leader
+   * continues after the snapshot, or gets a rejection, because a correct leader may then send the
+   * same snapshot again.
    */
   private final Map<List<Object>, Confirmed> confirmed = new HashMap<>();
 
-  /** By follower and term, until the leader next sends what that follower can take. */
+  /** By follower and term, until the leader next sends a request that the follower can accept. */
   private final Map<List<Object>, Overtaken> overtaken = new HashMap<>();
 
   private ConfirmedSnapshots() {}

@@ -13,7 +13,7 @@ import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
-/** A server that leads without a majority of the votes, and the replies that it had got. */
+/** Detects a server that leads without a majority of votes, and shows the replies that it got. */
 final class CountedVotes {
   private record Answer(int term, boolean ok, Moment since) {
     String voter() {
@@ -21,12 +21,12 @@ final class CountedVotes {
     }
   }
 
-  /** A winner may wait so many milliseconds for its disk before it sends anything. */
+  /** Milliseconds for which a winner may wait for its disk before it sends anything. */
   private static final int AT_ONCE = 5;
 
   private final Map<String, List<Answer>> answers = new HashMap<>();
 
-  /** By server and term: when it first heard of that term from somebody else. */
+  /** By server and term: when it first learned of that term from another server. */
   private final Map<List<Object>, Moment> learned = new HashMap<>();
 
   private final Map<List<Object>, Moment> stood = new HashMap<>();

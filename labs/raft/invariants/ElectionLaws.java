@@ -15,13 +15,13 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
-/** The rules of the paper's figures 2 and 3 about terms, votes and leaders. */
+/** Invariants on terms, votes and leaders, from figures 2 and 3 of the Raft paper. */
 final class ElectionLaws {
   private record Vote(int term, String voter, String candidate) {}
 
   private record Ballot(String candidate, boolean counts, Moment since) {}
 
-  /** Someone who waits for several answers may read a reply as late as its slowest call ends. */
+  /** A server that waits for several replies may read one only when its slowest call ends. */
   private static final Duration TO_READ_REPLIES = Duration.ofSeconds(1);
 
   /**
@@ -99,12 +99,12 @@ final class ElectionLaws {
                             .at(".term()", ".ok()"));
               }
             })
-        // What it was told but hasn't repeated to anybody need not be on its disk.
+        // A term that a server received but never sent need not be on its disk.
         .restarts(now -> latest.remove(now.node()));
   }
 
   private static void answers(Moment now, int asked, int own, Map<String, Moment> said) {
-    // A term that fell comes first: that server may well have adopted the request's term.
+    // Check for a decreasing term first, because the server may have adopted the request's term.
     Moment before = said.put(now.node(), now);
     now.step("{p} replied to {other} in term %d", own)
         .label("replies in term %d", own)
@@ -142,7 +142,7 @@ final class ElectionLaws {
             (now, vote, reply) -> answers(now, vote.term(), reply.term(), reply.ok()));
   }
 
-  /** A term that began while the server waited for its disk may already be in the answer. */
+  /** The reply may carry a term that began while the server waited for its disk. */
   private static void answers(Moment now, int asked, int own, boolean ok) {
     int known = ok ? Math.max(asked, own) : own;
     now.step("{p} replies in term %d", known)
@@ -179,7 +179,7 @@ final class ElectionLaws {
         .sendsNew(
             EntriesArgs.class,
             (now, own) -> {
-              // Who leads a term in which it never stood breaks the law of elections, not this one.
+              // Leading a term without having been its candidate violates another invariant.
               if (stood.contains(List.of(now.node(), own.term()))) {
                 votes(votes, now, own.term(), now.node(), true);
               }
@@ -243,10 +243,10 @@ final class ElectionLaws {
 
   static Law followsLeader(ServerLogs<List<Integer>> logs) {
     Map<List<Object>, Moment> stood = new HashMap<>();
-    // By server that was neither a candidate nor a follower in that term: its rejection only
+    // By server that was neither a candidate nor a follower in that term: its rejection, which only
     // explains a run that has failed.
     Map<String, Moment> rejected = new TreeMap<>();
-    // When a server first did so: a later candidacy or crash is not the reason.
+    // A server's first such rejection, so that a later candidacy or crash isn't blamed.
     Map<String, Moment> first = new HashMap<>();
     return Law.of(
             "follows-leader",
@@ -271,7 +271,7 @@ final class ElectionLaws {
                   && its != null
                   && its.leaderTerm() == args.term()
                   && now.follows(its.since())) {
-                // With a snapshot, it probably rejects the other indexes in there for the same
+                // With a snapshot, it probably rejects the other covered indexes for the same
                 // reason.
                 rejectsStart(
                     SnapshotLaws.onDisk(now).lastIncludedIndex() > 0
@@ -330,7 +330,7 @@ final class ElectionLaws {
             (now, vote, reply) -> {
               Held its = logs.heldBy(now.node());
               Place end = new Place(vote.lastLogIndex(), vote.lastLogTerm());
-              // A voter that is asked again may repeat its vote, whatever its log has got since.
+              // A voter may repeat its vote on a retry, even if its log has grown since.
               if (reply.ok()
                   && given.add(new Vote(vote.term(), now.node(), vote.candidateId()))
                   && its != null

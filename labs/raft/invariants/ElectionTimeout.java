@@ -9,14 +9,13 @@ import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
 /**
- * The rules for a server that stands for election. How long it waits at most is left to lessons: a
- * server that sleeps for its timeout and then looks whether it has heard anything waits up to twice
- * as long.
+ * Detects a server that starts an election too early. The upper limit is left to the tests, because
+ * a server that sleeps for its timeout and then checks for messages may wait twice as long.
  */
 final class ElectionTimeout {
   private static final Duration SHORTEST = Duration.ofMillis(300);
 
-  /** A server may reset its timer some time before it answers, and stand while it does. */
+  /** A server may reset its timer shortly before it replies, or time out while it is replying. */
   private static final Duration SLACK = Duration.ofMillis(50);
 
   private record Calm(String reason, Moment since) {}
@@ -60,7 +59,7 @@ final class ElectionTimeout {
 
   private void stands(Moment now, VoteArgs vote) {
     if (vote.term() <= stood.getOrDefault(now.node(), 0)) {
-      return; // It asks another server, or asks again.
+      return; // Another request of the same election.
     }
     stood.put(now.node(), vote.term());
     Calm its = calm.get(now.node());

@@ -17,12 +17,11 @@ import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
 /**
- * The rule for a read without an entry in the log (read index). A leader that can't know that a
- * word is committed hasn't applied it, so its answer lacks a word that some client knows to be
- * done.
+ * Checks reads that a leader serves without a log entry (read index). A leader that can't know that
+ * a write is committed hasn't applied it, so its reply lacks a write that has completed.
  */
 final class FreshReads {
-  /** A word whose client has its answer. */
+  /** A write whose client has received the reply. */
   private record Done(Place place, String word, Moment since) {}
 
   /** A leader's term, and the first message that showed it. */
@@ -31,13 +30,13 @@ final class FreshReads {
   private final ServerLogs<List<Integer>> logs;
   private @Nullable Done latest;
 
-  /** By read: the last word that was done when its client first asked. */
+  /** By read: the last write that had completed when the client first sent the read. */
   private final Map<List<Integer>, @Nullable Done> owed = new HashMap<>();
 
   /** By server: the most entries that it may know to be committed. */
   private final Map<String, Integer> known = new HashMap<>();
 
-  /** The same by server and operation, when that first arrived there. */
+  /** As {@code known}, by server and operation, at the time when the operation first arrived. */
   private final Map<List<Object>, Integer> knownThen = new HashMap<>();
 
   private final Map<String, Led> led = new HashMap<>();
@@ -48,7 +47,7 @@ final class FreshReads {
   /** By server: the first reply that showed it a later term than the last that it led. */
   private final Map<String, Led> overtaken = new HashMap<>();
 
-  /** Servers, each with a read for which it has another server's answer. */
+  /** The pairs of a server and a read for which it has received another server's reply. */
   private final Set<List<Object>> passedOn = new HashSet<>();
 
   private FreshReads(ServerLogs<List<Integer>> logs) {
@@ -121,7 +120,7 @@ final class FreshReads {
       passedOn.add(List.of(now.node(), RaftLaws.operation(write)));
       return;
     }
-    // Of several entries with this word, the first one may be the one that counted.
+    // Of several entries with this command, the first may be the one that was executed.
     logs.entriesOf(RaftLaws.operation(write)).keySet().stream()
         .min(Comparator.comparingInt(Place::index))
         .filter(place -> latest == null || place.index() > latest.place().index())
@@ -193,7 +192,7 @@ final class FreshReads {
                   : "What must a new leader commit before it knows that it has applied every committed entry?")
           .breaks(text, done, leads);
     } else if (!replaced) {
-      // It knows the word by now, and only its answer can show when it read the text.
+      // The server knows the write by now, so only its reply can show when it read the state.
       stale.explains(now, text, done, leads);
     }
   }

@@ -12,17 +12,18 @@ import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
 /**
- * A leader that leaves a follower without heartbeats. That only explains a failed run: a leader may
- * wait for a lost answer before it sends the next message, or give up without a majority.
+ * Detects a leader that stops sending heartbeats to a follower. This only explains a failed run,
+ * because a correct leader may wait for a lost reply before it sends the next message, or give up
+ * without a majority.
  */
 final class Heartbeats {
   /** Milliseconds: the shortest election timeout, less some time for the disk. */
   private static final int TIMEOUT = 290;
 
-  /** A leader that has sent or heard something within so many milliseconds is at work. */
+  /** Milliseconds since its last message during which a leader still counts as active. */
   private static final int AT_WORK = 1_000;
 
-  /** A pause of so many milliseconds has no excuse; nor does an older one explain the run's end. */
+  /** Milliseconds: a longer pause is a bug, and an older one doesn't explain the failure. */
   private static final int LONG = 3_000;
 
   /** The latest term that a server has led. */
@@ -41,7 +42,7 @@ final class Heartbeats {
     }
   }
 
-  /** A follower stood for election because its leader had sent it nothing. */
+  /** A follower started an election because its leader had sent it nothing. */
   private record Pause(String text, Moment last, Moment stood) {}
 
   /** The leaders that know of no later term. */
@@ -90,7 +91,7 @@ final class Heartbeats {
     leaders.values().stream().filter(its -> its.term + 1 == term).forEach(its -> misses(now, its));
   }
 
-  /** A follower stands for election: has its leader left it alone for no good reason? */
+  /** Checks whether a follower started its election because the leader needlessly went silent. */
   private void misses(Moment now, Leader its) {
     Optional<String> awaited =
         its.sent.entrySet().stream()
@@ -115,7 +116,7 @@ final class Heartbeats {
           && latest.stood().node().equals(now.node())
           && latest.last().node().equals(last.node())
           && now.millisSince(latest.stood()) == 0) {
-        return; // It asks its next voter.
+        return; // Another request of the same election.
       }
       latest =
           new Pause(

@@ -20,29 +20,29 @@ import raft.api.EntriesReply;
 import raft.api.WriteArgs;
 
 /**
- * Why a client waits in vain although there is a leader: which step of an entry's way that leader
- * leaves out. Nobody says how soon each is due, so this only explains a run that has failed.
+ * Explains a stalled client by the step that its leader omits: appending, replicating, committing
+ * or replying. No step has a deadline, so this only explains a run that has failed.
  */
 final class IdleLeader {
   /** Milliseconds after which each step is overdue. */
   private static final int LONG = 3_000;
 
-  /** A leader or follower that has spoken within so many milliseconds is at work. */
+  /** Milliseconds since its last message during which a server still counts as active. */
   private static final int AT_WORK = 1_000;
 
-  /** A follower's answers in a row that leave it where it was. */
+  /** Consecutive replies of a follower that show no progress. */
   private record Stuck(boolean ok, int index, Moment first, Moment last) {
     boolean isLeftBy(EntriesArgs args) {
       return ok ? args.prevLogIndex() + args.entries().size() > index : args.prevLogIndex() < index;
     }
   }
 
-  /** When a client first and last asked for an operation. */
+  /** When a client's request for an operation first and last reached the leader. */
   private record Asked(Moment first, Moment last) {}
 
   private final ServerLogs<List<Integer>> logs;
 
-  /** Of the latest term that has a leader. */
+  /** The latest term that has a leader. The following fields describe that term. */
   private int term;
 
   private @Nullable Moment latest;
@@ -103,7 +103,7 @@ final class IdleLeader {
     }
     if (args.term() == term) {
       latest = now;
-      // A snapshot announces less than the heartbeats do.
+      // A snapshot may carry a lower commit index than the heartbeats do.
       committed = Math.max(committed, args.leaderCommit());
       // A leader that tries something else isn't stuck, even if that request gets no reply.
       followers.computeIfPresent(now.other(), (any, its) -> its.isLeftBy(args) ? null : its);

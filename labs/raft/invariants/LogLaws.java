@@ -12,12 +12,12 @@ import raft.api.EntriesArgs;
 import raft.api.Entry;
 import raft.api.VoteArgs;
 
-/** The rules of the paper's figures 2 and 3 about the entries in servers' logs. */
+/** Invariants on the entries in servers' logs, from figures 2 and 3 of the Raft paper. */
 final class LogLaws {
-  /** A message of the same leader that ends before the last entry that a server has. */
+  /** A request from the same leader that ends before the server's last entry. */
   private record Shorter(int end, Moment since) {}
 
-  /** An entry with what Log Matching says of it. */
+  /** An entry and its predecessor's term, which Log Matching requires to be the same everywhere. */
   private record Linked(Place place, Entry entry, int termBefore) {
     @Override
     public String toString() {
@@ -27,7 +27,7 @@ final class LogLaws {
     }
   }
 
-  /** Makes its text only if a proof needs it. */
+  /** An entry's description, formatted only if a report needs it. */
   private record Named(Place place, Entry entry) {
     @Override
     public String toString() {
@@ -149,7 +149,9 @@ final class LogLaws {
             });
   }
 
-  /** Terms never fall along a log, unless a server has replaced an entry in its middle. */
+  /**
+   * Terms never decrease along a log, unless a server replaced an entry and kept the later ones.
+   */
   private static Moment keptRest(Moment now) {
     return now.bug("kept-old-entries")
         .asks(
@@ -179,7 +181,7 @@ final class LogLaws {
     return false;
   }
 
-  /** A server denies an entry that it had. It may have lost it, or compare or report wrongly. */
+  /** Reports a server that seems to lack an entry: it lost it, or compares or reports wrongly. */
   private static void denies(Moment now, Held its, SentEntries entries, Place place, String then) {
     String entry = entries.name(place);
     String when = now.crashedSince(its.since()) ? "after a crash" : "later";
@@ -225,9 +227,10 @@ final class LogLaws {
   }
 
   /**
-   * A server denies an entry since it got a message that ends before that.
+   * Reports a server that seems to have truncated its log after a request that ends before the
+   * entry.
    *
-   * @param old true if its leader had sent that message before the entry
+   * @param old true if the leader had sent that request before the entry
    */
   private static void cuts(Moment now, Held its, String entry, Moment cut, boolean old) {
     String message = old ? "an old message" : "a message";

@@ -16,7 +16,7 @@ import raft.api.EntriesArgs;
 import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
-/** A server that takes an entry for committed too early, and what has led it to that. */
+/** Detects a server that treats an entry as committed too early, and finds the likely cause. */
 final class MajorityFirst {
 
   private final ServerLogs<List<Integer>> logs;
@@ -28,13 +28,13 @@ final class MajorityFirst {
   /** By server: its latest message as a leader. */
   private final Map<String, Moment> latest = new HashMap<>();
 
-  /** By server: the highest commit index that a leader has told it. */
+  /** By server: the highest commit index that it has received from a leader. */
   private final Map<String, Integer> told = new HashMap<>();
 
-  /** By server: the highest one that it has told others. */
+  /** By server: the highest commit index that it has sent, and that has been checked. */
   private final Map<String, Integer> judged = new HashMap<>();
 
-  /** By client: its latest request. Nobody reads the answer to one that it has given up. */
+  /** By client: its latest request. Nobody reads the reply to an earlier one. */
   private final Map<Integer, WriteArgs> awaited = new HashMap<>();
 
   private MajorityFirst(ServerLogs<List<Integer>> logs, MatchIndex matches) {
@@ -66,7 +66,7 @@ final class MajorityFirst {
       return;
     }
     judged.put(now.node(), index);
-    // An earlier leader may have brought the entry to a majority, but this one can't know that.
+    // An earlier leader may have replicated the entry to a majority, but this one can't know that.
     if (index > logs.onMajority(now)
         || (index > logs.committed(now)
             && matches.having(now, args.term(), index).size() < now.majority() - 1)) {
@@ -85,7 +85,7 @@ final class MajorityFirst {
 
   private void answers(Moment now, WriteArgs write, WriteReply reply) {
     Map<Place, Moment> its = logs.entriesOf(RaftLaws.operation(write));
-    // A read needs no entry, if the leader makes sure in another way that it still leads.
+    // A read needs no entry if the leader confirms in another way that it still leads.
     if (!reply.ok()
         || write.word().isEmpty()
         || its.keySet().stream().anyMatch(place -> logs.isOnMajority(now, place))) {

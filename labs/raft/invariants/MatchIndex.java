@@ -14,18 +14,18 @@ import raft.api.EntriesReply;
 import raft.api.VoteArgs;
 
 /**
- * A leader's picture of its followers' logs. Nobody sees its match indexes, but if it commits too
- * early, or uses an index that its log lacks, the answers that it got show which one it may have
+ * Explains bugs in a leader's match indexes. Messages don't show them, but if the leader commits
+ * too early or uses an index beyond its log, the replies that it got show which one it may have
  * misread.
  */
 final class MatchIndex {
-  /** An answer that the leader may have misread, as a sentence without a full stop. */
+  /** A reply that the leader may have misread, described in a sentence without a full stop. */
   record Miscount(String words, List<Moment> proof) {}
 
   /**
-   * An answer to a leader's request.
+   * A reply to a leader's request.
    *
-   * @param leads the latest term in which that leader had stood when the answer came
+   * @param leads the latest term in which the leader had been a candidate when the reply arrived
    */
   private record Answer(EntriesArgs args, EntriesReply reply, int leads, Moment since) {
     int end() {
@@ -50,7 +50,7 @@ final class MatchIndex {
   /** By server and term: its first message as the leader. */
   private final Map<List<Object>, Moment> won = new HashMap<>();
 
-  /** By leader: the answers of others in its present life. */
+  /** By leader: the other servers' replies since its last restart. */
   private final Map<String, List<Answer>> answers = new HashMap<>();
 
   /** By server: its latest request for votes. */
@@ -116,12 +116,12 @@ final class MatchIndex {
             entries(answer.end()));
   }
 
-  /** The other servers that have confirmed an entry to a leader in its term. */
+  /** The other servers that have acknowledged an entry to a leader in its term. */
   List<String> having(Moment now, int term, int index) {
     return confirming(now, term, index).stream().map(Moment::other).sorted().toList();
   }
 
-  /** The first such answer of each, in the order of their arrival. */
+  /** Each other server's first acknowledgement of an entry, in order of arrival. */
   List<Moment> confirming(Moment now, int term, int index) {
     Map<String, Moment> first = new LinkedHashMap<>();
     where(answers.getOrDefault(now.node(), List.of()), its -> its.confirms(term, index))
@@ -130,7 +130,8 @@ final class MatchIndex {
   }
 
   /**
-   * The answers that make a majority for an entry, if the leader misreads them all in one way.
+   * Finds replies that would make a majority for an entry if the leader misread them all in the
+   * same way.
    *
    * @param sent when the leader first sent that entry, or now if it never has
    */
@@ -157,7 +158,7 @@ final class MatchIndex {
         .or(() -> enough(fresh, missing).map(its -> tooMuch(its, index)));
   }
 
-  /** An answer that came while an earlier term lasted was read rightly, and then kept too long. */
+  /** The leader counted a reply correctly in an earlier term, but kept that match index. */
   private Miscount kept(Answer old, Moment elected, int term) {
     String leader = old.since().node();
     Moment leads =
@@ -190,7 +191,7 @@ final class MatchIndex {
     return all.stream().filter(test).toList();
   }
 
-  /** The latest of some answers, if they come from as many servers as are missing. */
+  /** The latest of these replies, if they come from enough servers to complete a majority. */
   private static Optional<Answer> enough(List<Answer> misread, int missing) {
     long servers = misread.stream().map(its -> its.since().other()).distinct().count();
     return missing > 0 && servers >= missing

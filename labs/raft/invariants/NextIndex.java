@@ -9,9 +9,9 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
 
-/** The rule for a leader's next index. Nobody sees that number, but an exception shows it. */
+/** Detects a leader whose nextIndex falls below 1. Messages don't show it, but exceptions do. */
 final class NextIndex {
-  /** A refusal, and the index of the entry that the follower lacked. */
+  /** A rejection, and the index of the entry that the follower lacked. */
   private record Refusal(int previous, Moment since) {}
 
   private record Follower(String leader, int term, String name) {}
@@ -57,7 +57,7 @@ final class NextIndex {
             .formatted(now.other(), args.prevLogIndex()));
   }
 
-  /** More refusals than entries before the first one: explains by the latest that repeats one. */
+  /** There are more rejections than entries to go back over, so blames the latest repeated one. */
   private static void tooFar(Moment now, List<Refusal> all) {
     for (int i = all.size() - 1; i > 0; i--) {
       int lacked = all.get(i).previous();

@@ -13,17 +13,17 @@ import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 
 /**
- * A server that doesn't stand for election, because messages reset its timer that mustn't. One that
- * draws a new timeout at each new term, as etcd does, is right.
+ * Detects a server that starts no election, because messages wrongly reset its timer. Drawing a new
+ * timeout at each new term, as etcd does, is allowed.
  */
 final class OverdueElection {
   /**
-   * Twice the longest timeout, because a server may sleep for its timeout and then look what it has
-   * heard; and a call, whose end a candidate may wait for first.
+   * Twice the longest timeout, because a server may sleep for its timeout and then check for
+   * messages; plus one call, because a candidate may first wait for that to end.
    */
   private static final Duration LONGEST = Duration.ofMillis(2 * 600 + 500 + 100);
 
-  /** Milliseconds after which one that draws a new timeout at each term has stood as well. */
+  /** Milliseconds after which even a server that redraws its timeout in each term is overdue. */
   private static final int STALLED = 3_000;
 
   private static final String REJECTED = "Meanwhile it rejected requests, most recently %s's %s.";
@@ -31,26 +31,26 @@ final class OverdueElection {
   private static final class Timer {
     private int term;
 
-    /** The latest message that may have reset it, and the latest one since that mustn't. */
+    /** The latest message that may have reset the timer, and a later one that must not have. */
     private @Nullable Moment reset;
 
     private @Nullable Moment since;
 
-    /** The latest message that had to reset it, and what the server did then. */
+    /** The latest event that had to reset the timer, and the server's action at that event. */
     private @Nullable Moment due;
 
     private Deed deed = Deed.FOLLOWED;
     private int stood;
 
-    /** The term that it led, if it hasn't stood since; else 0. */
+    /** The term that it led, unless it has been a candidate since; otherwise 0. */
     private int led;
 
-    /** Its latest request for votes, and its refusals since that, or since the timer was due. */
+    /** Its latest vote request, and how many votes it has denied since that or the last reset. */
     private @Nullable Moment asked;
 
     private int refused;
 
-    /** Only its next election shows that the timer runs at all. */
+    /** A pending violation, reported at the next election, which proves that the timer runs. */
     private @Nullable Runnable breach;
   }
 
@@ -62,7 +62,7 @@ final class OverdueElection {
 
   private final Map<String, Timer> timers = new TreeMap<>();
 
-  /** True once any server has stood twice in a row. */
+  /** True once any server has started two elections in a row. */
   private boolean standsAgain;
 
   private OverdueElection() {}
@@ -126,7 +126,7 @@ final class OverdueElection {
     return timers.computeIfAbsent(now.node(), any -> new Timer());
   }
 
-  /** A server that never talks to the others has no other event to count its silence from. */
+  /** Starts the clock at a client's request, for a server that never contacts the others. */
   private void runs(Moment now) {
     if (of(now).due == null && now.servers() > 1 && !now.isPlayed()) {
       of(now).due = now;
@@ -158,7 +158,7 @@ final class OverdueElection {
     timer.refused = 0;
   }
 
-  /** The news that this term is over may reset a timer. */
+  /** Learning that this term is over may reset a timer. */
   private void learns(Moment now, int term) {
     Timer timer = of(now);
     if (term >= timer.term) {
@@ -195,7 +195,7 @@ final class OverdueElection {
     }
   }
 
-  /** A candidate whose timer may not run at all. */
+  /** Describes a candidate whose timer may not run at all. */
   private Optional<String> lost(Timer timer) {
     if (timer.deed == Deed.STOOD && !standsAgain) {
       return Optional.of("It had been a candidate in term %d.".formatted(timer.stood));
@@ -227,7 +227,7 @@ final class OverdueElection {
     } else {
       // It may have repeated its requests for a while.
       Moment last = asked != null && asked.follows(due) ? asked : due;
-      // Only refusals that follow each other within a timeout can keep a timer from running out.
+      // Only rejections less than a timeout apart can keep a timer from expiring.
       boolean often = timer.refused * 600L > end.millisSince(last);
       String led = timer.led > 0 ? "It had led term %d.".formatted(timer.led) : "";
       String context = often ? "Meanwhile it denied votes." : lost(timer).orElse(led);

@@ -15,16 +15,15 @@ import raft.api.SnapshotArgs;
 import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
-/** The rules of figures 2 and 3 of the Raft paper, as far as messages show them. */
+/** Lists the invariants of figures 2 and 3 of the Raft paper, as far as messages show them. */
 public final class RaftLaws {
   private static final Pattern OF_MACHINE = Pattern.compile("\\d+ ");
 
   private RaftLaws() {}
 
   /**
-   * All laws, in the order in which each message is judged. Causes come before what follows from
-   * them, and the law that keeps the record of the logs before those that read it at the same
-   * message.
+   * All invariants, in the order in which they check each message. Causes come before their
+   * effects, and the invariant that records the logs comes before those that read them.
    */
   public static List<Law> all() {
     ServerLogs<List<Integer>> logs = new ServerLogs<>();
@@ -70,7 +69,7 @@ public final class RaftLaws {
             CommitLaws.ownTerm(logs, entries, matches),
             CommitLaws.committedStays(),
             FreshReads.law(logs));
-    // A snapshot counts as a heartbeat after its last entry, so no other law has to know of it.
+    // A snapshot counts as a heartbeat after its last entry, so other invariants can ignore it.
     laws.forEach(
         law ->
             law.alike(
@@ -97,9 +96,7 @@ public final class RaftLaws {
     return List.of(write.clientId(), write.opId());
   }
 
-  /**
-   * True if a server keeps another lab's machine, whose answers begin with a count, and no text.
-   */
+  /** Whether the server runs another lab's state machine, whose results begin with a count. */
   static boolean isOfMachine(WriteReply reply) {
     return reply.text() != null && OF_MACHINE.matcher(reply.text()).lookingAt();
   }

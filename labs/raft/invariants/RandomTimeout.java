@@ -15,37 +15,38 @@ import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
 /**
- * Servers that wait as long as each other before they stand, or one that always waits as long.
- * Chance can do that too, so this is a warning, unless it is why a run has no leader.
+ * Detects election timeouts that aren't random: two servers always time out together, or one always
+ * waits equally long. That can happen by chance, so it is only a warning, unless it leaves a run
+ * without a leader.
  */
 final class RandomTimeout {
-  /** Two random timers hardly ever meet in so many terms, even if they tick ten times a second. */
+  /** Two random timers hardly ever coincide in this many terms, even with a 100 ms tick. */
   private static final int TERMS = 7;
 
-  /** A timer that looks at the clock ten times a second hardly ever ends alike so often. */
+  /** A random timer hardly ever gives this many equal waits, even with a 100 ms tick. */
   private static final int WAITS = 11;
 
-  /** Times that differ by fewer milliseconds are the same. */
+  /** Times that differ by fewer milliseconds count as equal. */
   private static final int AT_ONCE = 5;
 
-  /** A candidate that waits for its calls to fail needs so many milliseconds in each term. */
+  /** Milliseconds per term that a candidate needs if it waits for its calls to time out. */
   private static final int CALL = 495;
 
-  /** Split votes explain a run without a leader if the last one is at most so many ms ago. */
+  /** Milliseconds within which the last split vote explains a run without a leader. */
   private static final int RECENT = 2_000;
 
-  /** How long a server had heard nothing when it stood. */
+  /** How long a server had waited when it started an election. */
   private record Wait(long millis, int term, Moment until) {}
 
-  /** By term and server: when it stood. */
+  /** By term and server: when it became a candidate. */
   private final Map<Integer, Map<String, Moment>> candidates = new HashMap<>();
 
-  /** By server: when it last stood, voted or heard a leader. */
+  /** By server: when it last started an election, or heard from a leader. */
   private final Map<String, Moment> reset = new HashMap<>();
 
   private final Map<String, List<Wait>> waits = new HashMap<>();
 
-  /** Two servers have stood together in several terms, up to this moment. */
+  /** Two servers have started elections together in several terms, up to this moment. */
   private record Split(Moment now, String other, int term, List<Map<String, Moment>> terms) {}
 
   private @Nullable Split latest;

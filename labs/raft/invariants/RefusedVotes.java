@@ -17,16 +17,16 @@ import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
 /**
- * A voter that refuses good candidates in one term after another: then nobody may ever lead. One
- * term is no proof, because the voter may be about to stand for election itself, or may have voted
- * just before a crash that took the answer with it.
+ * Detects a server that denies its vote to up-to-date candidates in several terms, which may
+ * prevent any election. One term proves nothing, because the server may be about to become a
+ * candidate itself, or may have voted just before a crash that lost the reply.
  */
 final class RefusedVotes {
   private static final int TERMS = 3;
 
   private final ServerLogs<List<Integer>> logs;
 
-  /** A voter's first refusal without a reason in each term since it last followed somebody. */
+  /** By voter and term: its first unjustified rejection, since it last heard from a leader. */
   private final Map<String, Map<Integer, Moment>> refusals = new HashMap<>();
 
   private final Set<List<Object>> voted = new HashSet<>();

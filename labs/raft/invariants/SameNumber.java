@@ -11,8 +11,8 @@ import paxoslab.lab.ServerLogs;
 import raft.api.WriteArgs;
 
 /**
- * A client that asks again with a new number. Some servers may make that safe, so the law breaks
- * only when a text has the word twice.
+ * Detects a client that retries with a new opId. Some servers make that safe, so it is a violation
+ * only when a reply contains the write twice.
  */
 final class SameNumber {
   private record Asked(WriteArgs write, Moment since) {}
@@ -60,7 +60,7 @@ final class SameNumber {
             });
   }
 
-  /** The words of lessons end with a number: a1 is not the beginning of a12. */
+  /** The tests' commands end with a number, so a1 must not match the beginning of a12. */
   private static boolean countsTwice(ServerLogs<List<Integer>> logs, WriteArgs old, String text) {
     return !logs.entriesOf(RaftLaws.operation(old)).isEmpty()
         && Pattern.compile(Pattern.quote(old.word()) + "(?!\\d)").matcher(text).results().count()

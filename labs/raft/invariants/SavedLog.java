@@ -42,7 +42,7 @@ record SavedLog(int covered, List<Entry> log, Moment changed) {
         .label("last change to saved entries");
   }
 
-  /** A further sentence. */
+  /** A sentence on the disk's contents, to append to a report. */
   String sentence() {
     String count = MatchIndex.entries(log.size());
     return covered == 0

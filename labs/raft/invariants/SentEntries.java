@@ -15,7 +15,7 @@ import paxoslab.lab.ServerLogs.Place;
 import raft.api.EntriesArgs;
 import raft.api.Entry;
 
-/** The entries that leaders have sent. Naming an entry as the previous one doesn't send it. */
+/** Tracks the entries that leaders have sent. An entry named only by prevLogIndex doesn't count. */
 final class SentEntries {
   private record Sent(Entry entry, Moment first) {}
 
@@ -56,12 +56,12 @@ final class SentEntries {
     return requireNonNull(all.get(place)).first();
   }
 
-  /** The same as a step. The entry may have been created long before. */
+  /** That request as a step of a report. The entry may have been created long before. */
   Moment step(Place place) {
     return first(place).step("{p} sends %s", inFull(place)).label("sends %s", name(place));
   }
 
-  /** Such as {@code "a1"} if no other entry has that word, or else {@code entry 3}. */
+  /** Such as {@code "a1"} if no other entry has that command, or else {@code entry 3}. */
   String name(Place place) {
     Optional<String> word = word(place);
     boolean shared =

@@ -21,15 +21,15 @@ import raft.api.SnapshotArgs;
 import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 
-/** The rules that compare a snapshot with the committed entries, and with what a server says. */
+/** Invariants that compare a snapshot with the committed entries and with the server's replies. */
 final class SnapshotContents {
   /**
-   * So begins what the lab's machine saves when another service stands on Raft; then comes the
-   * number of words that it has carried out.
+   * The prefix of the saved state when another lab's service runs on Raft. The number of executed
+   * commands follows it.
    */
   private static final String OF_MACHINE = "\n";
 
-  /** The state right after a committed entry: the text's length, and the words that counted. */
+  /** The state after a committed entry: the string's length and the number of executed writes. */
   private record After(Place place, Entry entry, boolean counts, int length, int words) {}
 
   /** A snapshot that a server took from a leader, or found on its disk after a crash. */
@@ -45,13 +45,15 @@ final class SnapshotContents {
   private final StringBuilder text = new StringBuilder();
   private final Set<List<Integer>> done = new HashSet<>();
 
-  /** By server: the snapshots that it has taken since it last made a right one of its own. */
+  /**
+   * By server: the snapshots that it has received or loaded since it last created a correct one.
+   */
   private final Map<String, List<Taken>> taken = new HashMap<>();
 
   /** By server: the term of its latest reply since it started. It rejects earlier leaders. */
   private final Map<String, Integer> terms = new HashMap<>();
 
-  /** True if answers have shown that the servers keep another lab's machine, and no text. */
+  /** True once replies show that the servers run another lab's state machine. */
   private boolean onMachine;
 
   private SnapshotContents(ServerLogs<List<Integer>> logs, SentEntries entries) {
@@ -192,12 +194,12 @@ final class SnapshotContents {
             .formatted(quoted(saved, from), quoted(right, from)));
   }
 
-  /** An index shortly before the first difference between two texts. */
+  /** An index shortly before the first difference between two strings. */
   private static int difference(String one, String other) {
     return Math.max(0, Arrays.mismatch(one.toCharArray(), other.toCharArray()) - 4);
   }
 
-  /** Some letters of a text. */
+  /** A short quoted excerpt of a string. */
   private static String quoted(String text, int from) {
     int to = Math.min(text.length(), from + 14);
     return '"'
@@ -207,7 +209,9 @@ final class SnapshotContents {
         + '"';
   }
 
-  /** A read that followed a client's latest word may have taken its place: it needs no entry. */
+  /**
+   * Checks the duplicate table. A later read may replace a client's write there without an entry.
+   */
   private Optional<String> wrongAnswer(Snapshot snapshot) {
     Map<Integer, After> latest = new TreeMap<>();
     for (After state : states.subList(1, snapshot.lastIncludedIndex() + 1)) {
@@ -239,7 +243,7 @@ final class SnapshotContents {
     return Optional.empty();
   }
 
-  /** A server's text shows at its next answer whether it began with its snapshot. */
+  /** A server's next reply to a client shows whether it restored its state from the snapshot. */
   static Law restored() {
     Map<String, Taken> latest = new HashMap<>();
     Map<Integer, Integer> asked = new HashMap<>(); // by client: its latest operation

@@ -20,8 +20,8 @@ import raft.api.SnapshotArgs;
 import raft.api.VoteArgs;
 
 /**
- * The rules of the paper's section 7 and figure 13 about a log that has lost its beginning. Servers
- * that keep their whole logs can't break them.
+ * Invariants on log compaction, from section 7 and figure 13 of the Raft paper. Servers that keep
+ * their whole logs can't violate them.
  */
 final class SnapshotLaws {
   /** The last entry of a server's snapshot, and the moment since which the server has it. */
@@ -31,7 +31,7 @@ final class SnapshotLaws {
     }
   }
 
-  /** Longer than any disk takes. */
+  /** Longer than any sync takes. */
   private static final long TO_SYNC_MILLIS = 100;
 
   private static final String DELETED =
@@ -96,8 +96,8 @@ final class SnapshotLaws {
   }
 
   /**
-   * Lets a law know each server's snapshot: the latest one on its disk, which may keep older ones
-   * too. The law's own judges of a write come before this.
+   * Makes an invariant track the latest snapshot on each server's disk, which may hold older ones
+   * too. The invariant's own checks of a write run before this update.
    */
   private static Law follows(Law law, Map<String, Kept> kept) {
     return law.writes(
@@ -188,7 +188,7 @@ final class SnapshotLaws {
                 (now, vote) -> {
                   Kept its = kept.get(now.node());
                   Place end = new Place(vote.lastLogIndex(), vote.lastLogTerm());
-                  // A candidate may wait for its disk, and take a later leader's snapshot then.
+                  // A candidate may install a later leader's snapshot while it waits for its disk.
                   if (its != null
                       && its.last().term() < vote.term()
                       && (end.index() < its.last().index() || end.term() < its.last().term())
@@ -266,7 +266,7 @@ final class SnapshotLaws {
   }
 
   private static Law keepsRest(ServerLogs<List<Integer>> logs) {
-    // A server may keep entries in a form of its own; then its disk proves nothing.
+    // A server may store entries in its own format, and then its disk proves nothing.
     Set<String> keepEntries = new HashSet<>();
     Map<String, Moment> made = new HashMap<>();
     Law.OfRequest<Snapshot> judge =

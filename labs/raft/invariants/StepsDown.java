@@ -10,9 +10,9 @@ import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
-/** A candidate or a leader that goes on in a term that somebody else has begun. */
+/** Detects a candidate or leader that keeps its role in a term that another server has begun. */
 final class StepsDown {
-  /** A server's deeds in the latest term in which it stood, and its yeses since then. */
+  /** A server's latest candidacy and leadership, and the terms that it has seen or accepted. */
   private static final class Own {
     private int stood;
     private final Set<String> asked = new HashSet<>();
@@ -71,7 +71,7 @@ final class StepsDown {
         && agreed != null
         && !own.asked.isEmpty()
         && !own.asked.contains(now.other())) {
-      // Its list of servers goes on where the election of the earlier term had stopped.
+      // It continues the earlier election's loop over the servers, but with the new term.
       now.step("{p} asks {other} for its vote in that term")
           .breaks(
               "%s asked %s for its vote in term %d, although it had already accepted %s as candidate or leader in that term. Its previous vote requests were for term %d."

@@ -10,15 +10,15 @@ import raft.api.EntriesArgs;
 import raft.api.Entry;
 import raft.api.WriteArgs;
 
-/** Why a lesson took too long: its leader committed each command, but only a retry got a reply. */
+/** Explains a slow test by a leader that commits each command but replies only to a retry. */
 final class UnansweredCommits {
-  /** Milliseconds: no disk takes as long. */
+  /** Milliseconds; longer than any sync takes. */
   private static final int LONG = 50;
 
-  /** So many commands in a row are a habit. */
+  /** Consecutive unanswered commands that count as a bug. */
   private static final int HABIT = 15;
 
-  /** A retry within so many milliseconds of the run's end shows that the habit has lasted. */
+  /** Milliseconds before the run's end within which a retry shows that the bug persisted. */
   private static final int RECENT = 1_000;
 
   /** A request without a reply. */
@@ -26,7 +26,7 @@ final class UnansweredCommits {
     private final WriteArgs write;
     private final Moment got;
 
-    /** Of its entry; 0 until the server sends that. */
+    /** The index of its entry; 0 until the server sends that entry. */
     private int index;
 
     private int term;
@@ -42,7 +42,7 @@ final class UnansweredCommits {
 
   private record Missed(Open request, Moment announced, Moment retry) {}
 
-  /** By server and operation, the latest request: a client may ask all servers at once. */
+  /** By server and operation: the latest request. A client may ask all servers in parallel. */
   private final Map<Operation, Open> open = new LinkedHashMap<>();
 
   private int inARow;
@@ -50,7 +50,7 @@ final class UnansweredCommits {
 
   private UnansweredCommits() {}
 
-  /** Adds this explanation to a law, after those that it has. */
+  /** Adds this explanation to an invariant, after its existing ones. */
   static Law in(Law law) {
     UnansweredCommits all = new UnansweredCommits();
     return law.receives(WriteArgs.class, all::receives)

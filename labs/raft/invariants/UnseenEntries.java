@@ -18,7 +18,7 @@ import raft.api.EntriesReply;
 import raft.api.Entry;
 import raft.api.VoteArgs;
 
-/** A server that speaks as if it had an entry that it has neither accepted nor sent. */
+/** Detects a server that acts as if it had an entry that it has neither accepted nor sent. */
 final class UnseenEntries {
   private final ServerLogs<List<Integer>> logs;
   private final SentEntries entries;
@@ -55,7 +55,7 @@ final class UnseenEntries {
 
   private void answers(Moment now, EntriesArgs args, EntriesReply reply) {
     if (!reply.ok()) {
-      // A server may store entries, and say no because a later term has begun meanwhile.
+      // A server may store entries, and still reject because a later term began meanwhile.
       Moment later = stood.get(List.of(now.node(), reply.term()));
       if (reply.term() == args.term() || (later != null && now.follows(later))) {
         logs.refused(now, RaftLaws.piece(args));
@@ -95,7 +95,7 @@ final class UnseenEntries {
     return appendedAgain(now).isPresent() ? now.bug("appended-again") : now;
   }
 
-  /** A sentence about such an entry, or empty. */
+  /** A sentence about a duplicated entry on the disk; empty if there is none. */
   private String copies(Moment now) {
     return appendedAgain(now)
         .map(
@@ -127,8 +127,7 @@ final class UnseenEntries {
         .from("Raft, figure 2, RequestVote")
         .asks("Where does {p} take lastLogIndex and lastLogTerm from, and what is in its log?")
         .shows("lastLogIndex", "lastLogTerm")
-        // A leader may have entries that it has sent nobody; one vote is as much as that needs
-        // here.
+        // A leader may have entries that it never sent. Here one vote counts as having led.
         .receivesAnswer(
             VoteArgs.class,
             (now, vote, reply) -> {
@@ -156,7 +155,7 @@ final class UnseenEntries {
             });
   }
 
-  /** A log that is too long may have grown when the server last took entries, so that is shown. */
+  /** Also shows the server's last acknowledgement, because its log may have grown too long then. */
   private void claimsUnseen(Moment now, Place end) {
     String sentence =
         "%s's RequestVote says that its log ends with %s, although %s.%s"

@@ -12,7 +12,7 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.VoteArgs;
 
-/** A candidate that asks the other servers for their votes one by one, or too few of them. */
+/** Detects a candidate that requests votes one at a time, or from too few servers. */
 final class VoteRequests {
   /** A call to a dead server takes half a second. */
   private static final Duration ONE_BY_ONE = Duration.ofMillis(400);
@@ -70,7 +70,7 @@ final class VoteRequests {
     }
   }
 
-  /** Requests at different times show that no crash, nor the run's end, cut its round short. */
+  /** Requests at different times show that no crash or end of the run cut the election short. */
   private static void tooFew(Sent its) {
     Moment last = its.last;
     long millis = last.millisSince(its.first);

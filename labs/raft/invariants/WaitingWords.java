@@ -11,12 +11,12 @@ import raft.api.EntriesArgs;
 import raft.api.Entry;
 import raft.api.WriteArgs;
 
-/** Why a lesson took too long: its leader kept each new word until the next heartbeat. */
+/** Detects a leader that delays new entries until its next heartbeat, to explain a slow test. */
 final class WaitingWords {
-  /** Milliseconds: no disk takes as long. */
+  /** Milliseconds; longer than any sync takes. */
   private static final int LONG = 50;
 
-  /** So many words in a row are a habit. */
+  /** Consecutive delayed entries that count as a bug. */
   private static final int HABIT = 15;
 
   private record Wait(String word, Moment got, Moment sent) {
@@ -30,7 +30,7 @@ final class WaitingWords {
   /** By server and operation: when its request arrived, until the server sends its entry. */
   private final Map<Operation, Moment> unsent = new HashMap<>();
 
-  /** The same keys, for the entries that were sent. A retry of those makes no new entry wait. */
+  /** The same keys for entries already sent, so that a retry doesn't count as a delayed entry. */
   private final Set<Operation> sent = new HashSet<>();
 
   private int inARow;
@@ -38,7 +38,7 @@ final class WaitingWords {
 
   private WaitingWords() {}
 
-  /** Adds this explanation to a law, after those that it has. */
+  /** Adds this explanation to an invariant, after its existing ones. */
   static Law in(Law law) {
     WaitingWords all = new WaitingWords();
     return law.receives(

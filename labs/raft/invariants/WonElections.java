@@ -13,7 +13,7 @@ import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
-/** Why nobody leads, or nobody for long, although a candidate had the votes. */
+/** Detects a candidate that has enough votes but never leads, or stops leading too soon. */
 final class WonElections {
   /** A winner may wait for its disk before it sends anything. */
   private static final Duration TO_BEGIN = Duration.ofMillis(200);
@@ -31,7 +31,7 @@ final class WonElections {
     private boolean leads;
     private @Nullable Moment rejectedItself;
 
-    /** It has gone on leading after its first heartbeat to itself. */
+    /** Whether it continued to lead after its first heartbeat to itself. */
     private boolean wentOn;
 
     private boolean over;
@@ -43,12 +43,12 @@ final class WonElections {
 
   private final Map<String, Election> elections = new TreeMap<>();
 
-  /** By server: the latest term that others have told it of. */
+  /** By server: the latest term that it has received. */
   private final Map<String, Integer> known = new TreeMap<>();
 
   private WonElections() {}
 
-  /** Votes are counted by address, so a server must not stand under another name. */
+  /** Votes are counted by address, so a server must use its own address as its id. */
   static Law ownAddress() {
     return Law.of("own-address", "A server sends its own address as candidateId and leaderId.")
         .from("Raft handout §1")

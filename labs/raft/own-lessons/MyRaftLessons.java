@@ -10,7 +10,7 @@ import raft.api.Writer;
 
 /** Your own Raft tests: change these, and run them with {@code ./lab test --only XT}. */
 class MyRaftLessons {
-  /** This one needs elections alone. */
+  /** This test needs only leader election. */
   @Lesson(id = "XT1", title = "The leader is cut off from its followers")
   void leaderIsCutOff(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     EntriesArgs first = heartbeatAfter(0, raft);
@@ -20,14 +20,14 @@ class MyRaftLessons {
     raft.expect(!next.leaderId().equals(first.leaderId()), "a server leads without a majority");
   }
 
-  /** This one needs the log, and your client. */
+  /** This test also needs log replication and your client. */
   @Lesson(id = "XT2", title = "A committed entry survives a leader crash")
   void entrySurvivesLeader(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     raft.client(0).ask(c -> c.write("hello"));
     raft.await();
     raft.kill(raft.node(heartbeatAfter(0, raft).leaderId()));
     raft.client(0).ask(c -> c.write("")); // only reads
-    raft.await(); // every message is checked, and that the result is "hello"
+    raft.await(); // the simulator checks every message, and that the result is "hello"
   }
 
   /** A test can't inspect your servers, but their messages show who leads, and in which term. */

@@ -17,8 +17,8 @@ import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
 /**
- * The staff's server, with the names of figure 2 of the Raft paper. Each handler decides at once,
- * and then waits for the disk: what it says must be true after a crash, too.
+ * The reference server, with the names from figure 2 of the Raft paper. Each handler builds its
+ * reply first and then waits for the disk, because the reply must still hold after a crash.
  */
 public class RaftServer implements Raft {
   private enum Role {
@@ -27,7 +27,7 @@ public class RaftServer implements Raft {
     LEADER
   }
 
-  /** The state that must survive a crash, in one record: a crash keeps a write whole or not. */
+  /** The persistent state. It is one record, because a single write is atomic in a crash. */
   private record Kept(int currentTerm, String votedFor, List<Entry> log) {}
 
   private static final Duration HEARTBEAT = Duration.ofMillis(100);
@@ -69,7 +69,7 @@ public class RaftServer implements Raft {
     writes++;
   }
 
-  /** Waits until all that was kept before this call survives a crash. */
+  /** Waits until all writes before this call are durable. */
   private void awaitDisk() {
     if (syncedWrites < writes) {
       int before = writes;
@@ -78,7 +78,7 @@ public class RaftServer implements Raft {
     }
   }
 
-  /** Indexes begin at 1; before the first entry there is one of term 0. */
+  /** Indexes begin at 1; index 0 has term 0. */
   private int termAt(int index) {
     return index == 0 ? 0 : log.get(index - 1).term();
   }
@@ -91,7 +91,7 @@ public class RaftServer implements Raft {
     return servers.size() / 2 + 1;
   }
 
-  /** Any message may bring a later term, which ends whatever this server was in its own. */
+  /** Steps down to follower if a message carries a later term. */
   private void observe(int term) {
     if (term > currentTerm) {
       currentTerm = term;
@@ -205,7 +205,7 @@ public class RaftServer implements Raft {
             });
   }
 
-  /** A server holds the leader's log up to this index, on its disk. */
+  /** Records that a server has persisted the log up to this index, and commits if possible. */
   private void stored(String server, int index) {
     matchIndex.merge(server, index, Math::max);
     nextIndex.put(server, matchIndex.get(server) + 1);
@@ -242,7 +242,7 @@ public class RaftServer implements Raft {
     return reply;
   }
 
-  // The text.
+  // The state machine.
 
   private void commit(int index) {
     while (commitIndex < index) {

@@ -1,2 +1,2 @@
-/** Your part of the lab on Raft. */
+/** Your part of the Raft lab. */
 package raft.stub;

@@ -19,7 +19,7 @@ import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.Writer;
 
-/** Servers crash and come back with their disks. */
+/** Tests persistence: servers crash and restart from their disks. */
 @Topic(value = "The disk", title = "Persistence", stage = 4)
 class DiskLessons {
   @Lesson(id = "T21", points = 4, title = "All servers crash, and the log survives")
@@ -63,7 +63,7 @@ class DiskLessons {
     raft.run(seconds(3));
   }
 
-  /** A server that lacks an entry stands for election in later terms, and only a voter hears it. */
+  /** A server that lacks an entry starts elections in later terms, and reaches only one voter. */
   private static void refusesAndCrashes(Service<Writer> raft) {
     int leader = leader(raft);
     int voter = (leader + 1) % 3;

@@ -18,7 +18,7 @@ import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.Writer;
 
-/** No client writes here: requestVote, heartbeats and a timer are enough. */
+/** Tests leader election. No client writes, so requestVote, heartbeats and a timer are enough. */
 @Topic(value = "Elections", title = "Leader election", stage = 1)
 class ElectionLessons {
   @Lesson(id = "T01", points = 3, title = "Three servers elect a leader")
@@ -33,7 +33,7 @@ class ElectionLessons {
     int term = term(raft);
     long before = raft.remoteCalls();
     raft.run(seconds(10));
-    // The handout's rate takes 200 heartbeats.
+    // At the handout's rate, the leader sends 200 heartbeats.
     raft.warnAboveRemoteCalls(before, 500);
     String deposed =
         "a server led term %d, although the leader of term %d was alive and connected"

@@ -24,7 +24,7 @@ import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 import raft.api.Writer;
 
-/** Clients write, and the leader brings its entries to the others. */
+/** Tests log replication from the leader to its followers. */
 @Topic(value = "The log", title = "Log replication", stage = 2)
 class LogLessons {
   @Lesson(id = "T09", points = 4, title = "One client writes")
@@ -61,7 +61,7 @@ class LogLessons {
     cutOff(raft, "", (first + 1) % 3);
     write(raft, 1, 4);
     raft.await();
-    // Its answers are slow, so that the leader has sent more before it hears the first one.
+    // Replies are slow, so the leader has sent more before it gets the first one.
     raft.rule(repliesTo(EntriesArgs.class).late(millis(350)));
     raft.heal();
     raft.run(seconds(2));
@@ -109,20 +109,20 @@ class LogLessons {
     List.of(2, 3, 4).forEach(other -> raft.rule(requests(EntriesArgs.class).to(other).lost()));
     firstLeader(raft);
     if (raft.random().nextLong() % 2 == 0) {
-      // The answers of s1 are under way until s0 leads again.
+      // The replies of s1 stay in flight until s0 leads again.
       raft.clog(1, 0);
     }
     write(raft, 1, 1);
     raft.run(millis(20));
     raft.clearRules();
-    // s2 has nothing of it, and leads: s0 and s1 follow.
+    // s2, which has none of these entries, becomes the leader. s0 and s1 follow it.
     raft.rule(requests(VoteArgs.class).to(0).lost());
     for (int time = 0; time < 8; time++) {
       others.get(1).act(raft.random());
       raft.run(millis(5));
     }
     raft.clearRules();
-    // Now s0 leads again, and only s4 says that it has stored anything.
+    // Now s0 leads again, and only the acknowledgements of s4 arrive.
     List.of(1, 2, 3).forEach(other -> raft.rule(repliesTo(EntriesArgs.class).from(other).lost()));
     leaderAfter(term(raft), raft);
     raft.unclog(1, 0);
@@ -153,12 +153,12 @@ class LogLessons {
     newLeaderIsAsked(raft);
   }
 
-  /** The next leader has a word, and nobody has told it that this word is committed. */
+  /** Reads at a new leader that has an entry, but doesn't know yet that it is committed. */
   private static void newLeaderIsAsked(Service<Writer> raft) {
     write(raft, 2, 2);
     raft.await();
     raft.kill(leader(raft));
-    // Its first entry takes a while, and the reads come before that is committed.
+    // Its first entry is delayed, so the reads arrive before that entry is committed.
     raft.rule(
         (message, choices) ->
             !message.reply()

@@ -20,7 +20,7 @@ import raft.api.VoteArgs;
 import raft.api.WriteArgs;
 import raft.api.Writer;
 
-/** Logs differ, and somebody has to lead: section 5.4 of the paper. */
+/** Tests elections among servers whose logs differ (section 5.4 of the Raft paper). */
 @Topic(value = "Elections with logs", title = "Leader completeness", stage = 3)
 class SafetyLessons {
   @Lesson(id = "T17", points = 4, title = "A candidate lacks a committed entry")
@@ -43,7 +43,7 @@ class SafetyLessons {
     int old = firstLeader(raft);
     int term = term(raft);
     cutOff(raft, "c0", old, (old + 1) % 5);
-    // c0 repeats its request, and the old leader's log may grow; nothing of it gets committed.
+    // c0 retries, so the old leader's log may grow, but none of it gets committed.
     writeToLog(raft, 0, "old");
     raft.run(seconds(2));
     int next = leaderAfter(term, raft);
@@ -59,7 +59,7 @@ class SafetyLessons {
     raft.storm(0, HonestRaft::new).play();
   }
 
-  /** The paper's figure 8, with an entry each of two leaders that nobody could follow. */
+  /** The paper's figure 8: two leaders each create an entry that reaches no majority. */
   @Lesson(id = "T20", points = 5, title = "Figure 8: a replicated entry can be overwritten")
   void figure8(@Servers(value = 5, clients = 2) Service<Writer> raft) {
     int first = firstLeader(raft);
@@ -68,7 +68,7 @@ class SafetyLessons {
     writeToLog(raft, 0, "old");
     int second = leaderAfter(term, raft);
     term = term(raft);
-    // Nobody but the second leader gets its entry, and there is no other leader until it has one.
+    // Only the second leader gets its entry, and no other leader is elected until it has it.
     Rule silence = requests(WriteArgs.class).from(raft.node("c0")).lost();
     raft.rule(silence);
     raft.rule(requests(VoteArgs.class).lost());
@@ -76,7 +76,7 @@ class SafetyLessons {
     writeToLog(raft, 1, "new");
     raft.clearRules();
     raft.rule(silence);
-    // The third leader has the old entry, and brings it to the others.
+    // The third leader has the old entry, and replicates it.
     int third = leaderAfter(term, raft);
     raft.run(millis(300));
     raft.kill(third);

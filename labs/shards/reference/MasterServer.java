@@ -20,7 +20,7 @@ import shards.api.MoveArgs;
 import shards.api.QueryArgs;
 import shards.api.QueryReply;
 
-/** The staff's master. A configuration never changes, so any server may tell those it knows. */
+/** The reference master. Configurations never change, so any server may return those it has. */
 public class MasterServer implements MasterService {
   private record Finished(int clientId, int opId, ChangeReply reply) {}
 
@@ -127,7 +127,7 @@ public class MasterServer implements MasterService {
     return new Config(now.number(), members, owners);
   }
 
-  /** Shards without an owner go to the smallest group; then the largest one gives, one by one. */
+  /** Gives unowned shards to the smallest group, then moves shards from largest to smallest. */
   private static void balance(List<Integer> members, List<Integer> owners) {
     Comparator<Integer> bySize =
         Comparator.comparing(group -> Collections.frequency(owners, group));

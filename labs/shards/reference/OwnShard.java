@@ -16,7 +16,7 @@ import shards.api.Shard.Finished;
 import shards.api.Shard.Open;
 import shards.api.SwapArgs;
 
-/** A shard's keys, the latest operation of each client, and the swaps that hold a key. */
+/** A shard's state: its keys, each client's latest operation, and the swaps that lock a key. */
 final class OwnShard {
   private final int number;
   private final Map<String, String> values = new TreeMap<>();
@@ -30,19 +30,19 @@ final class OwnShard {
     given.open().forEach(swap -> open.put(swap.key(), swap));
   }
 
-  /** All of it, for its next owner or for the disk. */
+  /** The shard's whole state, for its next owner or for a snapshot. */
   Shard toShard() {
     List<Entry> entries = new ArrayList<>();
     values.forEach((key, value) -> entries.add(new Entry(key, value)));
     return new Shard(number, entries, List.copyOf(finished.values()), List.copyOf(open.values()));
   }
 
-  /** The swaps that hold a key until the other one has changed. */
+  /** The unfinished swaps. Each locks one key until its other key has changed. */
   Collection<Open> open() {
     return open.values();
   }
 
-  /** True if a swap holds the operation's key. */
+  /** Whether a swap has locked the operation's key. */
   boolean isHeld(Operation operation) {
     return open.containsKey(operation.key());
   }

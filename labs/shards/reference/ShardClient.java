@@ -20,7 +20,7 @@ import shards.api.ShardedStore;
 import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
-/** The staff's client. It relies on a configuration until that leads nowhere. */
+/** The reference client. It caches a configuration, and refreshes it when a request fails. */
 public class ShardClient implements ShardedStore {
   private static final Duration PAUSE = Duration.ofMillis(50);
 

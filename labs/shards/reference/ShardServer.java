@@ -26,8 +26,8 @@ import shards.api.StoreReply;
 import shards.api.SwapArgs;
 
 /**
- * The staff's server. The group's log holds operations, configurations and hand-overs, so all of
- * its servers agree on which operations came before a shard went away.
+ * The reference server. The group's log holds operations, configurations and hand-overs, so all of
+ * its servers agree on which operations came before a shard moved away.
  */
 public class ShardServer implements ShardService {
   private static final Duration BETWEEN_LOOKS = Duration.ofMillis(300);
@@ -40,7 +40,7 @@ public class ShardServer implements ShardService {
   private final Replicated<Object, Boolean> log;
   private Config config = Config.FIRST;
 
-  /** By number: those that this group owns, and those that it has still to hand over. */
+  /** By number: the shards that this group owns, or has yet to hand over. */
   private final Map<Integer, OwnShard> shards = new TreeMap<>();
 
   public ShardServer(List<String> servers, int me, Group replicas, Env env) {
@@ -56,7 +56,7 @@ public class ShardServer implements ShardService {
     env.spawn(() -> lookAfterShards(me % Config.REPLICAS));
   }
 
-  /** All that the entries of the log have made of this server. */
+  /** The replicated state of this server: its configuration and its shards. */
   private final class Contents implements StateMachine<Object, Boolean, State> {
     @Override
     public Boolean apply(Object entry) {
@@ -77,7 +77,7 @@ public class ShardServer implements ShardService {
     }
   }
 
-  // ---- what others ask for ----
+  // ---- request handlers ----
 
   @Override
   public StoreReply get(GetArgs args) {
@@ -124,9 +124,9 @@ public class ShardServer implements ShardService {
     return new GiveReply(args.config() <= config.number());
   }
 
-  // ---- what the group does by itself ----
+  // ---- background work ----
 
-  /** The servers of a group take turns, or all would propose the same at the same time. */
+  /** The group's servers poll at staggered times, so that they don't all propose the same. */
   private void lookAfterShards(int place) {
     env.sleep(BETWEEN_LOOKS.multipliedBy(place).dividedBy(Config.REPLICAS));
     for (int turn = place; true; turn++) {
@@ -140,7 +140,7 @@ public class ShardServer implements ShardService {
     }
   }
 
-  /** Asks for the next configuration, as all shards of this one are where they belong. */
+  /** Fetches the next configuration. Called only when all migrations of this one are done. */
   private void followMaster(int turn) {
     int next = config.number() + 1;
     env.call(serverOf(Config.MASTER, turn), new QueryArgs(next))
@@ -149,7 +149,7 @@ public class ShardServer implements ShardService {
         .ifPresent(reply -> log.submit(reply.config()));
   }
 
-  /** Hands over what other groups own now, all that one group gets at once. */
+  /** Hands over the shards that other groups now own, in one request per group. */
   private void handOver(int turn) {
     for (int next : config.groups()) {
       List<Shard> leaving = leaving(next);
@@ -164,8 +164,8 @@ public class ShardServer implements ShardService {
   }
 
   /**
-   * A swap holds its first key until the second one has changed: at that moment it has happened.
-   * The first key then gets what the second one had.
+   * A swap locks its first key until the second key has changed, which is when the swap takes
+   * effect. The first key then gets the second one's old value.
    */
   private void finishSwaps(int turn) {
     for (Open swap : openSwaps()) {
@@ -223,7 +223,7 @@ public class ShardServer implements ShardService {
     return true;
   }
 
-  /** The shard of a key, if this group may answer for it. */
+  /** The shard of a key, if this group may serve it. */
   private Optional<OwnShard> served(String key) {
     int shard = Config.shardOf(key);
     return owns(shard) ? Optional.ofNullable(shards.get(shard)) : Optional.empty();

@@ -1,2 +1,2 @@
-/** The staff's solution of the sharded store. */
+/** The reference solution of the sharded store. */
 package shards.reference;

@@ -20,9 +20,9 @@ import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
 /**
- * The staff's server with snapshots, in the names of figures 2 and 13 of the Raft paper. Each
- * handler decides at once, and then waits for the disk: what it says must be true after a crash,
- * too.
+ * The reference server with snapshots, with the names from figures 2 and 13 of the Raft paper. Each
+ * handler builds its reply first and then waits for the disk, because that reply must still hold if
+ * the server crashes right after sending it.
  */
 public class RaftServer implements Raft {
   private enum Role {
@@ -31,7 +31,7 @@ public class RaftServer implements Raft {
     LEADER
   }
 
-  /** The state that must survive a crash, in one record: a crash keeps a write whole or not. */
+  /** The persistent state. It is one record, because a single write is atomic in a crash. */
   private record Kept(int currentTerm, String votedFor, Snapshot snapshot, List<Entry> log) {}
 
   private static final Duration HEARTBEAT = Duration.ofMillis(100);
@@ -60,7 +60,7 @@ public class RaftServer implements Raft {
     this(servers, me, new Text(), env);
   }
 
-  /** A server for another lab's service. */
+  /** Creates a server that replicates another lab's state machine. */
   public RaftServer(
       List<String> servers, int me, StateMachine<String, String, String> machine, Env env) {
     this.servers = servers;
@@ -82,7 +82,7 @@ public class RaftServer implements Raft {
     writes++;
   }
 
-  /** Waits until all that was kept before this call survives a crash. */
+  /** Waits until all writes before this call are durable. */
   private void awaitDisk() {
     if (syncedWrites < writes) {
       int before = writes;
@@ -95,7 +95,7 @@ public class RaftServer implements Raft {
     return servers.size() / 2 + 1;
   }
 
-  /** Any message may bring a later term, which ends whatever this server was in its own. */
+  /** Steps down to follower if a message carries a later term. */
   private void observe(int term) {
     if (term > currentTerm) {
       currentTerm = term;
@@ -227,7 +227,7 @@ public class RaftServer implements Raft {
             });
   }
 
-  /** A server holds the leader's log up to this index, on its disk. */
+  /** Records that a server has persisted the log up to this index, and commits if possible. */
   private void stored(String server, int index) {
     matchIndex.merge(server, index, Math::max);
     nextIndex.put(server, matchIndex.get(server) + 1);
@@ -287,7 +287,7 @@ public class RaftServer implements Raft {
     wakeWaiters();
   }
 
-  // The text.
+  // The state machine.
 
   private void commit(int index) {
     while (commitIndex < index) {

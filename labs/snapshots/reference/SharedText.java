@@ -8,7 +8,7 @@ import raft.api.Answered;
 import raft.api.Entry;
 import raft.api.Snapshot;
 
-/** What the entries lead to: a machine, and each client's latest operation with its answer. */
+/** The replicated state: a state machine, and each client's latest operation and result. */
 final class SharedText {
   private final StateMachine<String, String, String> machine;
   private final Map<Integer, Answered> latest = new TreeMap<>();
@@ -17,7 +17,7 @@ final class SharedText {
     this.machine = machine;
   }
 
-  /** Applies a committed entry. An operation may be in the log twice, but counts once. */
+  /** Applies a committed entry. An operation may be in the log twice, but executes once. */
   void apply(Entry entry) {
     if (!hasDone(entry.clientId(), entry.opId())) {
       String answer = machine.apply(entry.word());
@@ -39,7 +39,7 @@ final class SharedText {
     return latest.containsKey(client) && latest.get(client).opId() >= operation;
   }
 
-  /** The answer to the client's latest operation. */
+  /** The result of the client's latest operation. */
   String answer(int client) {
     return latest.get(client).text();
   }

@@ -5,7 +5,7 @@ import java.util.List;
 import raft.api.Entry;
 import raft.api.Snapshot;
 
-/** A log whose beginning is a snapshot. The entries after it keep their indexes. */
+/** A log whose prefix is replaced by a snapshot. The later entries keep their indexes. */
 final class ShortLog {
   private Snapshot snapshot;
   private List<Entry> entries;
@@ -24,7 +24,7 @@ final class ShortLog {
     return entries;
   }
 
-  /** How many entries the snapshot stands for. */
+  /** The number of entries that the snapshot covers. */
   private int dropped() {
     return snapshot.lastIncludedIndex();
   }
@@ -42,7 +42,7 @@ final class ShortLog {
     return index == dropped() ? snapshot.lastIncludedTerm() : get(index).term();
   }
 
-  /** An entry that was dropped is committed, so each leader since then has the same one. */
+  /** A discarded entry always matches: it is committed, so every later leader has it. */
   boolean has(int index, int term) {
     return index < dropped() || (index <= lastIndex() && termAt(index) == term);
   }
@@ -59,7 +59,7 @@ final class ShortLog {
     entries.subList(index - dropped() - 1, entries.size()).clear();
   }
 
-  /** Replaces the beginning by a later snapshot. The rest stays if it continues that snapshot. */
+  /** Installs a later snapshot, and keeps the entries after it if the log matches its end. */
   void beginWith(Snapshot later) {
     boolean continues = has(later.lastIncludedIndex(), later.lastIncludedTerm());
     entries = new ArrayList<>(continues ? after(later.lastIncludedIndex()) : List.of());

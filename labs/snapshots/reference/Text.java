@@ -2,7 +2,7 @@ package snapshots.reference;
 
 import paxoslab.api.StateMachine;
 
-/** The machine of the Raft lab itself: a text that grows. */
+/** The Raft lab's own state machine: an append-only string. */
 final class Text implements StateMachine<String, String, String> {
   private String text = "";
 

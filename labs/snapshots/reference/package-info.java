@@ -1,2 +1,2 @@
-/** The staff's Raft with snapshots; the client is that of the Raft lab. */
+/** The reference Raft with snapshots. The client is that of the Raft lab. */
 package snapshots.reference;

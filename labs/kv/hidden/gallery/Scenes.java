@@ -10,7 +10,7 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 
-/** Short runs for a lecture on a replicated store. The staff's client asks s0 first, then s1. */
+/** Short runs for a lecture on a replicated store. The reference client tries s0 first, then s1. */
 class Scenes {
   @Lesson(id = "counted-twice", title = "A reply is lost")
   void countedTwice(@Servers(value = 1, clients = 1) Service<Store> store) {

@@ -21,7 +21,7 @@ class Scenes {
   @Lesson(id = "one-word", title = "An entry is replicated and committed")
   void word(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     leaderAfter(0, raft);
-    // After a few heartbeats, the picture begins with the write and not with the election.
+    // After a few heartbeats, the diagram begins with the write and not with the election.
     raft.run(millis(300));
     raft.client(0).ask(c -> c.write("a"));
     raft.await();

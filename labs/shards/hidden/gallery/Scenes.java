@@ -9,15 +9,15 @@ import paxoslab.junit.Service;
 import shards.api.AppendArgs;
 import shards.api.ShardedStore;
 
-/** Short runs for a lecture on shards. Each goes on until a client reads a wrong value. */
+/** Short runs for a lecture on shards. Each continues until a client reads a wrong value. */
 class Scenes {
   @Lesson(
       id = "append-twice",
       title = "A reply is lost, and then the shard moves",
       noted = "table-goes-along")
   void appendTwice(@Servers(value = 3, clients = 2) Service<ShardedStore> store) {
-    // So that all of g2 have the shard when c0 asks again. The script names a timer that ends
-    // meanwhile, or the shortened run would lack this wait.
+    // Gives all of g2 time to get the shard before c0 retries. The script names a timer that fires
+    // meanwhile, because otherwise the shortened run would omit this wait.
     store.run(millis(200));
     store.rule(repliesTo(AppendArgs.class).from(store.node("g1a")).lost());
     store.client(0).tell(c -> c.append("a", "1"));

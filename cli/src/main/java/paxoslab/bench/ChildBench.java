@@ -20,11 +20,11 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 
-/** The cost of grading a submission, with its peers in jailed child JVMs. */
+/** Measures the cost of grading a submission whose peers run in sandboxed child JVMs. */
 public final class ChildBench {
   private static final int STARTS = 5;
 
-  /** As many as a course's rubric has by default. */
+  /** The number of peers that a course's rubric replays alone by default. */
   private static final int PLAYED_ALONE = 6;
 
   private static final RunOptions ONE_SEED = new RunOptions(1, null, false);
@@ -34,14 +34,14 @@ public final class ChildBench {
   private final List<LessonMethod> lessons;
   private final Jail jail = Jail.best();
 
-  /** Will play lessons with a solution, at most so many. */
+  /** Prepares to run at most {@code most} tests with a solution. */
   public ChildBench(CarrierPool pool, Solution solution, int most) {
     this.pool = pool;
     this.solution = solution;
     this.lessons = GradedSuite.lessons().stream().limit(most).toList();
   }
 
-  /** Plays the same lessons here and there, and starts some children more. */
+  /** Runs the same tests in this JVM and in a child, and measures child starts and solo replays. */
   public List<Figure> measure() {
     Stopwatch here = new Stopwatch();
     play(new LocalHosts(solution));
@@ -91,7 +91,7 @@ public final class ChildBench {
     lessons.forEach(lesson -> runner.run(lesson, RunOptions.defaults()));
   }
 
-  /** From nothing to peers that can be asked, classes loaded. */
+  /** Measures the time from starting a child until its peers' classes are loaded. */
   private Figure start() {
     double[] millis = new double[STARTS];
     double cpu = 0;

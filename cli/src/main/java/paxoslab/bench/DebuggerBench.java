@@ -23,7 +23,10 @@ import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Trace;
 
-/** The cost of a node's variables in runs of the reference, and of showing one step. */
+/**
+ * Measures the cost of recording a node's variables in runs of the reference, and of showing one
+ * step.
+ */
 public record DebuggerBench(CarrierPool pool, Path root) {
   public List<Figure> measure() throws DebugException {
     List<Figure> figures = new ArrayList<>();
@@ -70,7 +73,7 @@ public record DebuggerBench(CarrierPool pool, Path root) {
     return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
-  /** The thread's CPU time for all that a pane asks about one step. */
+  /** The thread's CPU time for everything that the visualizer requests about the slowest step. */
   private static double slowestStepMillis(Recording recording) {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long slowest = 0;

@@ -13,7 +13,7 @@ import paxoslab.history.KeyValueStore.Op;
 import paxoslab.history.Linearizability;
 import paxoslab.history.Operation;
 
-/** The speed at which histories are judged. */
+/** Measures the speed of the linearizability checker. */
 public final class HistoryBench {
   private static final int OPERATIONS = 100_000;
   private static final int KEYS = 100;
@@ -49,7 +49,7 @@ public final class HistoryBench {
   private record Timed(
       int client, Op op, String key, String value, long invoked, long completed, double moment) {}
 
-  /** Half of all operations read, a quarter puts, a quarter appends; each text is written once. */
+  /** Half of the operations are gets, a quarter puts, a quarter appends; all values are unique. */
   private static History history() {
     Random random = new Random(1);
     List<Timed> asked = new ArrayList<>();

@@ -13,7 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The CPU time and memory of all processes that grade one submission, by Linux's {@code /proc}. */
+/**
+ * Measures the CPU time and memory of all processes that grade one submission, using Linux's {@code
+ * /proc}.
+ */
 public final class JobBench {
   private static final int LOOK_EVERY_MILLIS = 50;
   private static final double MEGABYTE = 1 << 20;
@@ -64,7 +67,7 @@ public final class JobBench {
     long bytes = 0;
     for (ProcessHandle one :
         Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()) {
-      // Of a process that is gone the latest reading stays.
+      // A process that has ended keeps its last reading.
       one.info().totalCpuDuration().ifPresent(time -> cpu.put(one.pid(), time));
       if (one.pid() != process.pid()) {
         bytes += resident(Path.of("/proc", String.valueOf(one.pid()))).orElse(0);

@@ -28,8 +28,9 @@ import paxoslab.net.Launcher;
 import paxoslab.solution.Solution;
 
 /**
- * Three servers of a store as real processes: the cost of starting them, and of an operation over
- * HTTP. If the machine has etcd, three nodes of it take turns with them, for orientation.
+ * Measures three store servers as real processes: the cost of starting them, and of an operation
+ * over HTTP. If etcd is installed, a three-node etcd cluster is measured in alternation, for
+ * comparison.
  *
  * @param folder an empty one for the servers' files
  * @param operations the number that each client does in a round

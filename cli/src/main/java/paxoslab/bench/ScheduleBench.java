@@ -13,7 +13,7 @@ import paxoslab.host.CarrierPool;
 import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 
-/** The search for schedules that break a rule. */
+/** Measures the search for schedules that violate a rule. */
 public record ScheduleBench(CarrierPool pool, Solution solution) {
   private static final int SCHEDULES = 20_000;
   private static final int SEARCHES = 200;
@@ -21,7 +21,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
   private static final int SHRUNK = 10;
   private static final Set<String> AGREEMENT = Set.of(Rules.AGREEMENT.id(), Rules.STABLE.id());
 
-  /** The speed at which schedules are found and played. */
+  /** The speed at which schedules are found and run. */
   public List<Figure> speed() {
     List<Figure> figures = new ArrayList<>(peers());
     figures.add(
@@ -53,7 +53,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
         watch.figure(small, perSecond, "a CPU second", "10,000 a second"));
   }
 
-  /** Of three peers and two proposers. */
+  /** Measures random schedules of three peers and two proposers. */
   private Figure random(String what, int ballots, String target) {
     Search search = new Search(new Schedules(solution, pool, new Scope(3, 2, ballots)));
     Stopwatch watch = new Stopwatch();
@@ -62,8 +62,8 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
   }
 
   /**
-   * A solution with one fault; {@code agreementOnly} if no rule counts but that all report one
-   * value.
+   * A solution with one seeded bug; {@code agreementOnly} if the only rule checked is that all
+   * peers report one value.
    */
   public record Known(String name, Solution solution, boolean agreementOnly) {
     String words() {
@@ -71,7 +71,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     }
   }
 
-  /** How many random schedules it takes to find a known fault, and how short its run becomes. */
+  /** How many random schedules it takes to find a seeded bug, and how short its run becomes. */
   public List<Figure> search(List<Known> faults) {
     List<Figure> figures = new ArrayList<>();
     faults.forEach(fault -> search(fault, figures));

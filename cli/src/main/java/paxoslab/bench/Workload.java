@@ -3,13 +3,13 @@ package paxoslab.bench;
 import java.util.List;
 
 /**
- * Measurements of another module; {@code lab bench} finds them by {@link java.util.ServiceLoader},
- * and makes them after its own.
+ * A benchmark from another module. {@code lab bench} finds it with {@link java.util.ServiceLoader},
+ * and runs it after its own.
  */
 public interface Workload {
   /** The name of the measurement, as it completes the sentence "measuring ...". */
   String name();
 
-  /** Measures; if {@code quick}, without what takes longest. */
+  /** Runs the benchmark; if {@code quick}, without its slowest parts. */
   List<Figure> measure(boolean quick);
 }

@@ -27,8 +27,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The help of commands for students whose course names its labs: other words, from a file beside
- * this class. A command or an option without words there isn't shown.
+ * Adapts the commands' help to the labs of a student's course, using replacement texts from a
+ * resource file. An option whose replacement is empty is hidden.
  *
  * @param taught the course's labs; empty for everybody else
  */
@@ -39,7 +39,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
 
   private static final String HEAD = "== ";
 
-  /** The labs in which no server comes back. */
+  /** The labs in which no server restarts. */
   private static final List<String> WITHOUT_DISK = List.of("A", "B", "counter", "backup");
 
   /** An example that is about one lab. */
@@ -52,7 +52,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
       boolean staff = Files.exists(root.resolve("reference-solution"));
       return new CourseHelp(root, staff ? List.of() : TaughtLabs.named(root));
     } catch (IOException | CourseException e) {
-      // The command itself will say what is wrong with the course's file.
+      // The command itself will report the error in the course's file.
       return new CourseHelp(root, List.of());
     }
   }
@@ -144,7 +144,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
     }
   }
 
-  /** By command, or by command and option. */
+  /** The replacement help texts, by command, or by command and option. */
   private Map<String, String> words() {
     String all;
     try (InputStream in = CourseHelp.class.getResourceAsStream(WORDS)) {
@@ -166,7 +166,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
     return words;
   }
 
-  /** Examples with lessons that the course has, and no line on a lab or a page that it lacks. */
+  /** Makes a footer's examples use the course's tests, and drops lines on absent labs or pages. */
   String fitted(String footer) {
     if (taught.isEmpty()) {
       return footer;

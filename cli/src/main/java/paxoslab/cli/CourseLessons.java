@@ -176,7 +176,7 @@ final class CourseLessons {
     }
   }
 
-  /** Without a source of its own, Surefire would name and sort it as "lessons()[100]". */
+  /** Without its own source, Surefire would name and sort the test as "lessons()[100]". */
   private static DynamicTest test(String name, @Nullable Throwable failure) {
     return DynamicTest.dynamicTest(
         name,

@@ -45,7 +45,7 @@ public final class MavenExitReporter {
     }
   }
 
-  /** Loads what it needs when it is made: at Maven's end the lab's classes can't be loaded. */
+  /** Loads what it needs in its constructor, because our classes can't be loaded as Maven exits. */
   private static final class Printer extends Thread {
     private final Path ownTests;
     private final Path grade;

@@ -12,7 +12,7 @@ import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 
-/** Where a student's Maven build differs from what the grader would do. */
+/** Warns about differences between a student's Maven build and what the grader would do. */
 final class MavenWarnings {
   private MavenWarnings() {}
 

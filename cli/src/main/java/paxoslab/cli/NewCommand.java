@@ -30,7 +30,7 @@ final class NewCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    // The package for staff may be read-only, and serve many.
+    // The staff package may be read-only, and shared by many users.
     Path place = isPackaged() ? surroundings().directory() : root();
     List<Path> files = NewLab.write(name, root(), place);
     out().println("wrote " + Labs.FOLDER + "/" + name + ":");

@@ -23,8 +23,9 @@ import paxoslab.junit.Lesson;
 import paxoslab.report.LineWrap;
 
 /**
- * Reports what the grade leaves out: the student's own tests, and errors that kept a test from
- * running. A course's pom turns off Surefire's list, so a failure would otherwise be invisible.
+ * Reports the JUnit results that the grade omits: the student's own tests, and errors that kept a
+ * test from running. A course's pom turns off Surefire's list, so a failure would otherwise be
+ * invisible.
  */
 public final class OwnTestsReport implements TestExecutionListener {
   private static final int MOST_NAMED = 10;

@@ -8,9 +8,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The parts of the help that only staff see. A command marks them {@code [[like this]]}, in the
- * description of an option or in a line of its footer. For students, an option or a line with
- * nothing else disappears.
+ * Shows or hides the parts of the help that are only for staff. A command marks them {@code [[like
+ * this]]}, in the description of an option or in a line of its footer. For students, an option or a
+ * line with no other text disappears.
  *
  * @param shown true in a tree that has the reference solution
  */

@@ -19,7 +19,7 @@ import paxoslab.solution.LabKit;
 import paxoslab.solution.StaffPeers;
 
 /**
- * An autograder for Gradescope: the built lab and its libraries, with the two scripts that
+ * Packs an autograder for Gradescope: the grader and its libraries, with the two scripts that
  * Gradescope runs. It holds no source of a solution.
  *
  * @see <a href="https://gradescope-autograders.readthedocs.io/en/latest/specs/">Gradescope's
@@ -33,7 +33,8 @@ public record Autograder(SortedMap<String, byte[]> files) {
   private static final List<String> SOLUTIONS = List.of("reference/", "faults/", "gallery/");
 
   /**
-   * Packs the running lab, with options for {@code lab grade} and the course's own lessons, if any.
+   * Packs the running program, with options for {@code lab grade} and any of the course's own
+   * tests.
    */
   public static Autograder of(
       List<Path> classPath,
@@ -47,7 +48,7 @@ public record Autograder(SortedMap<String, byte[]> files) {
     made.files.put(RUN, ProjectFiles.resource("gradescope/" + RUN));
     LabClassPath lab = LabClassPath.of(classPath);
     lab.libraries().forEach((name, jar) -> made.files.put(LIBRARIES + name, jar));
-    // Nobody looks at a window there.
+    // The autograder doesn't need the visualizer.
     for (JarKind part : List.of(JarKind.API, JarKind.HARNESS)) {
       List<Path> home =
           Objects.requireNonNull(lab.parts().get(part), "this code is in one of them");
@@ -71,10 +72,10 @@ public record Autograder(SortedMap<String, byte[]> files) {
     return made;
   }
 
-  /** The same with labs, which the container compiles as this lab does; without their solutions. */
+  /** Adds the sources of these labs, without their solutions, for the container to compile. */
   public Autograder with(List<InstalledLab> labs) throws IOException {
     Autograder all = new Autograder(new TreeMap<>(files));
-    // A lab needs the one that it continues, and the one on which it stands.
+    // A lab needs the one that it continues, and the one that it builds on.
     List<Path> folders =
         labs.stream()
             .flatMap(lab -> Stream.concat(Stream.of(lab), Stream.ofNullable(lab.below())))

@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
-/** A bundle as students get it: the zip, or the folder that it unpacks to; contents by path. */
+/** Reads a students' bundle, from the zip or its unpacked folder, into contents by path. */
 record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) {
   static BundleContents read(Path from) throws IOException {
     if (Files.isDirectory(from)) {
@@ -45,7 +45,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
       Path file = top.resolve(path);
       files.put(path, Files.isRegularFile(file) ? Files.readAllBytes(file) : new byte[0]);
       if (!lab.isUntouched(path, files.get(path))) {
-        // Somebody works there, and must not hand work on by an update.
+        // Somebody works in that folder, and an update must not pass their work on.
         throw new IOException(
             "%s differs from the bundle: %s was edited; name the zip instead"
                 .formatted(from, path));
@@ -54,7 +54,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
     return new BundleContents(from, lab, files);
   }
 
-  /** The latest bundle beside a tree, a zip or a folder that nobody has worked in. */
+  /** The latest bundle next to a tree: a zip, or a folder that nobody has worked in. */
   static Optional<BundleContents> beside(Path tree) throws IOException {
     Path folder = tree.toAbsolutePath().normalize();
     Path parent = folder.getParent();
@@ -70,7 +70,7 @@ record BundleContents(Path from, LabFiles lab, SortedMap<String, byte[]> files) 
           try {
             found.add(read(path));
           } catch (IOException isNone) {
-            // Other downloads and other people's folders may lie there too.
+            // The parent may also hold other downloads, and other people's folders.
             continue;
           }
         }

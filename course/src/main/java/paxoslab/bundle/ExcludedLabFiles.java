@@ -13,10 +13,11 @@ import java.util.regex.Pattern;
  * Files and sections of pages that students don't get, because they belong to labs that their
  * course doesn't teach.
  *
- * @param begins how their paths begin; after a {@code #} stands how a section's heading begins
+ * @param begins the prefixes of their paths; a {@code #} is followed by the prefix of a section's
+ *     heading
  */
 public record ExcludedLabFiles(List<String> begins) {
-  /** A course that teaches all that there is. */
+  /** Excludes nothing, for a course that teaches every lab. */
   public static final ExcludedLabFiles NOTHING = new ExcludedLabFiles(List.of());
 
   private static final Pattern HEADING = Pattern.compile("(#{2,6}) (.*)");
@@ -39,8 +40,7 @@ public record ExcludedLabFiles(List<String> begins) {
   }
 
   /**
-   * A page without these sections, and without the items of lists and the rows of tables that link
-   * to what isn't there.
+   * Removes the excluded sections from a page, and the list items and table rows with dead links.
    */
   public String fitted(String page, String text) {
     if (begins.isEmpty()) {
@@ -69,9 +69,7 @@ public record ExcludedLabFiles(List<String> begins) {
     return String.join("\n", withoutLinks(page, kept, sections));
   }
 
-  /**
-   * Leaves out items and rows, each of them whole, that lead to a file or section that isn't there.
-   */
+  /** Removes each list item and table row that links to a missing file or section. */
   private List<String> withoutLinks(String page, List<String> lines, Set<String> sections) {
     List<String> kept = new ArrayList<>();
     int next;
@@ -108,7 +106,7 @@ public record ExcludedLabFiles(List<String> begins) {
     return file.toString().replace('\\', '/');
   }
 
-  /** The name by which links call a section. */
+  /** The anchor that links use for a section's heading. */
   private static String anchor(String heading) {
     return heading
         .toLowerCase(Locale.ROOT)

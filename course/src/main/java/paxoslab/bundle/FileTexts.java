@@ -10,12 +10,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.intake.DecodedText;
 
-/** The text in a file, however it was saved. */
+/** Decodes files as text, whatever their encoding and line endings. */
 public final class FileTexts {
   /** Control characters that text has no use for; a PDF may lack them and still be unreadable. */
   private static final Pattern BINARY = Pattern.compile("[\\x01-\\x07\\x0e-\\x19]|\\A%PDF-");
 
-  /** What web pages, notebooks, terminal logs and numbered listings put between the words. */
+  /**
+   * The markup that web pages, notebooks, terminal logs and numbered listings put between words.
+   */
   private static final Pattern MARKUP =
       Pattern.compile(
           "(?m)</?[a-z][^<>\\n]*>|&#?\\w+;|\\\\(?:[nrt]|u\\p{XDigit}{4})|\\e\\[[\\d;]*m|^ *\\d+\\b");
@@ -36,7 +38,7 @@ public final class FileTexts {
     return of(Files.readAllBytes(file));
   }
 
-  /** All readings of a file that could show copied source code; each keeps the lines. */
+  /** All decodings of a file that could reveal copied source code; each keeps the line numbers. */
   static List<String> readings(byte[] content) {
     // A shell may append one encoding to another, and then the file's first bytes mislead.
     String bytewise = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
@@ -70,7 +72,7 @@ public final class FileTexts {
     return copied == 0 ? text : plain.append(text.substring(copied)).toString();
   }
 
-  /** False for a picture, a document or an archive, whose words a search can't see. */
+  /** False for an image, a document or an archive, whose text can't be searched. */
   static boolean isText(byte[] content) {
     return !BINARY.matcher(of(content)).find();
   }

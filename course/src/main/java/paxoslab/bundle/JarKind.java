@@ -12,9 +12,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** A part of the lab that has a jar of its own, wherever it was compiled to. */
+/** The project's jars in a bundle, each with the modules that it packs. */
 enum JarKind {
-  /** The API for solutions; the lab hands this jar, and no other, to javac. */
+  /** The API for solutions, and the only jar that javac gets to compile them. */
   API("lab-api", Map.of("lab-skeleton", "paxoslab/api/Paxos.class")),
   HARNESS(
       "lab-harness",
@@ -25,14 +25,14 @@ enum JarKind {
           "cli", "paxoslab/cli/Main.class")),
   WINDOW("lab-window", Map.of("visualizer", "paxoslab/visualizer/view/LabPane.class"));
 
-  /** Left out: students have these files as sources, and the lab compiles them itself. */
+  /** Omitted, because students have these files as sources, and the grader compiles them. */
   private static final String STUDENT = "paxoslab/student/";
 
   private static final String METADATA = "META-INF/M";
 
   final String jar;
 
-  /** The modules that go into the jar, each with a file that tells its compiled form. */
+  /** The modules in the jar, each with a class file that identifies it on the class path. */
   private final Map<String, String> modules;
 
   JarKind(String jar, Map<String, String> modules) {
@@ -97,7 +97,7 @@ enum JarKind {
   private static SortedMap<String, byte[]> read(Path top) throws IOException {
     SortedMap<String, byte[]> files = new TreeMap<>();
     for (String path : ProjectFiles.found(top)) {
-      // Maven's manifest and poms say nothing that the lab reads.
+      // Maven's manifest and poms aren't needed at run time.
       if (!path.startsWith(STUDENT) && !path.startsWith(METADATA)) {
         files.put(path, Files.readAllBytes(top.resolve(path)));
       }

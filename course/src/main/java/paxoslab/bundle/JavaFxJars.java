@@ -17,9 +17,9 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * JavaFX for every system that it has a build for. Most of its classes are the same everywhere, so
+ * Repacks JavaFX for every system that it supports. Most of its classes are the same everywhere, so
  * one jar holds those, and one for each system the rest: 12 MB instead of 40. Its licence, GPL 2
- * with the Classpath exception, permits this, and goes with it ({@link ThirdParty}).
+ * with the Classpath exception, permits this, and is included ({@link ThirdParty}).
  *
  * @param folder such as {@code javafx-21.0.12}
  * @param files the jars, by name
@@ -32,7 +32,7 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
   private static final Pattern JAR =
       Pattern.compile("javafx-(?:base|graphics|controls)-([\\d.]+)-([a-z].*)\\.jar");
 
-  /** On the class path JavaFX is no module, and its manifests say nothing. */
+  /** Entries to skip: on the class path, JavaFX needs no module descriptors or manifests. */
   private static final Pattern NEEDLESS = Pattern.compile("META-INF/.*|module-info\\.class|.*/");
 
   /** An entry of a jar, which is copied as it is compressed there. */

@@ -13,13 +13,13 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The class path of this process, by what is in it.
+ * Splits this process's class path into the project's own parts and its libraries.
  *
- * @param parts the directories or jars of each part of the lab
- * @param libraries their jars by name, without JavaFX
+ * @param parts the directories or jars of each part
+ * @param libraries the third-party jars by name, without JavaFX
  */
 record LabClassPath(Map<JarKind, List<Path>> parts, SortedMap<String, byte[]> libraries) {
-  /** JavaFX differs between systems; jars of sources and of unit tests are no libraries. */
+  /** JavaFX differs between systems; jars of sources and of unit tests aren't libraries. */
   private static final Pattern NEITHER = Pattern.compile("javafx.*|.*-(sources|tests)\\.jar");
 
   static LabClassPath of(List<Path> classPath) throws IOException {

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * The files that a student's tree was handed out with. An update needs them to tell the lab's files
- * from the student's.
+ * The checksums of the files that a student's tree was handed out with. An update needs them to
+ * distinguish provided files from the student's work.
  */
 record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
   /** The file that lists them, in the tree's root. */
@@ -34,7 +34,7 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
 
   private static final String MADE = "made ";
 
-  /** A path from a root, which on Windows may be a drive's, or one that leads up. */
+  /** An absolute path, with or without a Windows drive, or a path that contains "..". */
   private static final Pattern OUTSIDE =
       Pattern.compile("^[/\\\\]|^\\w:|(?:^|[/\\\\])\\.\\.(?:$|[/\\\\])");
 
@@ -47,7 +47,7 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
     return new LabFiles(sums, made);
   }
 
-  /** Those of a tree; empty if its bundle did not list them. */
+  /** Reads a tree's list; empty if its bundle had none. */
   static LabFiles in(Path tree) throws IOException {
     Path list = tree.resolve(NAME);
     return Files.exists(list) ? read(list) : new LabFiles(new TreeMap<>(), Optional.empty());
@@ -86,7 +86,7 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Some digits that other files, or other contents of these, don't give. */
+  /** A short checksum of the files' paths and contents. */
   static String checksum(Map<String, byte[]> files) {
     return of(files, Optional.empty()).checksum();
   }
@@ -119,7 +119,7 @@ record LabFiles(SortedMap<String, String> sums, Optional<Instant> made) {
     return STUDENTS.stream().anyMatch(path::startsWith);
   }
 
-  /** Git and editors on Windows change the ends of lines, which is no change of the text. */
+  /** Ignores line endings, which Git and editors on Windows change. */
   private static String sum(byte[] content) {
     String text = new String(content, StandardCharsets.ISO_8859_1).replace("\r", "");
     return ZipFile.sha256(text.getBytes(StandardCharsets.ISO_8859_1));

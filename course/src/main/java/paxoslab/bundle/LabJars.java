@@ -15,10 +15,10 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 
 /**
- * The folder {@code lib} of a packaged lab: everything that runs without a build. The lab's own
- * jars and their libraries are in a folder whose name changes with their contents, so that an
- * update never has to replace a jar that a running lab holds open, which Windows forbids. The file
- * {@code jars.txt} names the folders that the launchers use.
+ * Builds the folder {@code lib} of a packaged distribution, with everything needed to run without a
+ * build. The project's jars and their libraries are in a folder whose name changes with their
+ * contents. So an update never has to replace a jar that a running process holds open, which
+ * Windows forbids. The file {@code jars.txt} names the folders that the launchers use.
  *
  * @param folder the folder of the lab's own jars, below {@code lib}
  * @param files contents by path, from {@code lib/} on
@@ -27,18 +27,18 @@ import java.util.stream.Collectors;
 record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String, byte[]> own) {
   static final String LIB = "lib/";
 
-  /** It names the folder of the lab's jars and that of the window's toolkit. */
+  /** The file that names the folders of the project's jars and of JavaFX. */
   static final String INDEX = LIB + "jars.txt";
 
-  /** The launcher hands this picture to Java, which shows it until the window opens. */
+  /** The splash image that Java shows until the visualizer opens. */
   private static final String SPLASH = "paxoslab/visualizer/view/splash.png";
 
   /**
-   * Packs the running lab.
+   * Packs the running program.
    *
-   * @param classPath its entries; what is neither part of the lab nor a library is left out
+   * @param classPath its entries; those that are neither the project's nor a library are omitted
    * @param root the project's directory, for the sources
-   * @param toolkit the window's toolkit for all systems
+   * @param toolkit JavaFX for all systems
    */
   static LabJars of(List<Path> classPath, Path root, JavaFxJars toolkit) throws IOException {
     String version =
@@ -62,7 +62,7 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
         jars.put("splash.png", classes.get(SPLASH));
       }
       if (part.getKey() == JarKind.HARNESS) {
-        // So this jar alone brings all others to a class path.
+        // The manifest makes this jar pull all others onto the class path.
         classes.put(JarFile.MANIFEST_NAME, manifest(manifest));
       }
       if (part.getKey() != JarKind.WINDOW) {

@@ -11,12 +11,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * What an update leaves behind in a student's folder: the jars of the lab that ran it, which
- * Windows doesn't let go before that lab ends, and what older labs built here with Maven. The next
- * start deletes them.
+ * Deletes, at the next start, the files that an update leaves in a student's folder. These are the
+ * jars that ran the update, which Windows locks until that process ends, and the Maven output of
+ * older versions.
  */
 public final class Leftovers {
-  /** A module of an older lab: it is one as long as it has a pom. */
+  /** The Maven modules of older versions; a folder is still a module while it has a pom. */
   private static final List<String> MODULES =
       List.of("tests", "visualizer", "lab-skeleton", "lessons");
 
@@ -25,7 +25,7 @@ public final class Leftovers {
 
   private Leftovers() {}
 
-  /** Deletes them in a packaged lab that may be written to; what is in use stays for later. */
+  /** Deletes the leftovers in a writable packaged tree; files in use stay until a later start. */
   public static void delete(Path root) throws IOException {
     Path index = root.resolve(LabJars.INDEX);
     if (!Files.exists(index) || !Files.isWritable(index)) {

@@ -10,9 +10,9 @@ import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 
-/** A lab's page of rules for students: all that a report may name. */
+/** Generates a lab's page for students on all rules that a report may name. */
 final class RulesPage {
-  /** Its name, beside the lab's handout; a lab that brings such a page keeps its own. */
+  /** The page's file name, next to the handout; a lab that has such a page keeps its own. */
   static final String NAME = "rules.md";
 
   private static final List<RuleEntry> ANSWERS =
@@ -22,7 +22,7 @@ final class RulesPage {
   private static final List<RuleEntry> OF_PAXOS =
       List.of(HostRules.START_RETURNS, HostRules.STATUS_LOCAL, HostRules.TASK_LEAK);
 
-  /** The sections of the main handout on what each program must obey. */
+  /** The anchors of the main handout's sections on the API requirements. */
   private static final Map<String, String> SECTIONS =
       Map.of(
           "§5", "5-env-and-tasks",

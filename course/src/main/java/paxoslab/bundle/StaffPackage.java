@@ -8,14 +8,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The whole lab for staff and graders, with the solution: it runs from its jars wherever it is
- * unpacked, and writes nothing there.
+ * Packs the whole project for staff and graders, including the reference solution. The package runs
+ * from its jars wherever it is unpacked, and writes nothing there.
  *
  * @param folder the folder that the zip unpacks to
  * @param files contents by path
  */
 public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
-  /** Beside the lab's jars; a path that ends in a slash stands for everything below it. */
+  /** The files to pack besides the jars; a path that ends in a slash includes all below it. */
   private static final List<String> PARTS =
       List.of(
           "CHANGELOG.md",
@@ -32,13 +32,13 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
           "reference-solution/src/faults/",
           "reference-solution/src/main/");
 
-  /** Its first page says that it holds the solution. */
+  /** The package's README, which warns that it contains the solution. */
   private static final String README = "docs/templates/staff-README.md";
 
   /**
-   * Packs the project and the running lab.
+   * Packs the project and the running program.
    *
-   * @param classPath the running lab's
+   * @param classPath the running program's
    * @param toolkit the folder with JavaFX for all systems
    */
   public static StaffPackage of(Path root, List<Path> classPath, Path toolkit) throws IOException {

@@ -22,9 +22,9 @@ import paxoslab.runner.OwnLessons;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * The files that students get of a course's own labs: each lab without the staff's solution and its
- * faults, and their own classes to begin with. The lab's messages are there a second time, beside
- * these classes, where Maven and editors look for them.
+ * Collects the files that students get for labs other than Paxos: each lab without its reference
+ * solution and seeded bugs, and the stubs to begin with. The lab's API is also copied next to the
+ * stubs, where Maven and editors look for it.
  */
 public final class StudentLabs {
   private static final List<String> STAFF = List.of(InstalledLab.REFERENCE, "faults", "hidden");
@@ -49,7 +49,7 @@ public final class StudentLabs {
               lab,
               type ->
                   HonestServer.class.isAssignableFrom(type) || untaught.contains(type.getName()));
-      // The staff's servers and the laws need the whole interfaces.
+      // The scripted servers and the invariants need the complete interfaces.
       SortedMap<String, byte[]> jar =
           compiled(lab, type -> !untaught.isEmpty() && isServers(type, lab));
       jar.putAll(hidden);
@@ -77,7 +77,7 @@ public final class StudentLabs {
     return files;
   }
 
-  /** Of these, what other labs need to stand on this one: its messages and laws. */
+  /** Only the files that other labs need to build on this one: its messages and invariants. */
   public static Map<String, byte[]> rules(InstalledLab lab, Path root) throws IOException {
     Map<String, byte[]> files = files(List.of(lab), root);
     String folder = Labs.FOLDER + "/" + lab.name() + "/";
@@ -123,8 +123,8 @@ public final class StudentLabs {
   }
 
   /**
-   * Classes that students get without their sources: honest servers, which are half a solution, and
-   * what their course doesn't teach.
+   * Classes that students get without sources: correct scripted servers, which would reveal half a
+   * solution, and classes that their course doesn't teach.
    */
   private static SortedMap<String, byte[]> compiled(InstalledLab lab, Predicate<Class<?>> wanted) {
     SortedMap<String, byte[]> files = new TreeMap<>();
@@ -147,7 +147,7 @@ public final class StudentLabs {
         : Files.readAllBytes(file);
   }
 
-  /** The handout leads to the rules. */
+  /** Adds a link to the rules page, unless the handout has one. */
   private static String handout(String text) {
     String link = "](" + RulesPage.NAME + ")";
     return text.contains(link)

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The student's folder as Maven and editors see it: one module, whose dependencies are the jars in
- * {@code lib}. Versions and options are those of the staff's build.
+ * Generates the Maven and editor configuration of the student's folder: one module, whose
+ * dependencies are the jars in {@code lib}. Versions and options are those of the staff's build.
  */
 final class StudentProject {
   static final String POM = "pom.xml";
@@ -25,8 +25,8 @@ final class StudentProject {
   private static final Pattern JAR = Pattern.compile("(.+?)-(\\d[\\w.]*)\\.jar");
 
   /**
-   * The lab's own jars. Maven warns of their scope, but with any other it would keep a copy, and go
-   * on with that when the course has corrected the lab. So {@link #QUIET} hides the warning.
+   * The project's own jars. Maven warns about their system scope, but with any other scope it would
+   * cache a copy, and keep using it after an update. So {@link #QUIET} hides the warning.
    */
   private static final List<String> OWN = List.of("lab-api", "lab-harness");
 
@@ -59,7 +59,7 @@ final class StudentProject {
           -Dorg.slf4j.simpleLogger.log.org.codehaus.mojo.buildhelper=warn
           """);
 
-  /** By which Maven knows how to run tests. All other jars the harness's manifest names. */
+  /** Maven needs this dependency to run tests; the harness's manifest names all other jars. */
   private static final String JUNIT = "junit-jupiter";
 
   private static final String JUNIT_DEPENDENCY =
@@ -71,7 +71,7 @@ final class StudentProject {
           </dependency>
       """;
 
-  /** IntelliJ IDEA leaves jars of this scope out when it starts a program, unless it is told. */
+  /** IntelliJ IDEA omits jars of this scope when it starts a program, unless this option is set. */
   private static final String INTELLIJ =
       "\n    <option name=\"INCLUDE_PROVIDED_SCOPE\" value=\"true\" />";
 
@@ -107,7 +107,7 @@ final class StudentProject {
     return pattern.matcher(text).results().findFirst().map(found -> found.group(1));
   }
 
-  /** What a student gets for a file of the staff's. */
+  /** Converts a file of the staff's tree to the student's version. */
   byte[] fitted(String path, byte[] content) throws IOException {
     String text = new String(content, StandardCharsets.UTF_8);
     String fitted;
@@ -116,7 +116,7 @@ final class StudentProject {
     } else if (TestSources.isOriginal(path)) {
       return TestSources.fitted(content, untaught);
     } else if (QUIET.containsKey(path)) {
-      // Theirs is a single module, which nothing can be built beside.
+      // The student's project is a single module, so a parallel build is useless.
       fitted = text.replace("-T2\n", "").stripTrailing() + "\n" + QUIET.get(path);
     } else if (path.endsWith(".launch")) {
       fitted =

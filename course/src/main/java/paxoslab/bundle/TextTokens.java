@@ -6,9 +6,10 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
 /**
- * The words of a text, with their lines. Punctuation, layout, case and comment marks don't count,
- * so that a copy stays a copy even if it was reformatted or commented out; package and import lines
- * are left out, because they are alike everywhere.
+ * Splits a text into words with their line numbers, for detecting copied source code. Punctuation,
+ * layout, case and comment marks don't count, so that a copy stays a copy even if it was
+ * reformatted or commented out; package and import lines are left out, because they are alike
+ * everywhere.
  *
  * <p>A bundle has millions of words, so they are kept as offsets and hashes, not as strings.
  */

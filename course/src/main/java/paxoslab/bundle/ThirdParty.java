@@ -15,8 +15,8 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 
 /**
- * The notices and licences of the libraries that a packaged lab brings, as their jars hold them.
- * Equal texts stand there once.
+ * Collects the notices and licences of a package's libraries from their jars. Identical texts
+ * appear once.
  */
 final class ThirdParty {
   static final String FILE = "THIRD-PARTY.txt";

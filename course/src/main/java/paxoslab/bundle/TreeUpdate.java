@@ -22,19 +22,19 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * A student's tree and a newer lab in one. The student's own files stay as they are. The old
- * contents of all others are kept in a zip before the first file changes, and each change has a zip
- * of its own, so nothing that somebody wrote is ever lost.
+ * Updates a student's tree to a newer bundle, and leaves the student's own files unchanged. Before
+ * the first file changes, the old contents of the affected files are saved in a zip. Each update
+ * has its own zip, so no work is ever lost.
  */
 public final class TreeUpdate {
-  /** The folder for the lab's new versions of files that stay as they are. */
+  /** The folder for the bundle's new versions of files that stay unchanged. */
   public static final String NEW = ".lab/new/";
 
   private static final String CHANGELOG = "CHANGELOG.md";
   private static final String UPDATE = "update";
   private static final String UNDO = "undo";
 
-  /** In the zip: what the change wrote, to tell later whether somebody has edited it since. */
+  /** The backup's list of checksums of what the update wrote, to detect later edits. */
   private static final String WRITTEN = ".written";
 
   private final Path tree;
@@ -51,13 +51,13 @@ public final class TreeUpdate {
     /** It is new in this tree. */
     ADDED,
     CHANGED,
-    /** The lab no longer has it. */
+    /** The new bundle no longer has it. */
     DELETED,
     /** The student's version of this file was replaced, and is in the backup. */
     EDIT_REPLACED,
-    /** Both the lab and the student changed it: the student's stays. */
+    /** Both the new bundle and the student changed it: the student's version stays. */
     EDIT_KEPT,
-    /** A file of the older lab that the student had edited: it stays where it is. */
+    /** A file of the older bundle that the student had edited: it stays where it is. */
     EDIT_LEFT
   }
 
@@ -66,7 +66,9 @@ public final class TreeUpdate {
     this.from = from;
   }
 
-  /** Brings a newer lab into a student's tree; without a bundle, the latest one beside the tree. */
+  /**
+   * Plans the update of a student's tree; without a bundle, uses the latest one next to the tree.
+   */
   public static TreeUpdate to(Optional<Path> bundle, Path tree) throws IOException {
     LabFiles before = LabFiles.in(tree);
     if (before.sums().isEmpty()) {
@@ -85,7 +87,7 @@ public final class TreeUpdate {
                                 + " course hands out"));
     TreeUpdate update = new TreeUpdate(tree, next.from());
     if (next.lab().sums().equals(before.sums())) {
-      // The same lab again restores the graded tests.
+      // Updating from the same bundle restores the graded tests.
       for (var file : next.files().entrySet()) {
         Optional<byte[]> here = read(tree.resolve(file.getKey()));
         if (file.getKey().startsWith(TestSources.FOLDER)
@@ -123,7 +125,7 @@ public final class TreeUpdate {
     return LabFiles.in(tree).edited(tree);
   }
 
-  /** Brings a student's work from an older tree into this one. */
+  /** Plans copying a student's work from an older tree into this one. */
   public static TreeUpdate from(Path older, Path tree) throws IOException {
     if (!Files.isDirectory(older.resolve(SolutionFinder.SKELETON_SOURCES))) {
       throw new IOException(
@@ -153,7 +155,7 @@ public final class TreeUpdate {
     return update;
   }
 
-  /** Takes the last update back, if there was one, except for what a student has written since. */
+  /** Undoes the last update, if there was one, but keeps what the student has written since. */
   public static Optional<TreeUpdate> undo(Path tree) throws IOException {
     int last = count(tree, UPDATE);
     if (last == 0) {
@@ -167,7 +169,7 @@ public final class TreeUpdate {
         Optional<byte[]> here = read(tree.resolve(path));
         Optional<byte[]> before = read(kept.getPath(path));
         boolean edited = here.isPresent() && !written.isUntouched(path, here.get());
-        // The jars that an update deletes stay while a lab runs from them.
+        // The jars that an update deletes stay while a process runs from them.
         if (edited
             && !LabFiles.isStudents(path)
             && !path.startsWith(LabJars.LIB)
@@ -194,7 +196,7 @@ public final class TreeUpdate {
     return tree.relativize(zip(tree, name, count(tree, name)));
   }
 
-  /** The bundle or the older tree; empty if an update is taken back. */
+  /** The bundle or the older tree; empty if an update is undone. */
   public Optional<Path> from() {
     return Optional.ofNullable(from);
   }
@@ -247,7 +249,7 @@ public final class TreeUpdate {
     }
   }
 
-  /** Without its files a lab's folder must go as well, or it would count as a lab. */
+  /** Deletes empty folders upwards, because an empty lab folder would still count as a lab. */
   private void deleteEmpty(@Nullable Path folder) {
     for (Path one = folder; one != null; one = one.getParent()) {
       // False for a folder with files in it.
@@ -257,19 +259,19 @@ public final class TreeUpdate {
     }
   }
 
-  /** The jars come first and what names them last, so a lab can start at any moment. */
+  /** Writes the jars first and their index last, so the program can start at any moment. */
   private static int rank(String path) {
     return path.equals(LabJars.INDEX) ? 2 : path.startsWith(LabJars.LIB) ? 0 : 1;
   }
 
   /**
-   * Deletes a jar when this lab ends, which may run from it, and then its folder. What another lab
-   * still uses is left to {@link Leftovers}.
+   * Deletes a jar and then its folder when this process ends, because it may be running from it. A
+   * jar that another process still uses is left to {@link Leftovers}.
    */
   private void deleteAtExit(Path jar) {
     Path below = tree.relativize(jar);
     for (int names = 1; names <= below.getNameCount(); names++) {
-      // In the reverse order, and no folder that isn't empty.
+      // The JVM deletes in reverse order, and skips folders that aren't empty.
       tree.resolve(below.subpath(0, names)).toFile().deleteOnExit();
     }
   }
@@ -300,7 +302,7 @@ public final class TreeUpdate {
     files.put(path, Optional.empty());
   }
 
-  /** Takes a file of the new lab, or leaves the student's. */
+  /** Takes a file from the new bundle, or keeps the student's version. */
   private void next(String path, byte[] content, LabFiles before) throws IOException {
     Optional<byte[]> here = read(tree.resolve(path));
     boolean handedOut = before.sums().containsKey(path);

@@ -27,11 +27,13 @@ import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.TraceEvent.Timer;
 
 /**
- * The rules of Paxos for one of a run's groups. Its checks see the events of the group's peers as
- * if these were all peers there are, and everybody else as nodes without a vote.
+ * Checks the invariants of Paxos for one of a run's groups. The checks see the group's peers as the
+ * only peers, and all other nodes as non-voters.
  */
 final class GroupChecks {
-  /** The role of a node outside the group: it is no peer, nor a client whose answers are judged. */
+  /**
+   * The role of a node outside the group: neither a peer, nor a client whose results are checked.
+   */
   private static final String OUTSIDER = "outsider";
 
   private final int size;
@@ -138,6 +140,6 @@ final class GroupChecks {
     } else if (event instanceof Disk e) {
       return new Disk(e.id(), e.t(), peer, e.op(), e.name(), e.value(), e.cause(), e.at());
     }
-    return null; // What a peer logs breaks no rule.
+    return null; // A peer's log output can't violate a rule.
   }
 }

@@ -23,8 +23,8 @@ import paxoslab.rules.HostRules;
  * The child's side of the protocol: reads the parent's frames, and answers.
  *
  * <p>A student's output must not come between frames. If the system lets a process reopen its
- * descriptors, the pipes get numbers of their own and 0, 1 and 2 become /dev/null, so that even
- * code that writes to {@link FileDescriptor#out} writes nowhere. On other systems only {@code
+ * descriptors, the pipes get new descriptors and 0, 1 and 2 become /dev/null, so that even code
+ * that writes to {@link FileDescriptor#out} writes nowhere. On other systems only {@code
  * System.out} and the like are replaced, and forged bytes lack the token that an answer needs.
  */
 final class ChildChannel {
@@ -34,7 +34,7 @@ final class ChildChannel {
   private final FrameWriter writer;
   private boolean closed;
 
-  /** Takes the pipes from standard input and output, for good. */
+  /** Permanently takes over the pipes of standard input and output. */
   ChildChannel(int mostBytes) throws IOException {
     this.mostBytes = mostBytes;
     this.writer = new FrameWriter(mostBytes);
@@ -61,7 +61,7 @@ final class ChildChannel {
   }
 
   FrameReader read() throws IOException {
-    // Each peer gets strings of its own, so that the lab can see which peer still holds a value.
+    // Each peer gets its own strings, so that the simulator can see which still holds a value.
     return FrameReader.read(in, mostBytes, null).fromTheLab();
   }
 
@@ -107,7 +107,7 @@ final class ChildChannel {
         body -> HostCodecs.TASKS.write(body.i32(host.tasksAlive()), host.waiting()));
   }
 
-  /** Sends the last answer: the stuck task may come back, and must not send anything after it. */
+  /** Sends the final answer: the stuck task may resume, and must not send anything after it. */
   synchronized void stuck(long token, Effect.Fault why) throws IOException {
     answer(Frame.STUCK, token, body -> HostCodecs.EFFECTS.write(body, List.of(why)));
     closed = true;

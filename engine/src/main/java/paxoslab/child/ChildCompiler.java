@@ -9,17 +9,17 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.Sources;
 
 /**
- * Compiles in a child JVM, which javac may fill or keep busy without harm to anybody else: a
- * constant that doubles forty times fills its heap, and {@code finally} nested in {@code finally}
- * takes it minutes.
+ * Compiles a solution in a child JVM, so that javac can't exhaust the grader's memory or time: a
+ * constant that doubles forty times fills its heap, and nested {@code finally} blocks take it
+ * minutes.
  *
- * <p>Compiling runs no code of a student's, so the same process can run the peers afterwards, which
- * saves a start. To be closed, which ends a process that nobody took over.
+ * <p>Compiling runs no student code, so the same process can run the peers afterwards, which saves
+ * a start. Closing the compiler ends the process, unless {@link #hosts} has taken it over.
  */
 public final class ChildCompiler implements AutoCloseable {
   private static final String WHO = "the compiler";
 
-  /** Less fills up with two megabytes of honest sources. */
+  /** Two megabytes of legitimate sources would fill a smaller heap. */
   private static final int LEAST_HEAP_MEGABYTES = 512;
 
   private final Jail jail;
@@ -38,7 +38,7 @@ public final class ChildCompiler implements AutoCloseable {
     this.child = child;
   }
 
-  /** A compiler in the narrowest jail in which a child JVM starts on this machine. */
+  /** A compiler in the strictest sandbox in which a child JVM starts on this machine. */
   public static ChildCompiler inBestJail(ChildLimits peers) {
     ChildLimits limits = forCompiler(peers);
     ChildProcess[] up = new ChildProcess[1];
@@ -86,8 +86,8 @@ public final class ChildCompiler implements AutoCloseable {
   }
 
   /**
-   * Hosts for the peers of what was compiled last. They begin in the compiler's process, unless
-   * that has a larger heap than peers may fill.
+   * Creates hosts for the solution compiled last. They reuse the compiler's process, unless its
+   * heap is larger than the peers' limit.
    */
   public ChildHosts hosts(Solution solution) {
     ChildProcess running = child;

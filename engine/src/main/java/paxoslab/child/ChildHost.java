@@ -11,7 +11,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
 import paxoslab.host.WaitingTask;
 
-/** A peer that lives in the child: passes on its stimuli, and checks its answers. */
+/** A proxy for a peer in the child JVM: forwards its stimuli, and validates its effects. */
 final class ChildHost implements Host {
   private final ChildProcess child;
   private final int peer;

@@ -12,14 +12,13 @@ import paxoslab.rules.HostRules;
 import paxoslab.solution.Solution;
 
 /**
- * Peers in a child JVM. One child serves all lessons, because its start costs more than most of
- * them; a lost child is replaced by a new one. Close it to end the child.
+ * Creates hosts whose peers run in a child JVM. One child serves all tests, because starting it
+ * costs more than most tests; a lost child is replaced. Close this factory to end the child.
  *
- * <p>For one thread at a time. A verdict by rule {@link #RULE} reports that the child was lost, and
- * the reason.
+ * <p>Not thread-safe. A violation of {@link #RULE} reports that the child was lost, and why.
  */
 public final class ChildHosts implements HostFactory, AutoCloseable {
-  /** The rule that is broken by whoever ends, blocks or takes over the child. */
+  /** The rule that a solution violates if it ends, blocks or takes over the child. */
   public static final String RULE = HostRules.PEER_PROCESS.id();
 
   private static final String WHO = "the peers' process";
@@ -30,24 +29,24 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
   private final Thread killer = new Thread(this::endChild, "paxoslab-child-killer");
   private volatile @Nullable ChildProcess child;
 
-  /** The form of the solution whose classes the child has. */
+  /** The variant of the solution whose classes the child has loaded. */
   private @Nullable Solution loaded;
 
   private int started;
   private long endedCpuNanos;
 
-  /** Peers of one solution; starts nothing yet. */
+  /** Creates the factory for one solution, without starting a child yet. */
   public ChildHosts(Solution solution, Jail jail, ChildLimits limits) {
     this(solution, jail, limits, null);
   }
 
-  /** With a child that runs already, in this jail and with these limits, and has had no peers. */
+  /** Reuses a running child that has this jail and these limits, and has hosted no peers yet. */
   ChildHosts(Solution solution, Jail jail, ChildLimits limits, @Nullable ChildProcess first) {
     this.solution = solution;
     this.jail = jail;
     this.limits = limits;
     this.child = first;
-    // Whoever stops the lab must not leave a student's loop behind.
+    // Stopping this JVM must not leave a student's endless loop running.
     Runtime.getRuntime().addShutdownHook(killer);
     if (first != null) {
       first.turnsInto(WHO);
@@ -55,7 +54,7 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
     }
   }
 
-  /** False: all peers live in one process, whose memory hostile ones may share. */
+  /** False, because all peers run in one process, where hostile ones may share memory. */
   @Override
   public boolean keepsPeersApart() {
     return false;
@@ -96,7 +95,7 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
     return started;
   }
 
-  /** CPU time of all children that have ended other than by themselves, in seconds. */
+  /** The total CPU time, in seconds, of the children that this factory has ended. */
   public double cpuSeconds() {
     return endedCpuNanos / 1e9;
   }

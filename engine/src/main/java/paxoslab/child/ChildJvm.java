@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.api.Env;
 
-/** The command line of a child JVM, without the jail around it. */
+/** Builds the command line and environment of a child JVM, without the sandbox. */
 final class ChildJvm {
   private ChildJvm() {}
 
@@ -28,11 +28,11 @@ final class ChildJvm {
         "-XX:MaxDirectMemorySize=64m",
         "-XX:MaxMetaspaceSize=256m",
         "-XX:+UseSerialGC",
-        // The JVM gives back javac's memory at once, not over four collections.
+        // The JVM releases javac's memory immediately, not over four collections.
         "-XX:-ShrinkHeapInSteps",
         "-XX:TieredStopAtLevel=1",
         "-XX:-UsePerfData",
-        // Its output is for frames: the reason why it can't start belongs elsewhere.
+        // Standard output carries frames, so startup errors must go to standard error.
         "-XX:+DisplayVMOutputToStderr",
         "-XX:+DisableAttachMechanism",
         "-Xshare:auto",
@@ -44,7 +44,7 @@ final class ChildJvm {
         "-Duser.variant=",
         "-Duser.timezone=UTC",
         "-Dfile.encoding=UTF-8",
-        // As in the lab itself: the path to a value that a peer still holds leads through the JDK.
+        // As in the parent: the path to a value that a peer still holds leads through the JDK.
         "--add-opens",
         "java.base/java.util=ALL-UNNAMED",
         "--add-opens",
@@ -63,8 +63,8 @@ final class ChildJvm {
     // Only one of its threads runs at a time, so the C library need not give each a heap of its
     // own.
     Map<String, String> variables = new HashMap<>(Map.of("MALLOC_ARENA_MAX", "1"));
-    // It decides how Java reads file names: in another one the child would not find its class path
-    // below a folder with an umlaut.
+    // The locale decides how Java reads file names: with another one, the child would not find a
+    // class path that contains an umlaut.
     Stream.of("LC_ALL", "LC_CTYPE", "LANG")
         .map(name -> own.getOrDefault(name, ""))
         .filter(locale -> !locale.isEmpty())

@@ -1,14 +1,15 @@
 package paxoslab.child;
 
 /**
- * Limits on a child's resources. Far more than an honest peer needs: if a peer is slow or big by
- * mistake, the child's own host reports it, with its line, before it reaches one of these.
+ * Limits on a child's resources, far above a correct peer's needs. If a bug makes a peer slow or
+ * large, the child's own host reports it, with its line, before these limits are reached.
  *
  * @param frameBytes the length that one answer may have
  * @param runBytes the bytes that a child may send in one run: the parent keeps them until the run
  *     is over
  * @param cpuSeconds CPU time of the child's process for one stimulus
- * @param idleSeconds real time in a row in which a child that owes an answer uses no CPU time
+ * @param idleSeconds the continuous real time for which a child may use no CPU while an answer is
+ *     pending
  * @param wallSeconds real time for one stimulus
  * @param heapMegabytes the child's heap
  */
@@ -21,7 +22,7 @@ public record ChildLimits(
     int heapMegabytes) {
   public static final ChildLimits DEFAULT = new ChildLimits(64 << 20, 1L << 30, 30, 60, 300, 768);
 
-  /** The same with another heap, in megabytes. */
+  /** A copy with another heap size, in megabytes. */
   public ChildLimits withHeap(int megabytes) {
     return new ChildLimits(frameBytes, runBytes, cpuSeconds, idleSeconds, wallSeconds, megabytes);
   }

@@ -19,7 +19,7 @@ import paxoslab.solution.bytecode.CodePlaces;
  * {@link ChildHosts} and {@link ChildCompiler}, not by people.
  */
 public final class ChildMain {
-  /** Exit statuses, which the parent turns into sentences. */
+  /** Exit statuses, which the parent turns into error messages. */
   static final int OUT_OF_MEMORY = 77;
 
   static final int BROKEN = 78;

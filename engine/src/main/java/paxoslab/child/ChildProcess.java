@@ -18,9 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A child JVM as its parent sees it: sends one request at a time and waits for the answer, for as
- * long as the {@link Deadline} allows. Every failure is a {@link LostChildException} with one
- * sentence; after that the child is dead.
+ * The parent's connection to a child JVM: sends one request at a time, and waits for the answer
+ * until the {@link Deadline}. Every failure kills the child, and throws a {@link
+ * LostChildException} with a one-sentence reason.
  */
 final class ChildProcess implements AutoCloseable {
   private static final long LOOK_EVERY_NANOS = 500_000_000L;
@@ -67,9 +67,9 @@ final class ChildProcess implements AutoCloseable {
   /**
    * Starts a child and waits until it runs.
    *
-   * @param who the program that runs in it, for sentences, such as "the compiler"
+   * @param who the program that runs in it, for error messages, such as "the compiler"
    * @param command the command line; ends in {@link ChildMain} and its arguments
-   * @throws ChildStartException if it doesn't come up
+   * @throws ChildStartException if it doesn't start
    */
   static ChildProcess start(String who, List<String> command, ChildLimits limits) {
     Process process;
@@ -105,7 +105,7 @@ final class ChildProcess implements AutoCloseable {
     watch.start();
   }
 
-  /** Names what runs in it from now on, for sentences. */
+  /** Changes the name of the child's program in error messages. */
   void turnsInto(String other) {
     who = other;
   }
@@ -134,10 +134,11 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /**
-   * Sends a request, and waits.
+   * Sends a request, and waits for the answer.
    *
-   * @param kind of the answer; if the child is STUCK, the answer is as usual, but its last one
-   * @param reading reads the answer, all of it
+   * @param kind the expected kind of answer; a STUCK answer is read the same way, but is the
+   *     child's last
+   * @param reading decodes the whole answer
    */
   <T> T ask(int request, Consumer<FrameWriter> body, int kind, Codec.Reading<T> reading)
       throws LostChildException {
@@ -152,7 +153,7 @@ final class ChildProcess implements AutoCloseable {
     try {
       writer.writeTo(out);
     } catch (IOException e) {
-      // Its reader is gone: the end of the answer tells the reason.
+      // The child has closed the pipe; reading the answer reveals why.
       owed = exchanges;
     }
     FrameReader answer = receive(kind);
@@ -288,7 +289,7 @@ final class ChildProcess implements AutoCloseable {
     }
     closed = true;
     LockSupport.unpark(watch);
-    // Bounded: a process that can't even be killed must not block the lab. Not by onExit, which
+    // Bounded: a process that can't even be killed must not block the grader. Polls, because onExit
     // checks a child's child only every third of a second.
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_DYING_SECONDS);
     for (ProcessHandle killed : kill()) {

@@ -16,8 +16,8 @@ import paxoslab.host.Stage;
 import paxoslab.host.StuckTaskException;
 
 /**
- * One run in the child. The thread that holds the baton reads the next frame on its own stack, so
- * that a stimulus costs no more thread switches than in the parent.
+ * Serves one run in the child JVM. The active thread reads the next frame itself, so that a
+ * stimulus costs no more thread switches than in the parent.
  */
 final class ChildRun implements Conductor {
   private final ChildChannel channel;
@@ -44,7 +44,7 @@ final class ChildRun implements Conductor {
       stage.stop(hosts);
     } catch (StuckTaskException e) {
       channel.stuck(token, e.why());
-      // The baton is lost, and with it this process.
+      // The active thread is stuck, so this process can't continue.
       Runtime.getRuntime().halt(0);
     }
     hosts.forEach(Host::release);

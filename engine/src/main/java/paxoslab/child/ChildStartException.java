@@ -1,6 +1,6 @@
 package paxoslab.child;
 
-/** No child JVM could be started: no fault of the student's. */
+/** Signals that no child JVM could be started, which is never caused by the student's code. */
 public final class ChildStartException extends RuntimeException {
   ChildStartException(String message) {
     super(message);

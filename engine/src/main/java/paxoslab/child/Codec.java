@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.RecordClass;
 
 /**
- * The way in which things of one type are written as bytes, and read again: the same in pipes,
- * files and sockets. {@link HostCodecs} has those of the host.
+ * Encodes and decodes values of one type as bytes, for pipes, files and sockets. {@link HostCodecs}
+ * has the codecs of the host protocol.
  */
 public final class Codec<T> {
   public static final Codec<Integer> INT =
@@ -26,7 +26,7 @@ public final class Codec<T> {
   private final BiConsumer<FrameWriter, T> writing;
   private final Reading<T> reading;
 
-  /** Reads one thing from a frame. */
+  /** Decodes one value from a frame. */
   interface Reading<T> {
     T from(FrameReader in) throws BrokenFrameException;
   }
@@ -45,7 +45,7 @@ public final class Codec<T> {
     return reading.from(in);
   }
 
-  /** Writes something outside of a frame. */
+  /** Encodes a value without a frame header. */
   public byte[] bytes(T what) {
     FrameWriter out = new FrameWriter(Integer.MAX_VALUE - 64).begin(0, 0);
     write(out, what);
@@ -53,9 +53,9 @@ public final class Codec<T> {
   }
 
   /**
-   * Reads what {@link #bytes} returned.
+   * Decodes the result of {@link #bytes}.
    *
-   * @throws BrokenFrameException if the bytes have another form
+   * @throws BrokenFrameException if the bytes are malformed
    */
   public T of(byte[] bytes) throws BrokenFrameException {
     FrameReader in = new FrameReader(bytes);
@@ -64,7 +64,7 @@ public final class Codec<T> {
     return read;
   }
 
-  /** One of a few things, as its number among them. */
+  /** A codec for a fixed set of values, which encodes each as its index. */
   @SafeVarargs
   public static <T> Codec<T> oneOf(T... all) {
     List<T> known = List.of(all);
@@ -74,7 +74,7 @@ public final class Codec<T> {
         in -> in.oneOf(known, known.get(0).getClass().getSimpleName()));
   }
 
-  @SuppressWarnings("NullAway") // It takes no T for one that may be null.
+  @SuppressWarnings("NullAway") // NullAway doesn't accept a nullable T here.
   public static <T> Codec<@Nullable T> optional(Codec<T> form) {
     return new Codec<>(
         form.type,
@@ -88,8 +88,7 @@ public final class Codec<T> {
   }
 
   static <T> Codec<List<T>> list(Codec<T> form) {
-    // Made once: without the optimizing compiler it takes long to make a lambda that refers to
-    // much.
+    // Created once: without the optimizing compiler, capturing lambdas are slow to create.
     BiConsumer<FrameWriter, T> write = form::write;
     Reading<T> read = form::read;
     return new Codec<>(List.class, (out, items) -> out.list(items, write), in -> in.list(read));
@@ -110,9 +109,9 @@ public final class Codec<T> {
   }
 
   /**
-   * A record.
+   * A codec for a record.
    *
-   * @param parts the forms of its components, in order
+   * @param parts the codecs of its components, in order
    */
   @SuppressWarnings("unchecked")
   public static <R> Codec<R> record(Class<R> type, Codec<?>... parts) {
@@ -146,9 +145,9 @@ public final class Codec<T> {
   }
 
   /**
-   * A thing of one of several types, after the number of its type.
+   * A codec for a union of types, which writes the type's index before the value.
    *
-   * @param what names them all, for sentences
+   * @param what the union's name in error messages
    */
   @SafeVarargs
   @SuppressWarnings("unchecked")

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a child that owes an answer has run out of time. Counts CPU time first, because a
- * slow or busy machine must fail nobody; real time counts only if the child uses no CPU time, or if
+ * Decides when a child has taken too long to answer. It counts CPU time first, because a slow or
+ * busy machine must not fail a solution. Real time counts only if the child uses no CPU time, or if
  * far too much of it passes.
  */
 final class Deadline {
@@ -25,7 +25,7 @@ final class Deadline {
   }
 
   /**
-   * Called from time to time while an answer is owed.
+   * Checks the limits; called periodically while an answer is pending.
    *
    * @param owed the number of the exchange
    * @param now real time in nanoseconds

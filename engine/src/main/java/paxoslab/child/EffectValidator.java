@@ -19,11 +19,11 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
 /**
- * The effects that a host can have, which the world takes for granted from one in its own JVM. A
- * child that reports any other effect is no such host.
+ * Rejects effects from a child JVM that no genuine host could produce. The simulator assumes valid
+ * effects, which only a host in its own JVM guarantees.
  */
 final class EffectValidator {
-  /** The rules by which a host ends a lesson. */
+  /** The rules whose violation a host may report. */
   static final Set<String> FAULTS =
       Set.of(
           HostRules.BUSY_LOOP.id(),

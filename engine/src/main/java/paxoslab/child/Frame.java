@@ -1,12 +1,12 @@
 package paxoslab.child;
 
 /**
- * The kinds of frames. A frame is its length (four bytes), its kind (one byte), a token (eight) and
- * a body. An answer carries the token of its request, so that bytes that other code writes into the
- * pipe are no answer.
+ * The frame types of the protocol between parent and child. A frame is its length (four bytes), its
+ * kind (one byte), a token (eight) and a body. An answer carries the token of its request, so that
+ * bytes that other code writes into the pipe aren't mistaken for an answer.
  */
 final class Frame {
-  /** The number of bytes of the length, which doesn't count them. */
+  /** The size of the length field, which the length itself excludes. */
   static final int LENGTH_BYTES = 4;
 
   // From the parent.
@@ -32,14 +32,14 @@ final class Frame {
   static final int RECORD = 7;
 
   // From the child.
-  /** The child runs, and has hidden its pipes. Unasked, once, with token 0. */
+  /** The child has started and hidden its pipes. Sent once, without a request, with token 0. */
   static final int HELLO = 16;
 
   static final int DONE = 17;
   static final int EFFECTS = 18;
   static final int TASKS = 19;
 
-  /** A task neither goes on nor waits: the child can't go on. */
+  /** A task neither progresses nor waits, so the child can't continue. */
   static final int STUCK = 20;
 
   /** The classes, or the reason why there are none. */

@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads one frame, and trusts nothing: every mistake in the bytes is a {@link
- * BrokenFrameException}, and memory is taken only for bytes that have come.
+ * Decodes one untrusted frame. Any malformed byte causes a {@link BrokenFrameException}, and memory
+ * is allocated only for bytes that have arrived.
  */
 final class FrameReader {
-  /** Far more parts of values and messages than an honest peer sends in one turn. */
+  /** Far more parts of values and messages than a correct peer sends in one turn. */
   private static final int MOST_PARTS = 2_000_000;
 
   /** An effect with a message, and in that a value of the deepest nesting that a host allows. */
@@ -34,7 +34,7 @@ final class FrameReader {
     this.token = i64();
   }
 
-  /** Reads the body of a frame that was never sent. */
+  /** Reads a frame body from memory, without a header. */
   FrameReader(byte[] body) {
     this.bytes = ByteBuffer.wrap(body);
     this.texts = null;
@@ -45,9 +45,8 @@ final class FrameReader {
   /**
    * Waits for a frame.
    *
-   * @param mostBytes the length that it may have
-   * @param texts the texts read before, which become the same strings again; null to make new
-   *     strings
+   * @param mostBytes its maximum length
+   * @param texts reuses strings that were read before; null to create new ones
    * @throws EOFException if the stream ends before it does
    */
   static FrameReader read(InputStream in, int mostBytes, @Nullable StringInterner texts)
@@ -67,7 +66,7 @@ final class FrameReader {
     return bytes;
   }
 
-  /** Lifts the limit on parts for a frame from the lab, which may hold a node's whole run. */
+  /** Lifts the limit on parts for a frame from the parent, which may hold a node's whole run. */
   FrameReader fromTheLab() {
     partsLeft = Integer.MAX_VALUE;
     return this;
@@ -140,7 +139,7 @@ final class FrameReader {
         : new String(narrow, StandardCharsets.ISO_8859_1);
   }
 
-  /** One of several things, of which the frame has the number. */
+  /** Reads an index, and returns that element of the list. */
   <T> T oneOf(List<T> all, String what) throws BrokenFrameException {
     int number = u8();
     if (number >= all.size()) {
@@ -149,7 +148,7 @@ final class FrameReader {
     return all.get(number);
   }
 
-  /** Something that may have parts of its own kind. */
+  /** Reads a recursive structure, and limits its depth. */
   <T> T nested(String what, Codec.Reading<T> how) throws BrokenFrameException {
     part();
     if (++nesting > MOST_NESTING) {

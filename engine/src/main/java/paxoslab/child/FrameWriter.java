@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.function.BiConsumer;
 
-/** One frame as it is written. Integers are big-endian. May be used again and again. */
+/** Encodes one frame at a time, in a reusable buffer. Integers are big-endian. */
 final class FrameWriter {
   private static final int FIRST_BYTES = 512;
   private static final int KEPT_BYTES = 1 << 20;

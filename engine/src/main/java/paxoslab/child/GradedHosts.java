@@ -13,16 +13,15 @@ import paxoslab.host.SoloDifference;
 import paxoslab.host.Stage;
 
 /**
- * Peers whose points count. The strings that lessons give them are replaced by tokens that nobody
- * can guess; the world, and so the trace, has the lesson's own strings. Some peers are replayed
- * after their run, each alone in a fresh child: a peer that gets information other than through its
- * stimuli, be it from other peers, a clock or random numbers, behaves differently there.
+ * Wraps a host factory with the defences against cheating that grading needs.
+ *
+ * <p>The strings that tests give to peers are replaced by unguessable tokens; the simulator and the
+ * trace keep the original strings. Some peers are replayed after their run, each alone in a fresh
+ * child. A peer that gets information outside its stimuli (from other peers, a clock or random
+ * numbers) behaves differently there.
  */
 public final class GradedHosts implements HostFactory {
-  /**
-   * The number of bytes of a run that are recorded: all of a run but for the longest lessons, and
-   * the start of those.
-   */
+  /** The most bytes recorded of a run. Only the longest tests exceed it, and keep their start. */
   static final int MOST_BYTES = 16 << 20;
 
   private static final int NOBODY = -1;
@@ -39,9 +38,7 @@ public final class GradedHosts implements HostFactory {
   private record Solo(
       Recording recording, TokenHost host, Stage stage, NodeList cast, List<Long> seeds) {}
 
-  /**
-   * Plays the peers that the plan chooses again {@code elsewhere}, where no other peer has been.
-   */
+  /** Replays the peers that the plan chooses in {@code elsewhere}, where no other peer has run. */
   public GradedHosts(HostFactory peers, Hmac values, SoloPlan plan, HostFactory elsewhere) {
     this.peers = peers;
     this.values = values;

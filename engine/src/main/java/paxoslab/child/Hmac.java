@@ -6,8 +6,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * A keyed hash of a text: the same each time, and meaningless without the secret (HMAC-SHA-256, RFC
- * 2104). For one thread at a time.
+ * Computes a keyed hash of a string, which is unpredictable without the secret (HMAC-SHA-256, RFC
+ * 2104). Not thread-safe.
  */
 public final class Hmac {
   private static final String ALGORITHM = "HmacSHA256";
@@ -23,7 +23,7 @@ public final class Hmac {
     }
   }
 
-  /** The 32 bytes of a text, in which half a surrogate pair counts as a question mark. */
+  /** The 32-byte hash of a string, in which an unpaired surrogate counts as a question mark. */
   public byte[] of(String text) {
     return mac.doFinal(text.getBytes(StandardCharsets.UTF_8));
   }

@@ -44,7 +44,7 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** The forms of all that goes to a host, and comes from it. */
+/** The codecs for everything sent to or received from a host, such as stimuli and effects. */
 public final class HostCodecs {
   /** The limit for "PaxosPeer.java:88" and the like. */
   private static final int LONGEST_LINE = 1_000;
@@ -235,7 +235,7 @@ public final class HostCodecs {
     return record(Value.Struct.class, TEXT, list(record(Value.Field.class, TEXT, part())));
   }
 
-  /** Values have parts that are values. */
+  /** Refers to {@code PART} lazily, because values are recursive. */
   private static Codec<Value> part() {
     return new Codec<>(
         Value.class,
@@ -244,7 +244,7 @@ public final class HostCodecs {
   }
 
   /**
-   * A text that is cut to its limit where it is written, and refused beyond it where it is read.
+   * A codec that truncates a string to the limit when writing, and rejects a longer one on reading.
    */
   private static Codec<String> text(int most) {
     return new Codec<>(

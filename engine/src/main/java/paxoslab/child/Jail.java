@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The protection around a child JVM: {@code bwrap} (namespaces: no network, no other process, only
- * the files that Java needs, read only) and {@code prlimit}, if the machine has them. If {@code
- * bwrap} doesn't work and the lab runs as root, as in containers, {@code setpriv} runs the child as
+ * Sandboxes a child JVM with {@code bwrap} (namespaces: no network, no other process, only the
+ * files that Java needs, read only) and {@code prlimit}, if the machine has them. If {@code bwrap}
+ * doesn't work and the grader runs as root, as in containers, {@code setpriv} runs the child as
  * another user, who can't read root's files. In any case the child gets an empty environment and a
  * bounded heap.
  */
@@ -30,7 +30,7 @@ public final class Jail {
   /** The user and group that own nothing, by custom. */
   static final int NOBODY = 65_534;
 
-  /** Twice the carriers of one run; where namespaces count processes, a bomb ends here. */
+  /** Twice the carrier threads of one run; stops a fork bomb where namespaces count processes. */
   private static final int MOST_THREADS = 20_000;
 
   private static final int MOST_FILES = 512;
@@ -66,7 +66,7 @@ public final class Jail {
   private final @Nullable Path setpriv;
   private final String why;
 
-  /** {@code why} is the reason why there is no {@code bwrap}, in words that can follow a colon. */
+  /** {@code why} explains the absence of {@code bwrap}, as a clause that can follow a colon. */
   Jail(@Nullable Path bwrap, @Nullable Path prlimit, @Nullable Path setpriv, String why) {
     this.bwrap = bwrap;
     this.prlimit = prlimit;
@@ -75,8 +75,8 @@ public final class Jail {
   }
 
   /**
-   * The narrowest jail in which a child JVM starts on this machine. Tries up to five, which takes a
-   * third of a second each.
+   * The strictest sandbox in which a child JVM starts on this machine. Tries up to five, which
+   * takes a third of a second each.
    *
    * @throws ChildStartException if none starts even without a jail
    */
@@ -126,8 +126,8 @@ public final class Jail {
   }
 
   /**
-   * The words for a machine on which AppArmor forbids namespaces to programs without a profile, as
-   * Ubuntu does from 24.04 on; empty elsewhere.
+   * Instructions for a machine on which AppArmor forbids namespaces to programs without a profile,
+   * as Ubuntu does from 24.04 on; empty elsewhere.
    */
   static String remedy(Path restriction) {
     try {
@@ -170,13 +170,14 @@ public final class Jail {
   }
 
   /**
-   * True if the child runs as another user, who can't read files that only the lab's user may read.
+   * True if the child runs as another user, who can't read files that only the grader's user may
+   * read.
    */
   public boolean isOtherUser() {
     return setpriv != null;
   }
 
-  /** One line for the grader; a loud one if the child is not sandboxed, or only partly. */
+  /** One line for the grader; a warning if the child is not sandboxed, or only partly. */
   public String describe() {
     String limits = prlimit == null ? "" : " and prlimit";
     if (isSandboxed()) {

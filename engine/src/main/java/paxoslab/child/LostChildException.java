@@ -1,6 +1,8 @@
 package paxoslab.child;
 
-/** A child no longer answers, or gave a forbidden answer; the message is for a report. */
+/**
+ * Signals that a child no longer answers, or sent an invalid answer; a report shows the message.
+ */
 final class LostChildException extends Exception {
   LostChildException(String reason) {
     super(reason);

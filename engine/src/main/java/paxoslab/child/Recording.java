@@ -14,7 +14,7 @@ import paxoslab.host.Stimulus;
 
 /** The stimuli and effects of one peer in a run, as the bytes that cross the pipe. */
 final class Recording {
-  /** The memory of the lists that hold a turn. */
+  /** The memory overhead of storing one turn. */
   private static final int BYTES_OF_A_TURN = 64;
 
   final int peer;
@@ -25,7 +25,7 @@ final class Recording {
 
   private record Turn(long now, byte[] stimulus, byte[] effects) {}
 
-  /** An empty recording, of so many bytes at most; later turns are not recorded. */
+  /** Creates an empty recording; turns beyond {@code mostBytes} are not recorded. */
   Recording(int peer, int mostBytes) {
     this.peer = peer;
     this.mostBytes = mostBytes;
@@ -92,7 +92,7 @@ final class Recording {
     return at < effects.size() ? words.apply(effects.get(at)) : null;
   }
 
-  /** True if a trace has an event for it; the other stimuli are questions of the lab. */
+  /** True if a trace has an event for it; the other stimuli are the simulator's queries. */
   private static boolean isEvent(Stimulus stimulus) {
     return !(stimulus instanceof Stimulus.Created
         || stimulus instanceof Stimulus.Watch

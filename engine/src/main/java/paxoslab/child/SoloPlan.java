@@ -4,6 +4,6 @@ import java.util.OptionalInt;
 
 /** Chooses the peers that are replayed alone. */
 public interface SoloPlan {
-  /** The peer to replay from this run of a lesson; always the same answer. */
+  /** The peer to replay from this run of a test; the choice is deterministic. */
   OptionalInt peer(String lesson, long seed);
 }

@@ -7,11 +7,11 @@ import java.util.Arrays;
 import java.util.Deque;
 
 /**
- * Long texts that come through the pipe repeatedly, as a value of a megabyte does in each message
- * about it: a text read before becomes the same string again, which equals itself at once.
+ * Reuses long strings that arrive repeatedly through the pipe, such as a one-megabyte value in each
+ * message about it. Identical strings compare in constant time.
  *
- * <p>Holds the latest few, and their strings weakly: the host must not affect whether a peer lets
- * go of a value.
+ * <p>It keeps only the latest few, and references their strings weakly, because the host must not
+ * affect whether a peer releases a value.
  */
 final class StringInterner {
   /** Shorter texts are compared faster than they are found here. */

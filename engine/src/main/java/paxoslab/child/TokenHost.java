@@ -13,7 +13,10 @@ import paxoslab.host.WaitingTask;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** A host that gets tokens in place of a lesson's own strings. Its turns may be recorded. */
+/**
+ * Wraps a host so that its peer sees tokens instead of the test's strings. It can also record the
+ * peer's turns.
+ */
 final class TokenHost implements Host {
   private final Host behind;
   private final Tokens tokens;
@@ -22,7 +25,7 @@ final class TokenHost implements Host {
   private Stimulus told = new Stimulus.Created();
   private boolean stopping;
 
-  /** Records the turns as the host behind sees them, if a recording is given. */
+  /** Records the turns as the wrapped host sees them, if a recording is given. */
   TokenHost(Host behind, Tokens tokens, @Nullable Recording recording) {
     this.behind = behind;
     this.tokens = tokens;
@@ -77,7 +80,7 @@ final class TokenHost implements Host {
     return effect instanceof Effect.LogLine line && line.name() != null;
   }
 
-  /** An effect with the lesson's own strings. */
+  /** Replaces the tokens in an effect by the test's strings. */
   Effect uttered(Effect effect) {
     if (effect instanceof Effect.SendRequest s) {
       return new Effect.SendRequest(s.call(), s.to(), with(tokens::toParent, s.request()), s.at());
@@ -97,7 +100,7 @@ final class TokenHost implements Host {
     return effect;
   }
 
-  // ---- passed on ----
+  // ---- delegated ----
 
   @Override
   public @Nullable Task nextTask() {

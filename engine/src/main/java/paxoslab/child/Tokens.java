@@ -7,13 +7,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * The strings of one run as the peers' process knows them. A string that a lesson passes to {@code
- * start} becomes a token there that nobody can guess, so a peer can use it only if it received it;
- * if a peer makes up a string with a lesson's words, the two stay distinct. The mapping is one to
- * one: each string of one side belongs to one string of the other.
+ * Maps the test's strings to unguessable tokens in the peers' process, one to one, for one run. A
+ * string that a test passes to {@code start} becomes a token, so a peer can use it only if it
+ * received it. If a peer invents a string equal to one of the test's, the two stay distinct.
  */
 final class Tokens {
-  /** The prefix for a peer's string that has a lesson's words, but that the peer never received. */
+  /** The prefix for a string that equals one of the test's, but that the peer never received. */
   static final String GUESSED = "guessed: ";
 
   private static final String LETTERS = "abcdefghijklmnopqrstuvwxyz234567";
@@ -36,7 +35,7 @@ final class Tokens {
     this.hmac = hmac;
   }
 
-  /** The token of a string that a lesson gives to a peer. */
+  /** The token of a string that a test gives to a peer. */
   String given(String text) {
     String known = toChild.get(text);
     if (known != null || text.isEmpty()) {
@@ -49,7 +48,7 @@ final class Tokens {
     return token;
   }
 
-  /** A string of a message in the form that its receiver gets. */
+  /** Translates a string in a message for the receiving peer. */
   String toChild(String text) {
     String known = toChild.get(text);
     if (known != null) {
@@ -60,7 +59,7 @@ final class Tokens {
     return foreign.contains(text) ? text : given(text);
   }
 
-  /** A string from a peer, in the form that the world knows. */
+  /** Translates a string from a peer for the simulator. */
   String toParent(String text) {
     String known = toParent.get(text);
     if (known != null || text.isEmpty()) {
@@ -73,7 +72,7 @@ final class Tokens {
     return text;
   }
 
-  /** A sentence of a peer, with the lesson's words in place of their tokens. */
+  /** Replaces the tokens in a peer's output or error message by the test's strings. */
   String readable(String sentence) {
     return TOKEN
         .matcher(sentence)
@@ -84,8 +83,8 @@ final class Tokens {
   }
 
   /**
-   * As long as the text, if that is long; and with the text in it, if that has letters that may
-   * cause trouble in a peer.
+   * Creates a token at least as long as the string. It includes the string if that has unusual
+   * characters, which may expose a bug in a peer.
    */
   private String token(String text) {
     byte[] mac = hmac.of(text);

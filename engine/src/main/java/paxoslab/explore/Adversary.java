@@ -5,8 +5,8 @@ import paxoslab.sim.Choices;
 import paxoslab.sim.World;
 
 /**
- * The network as an opponent: it looks for trouble with the strategy of a seed, with latencies,
- * partitions and clogged links.
+ * Injects network faults (latencies, partitions and clogged links) to provoke violations, with a
+ * strategy that the seed selects.
  *
  * <pre>{@code
  * Adversary adversary = Adversary.inTime(world);
@@ -41,7 +41,7 @@ public final class Adversary {
     return strategy.channel(world.choices());
   }
 
-  /** From now on starts no more faults. */
+  /** Stops injecting new faults. */
   void rest() {
     rests = true;
   }

@@ -1,8 +1,8 @@
 package paxoslab.explore;
 
 /**
- * The events that may still be played to make a run shorter. It counts events and not seconds, so
- * that the same run always shrinks to the same one.
+ * The number of events that shrinking may still simulate. It counts events rather than seconds, so
+ * that the same run always shrinks to the same result.
  */
 public final class Budget {
   private long left;

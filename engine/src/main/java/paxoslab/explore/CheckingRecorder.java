@@ -18,7 +18,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** Keeps the events of a run, feeds the checks, and stops the world at the first broken rule. */
+/** Records a run's events, passes them to the checks, and stops the run at the first violation. */
 final class CheckingRecorder implements Consumer<TraceEvent> {
   final List<TraceEvent> events = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -34,7 +34,7 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
   /**
    * Watches a run of this header.
    *
-   * @param rules selects the rules that count; findings of others are ignored
+   * @param rules selects the rules that count; violations of others are ignored
    * @param mostEvents a run that has more is abandoned
    */
   CheckingRecorder(Header header, Predicate<String> rules, int mostEvents) {
@@ -44,7 +44,7 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
     this.mostEvents = mostEvents;
   }
 
-  /** Breaking this rule is only noted from now on. */
+  /** From now on, a violation of this rule is only a warning. */
   void switchOff(String rule) {
     switchedOff = rule;
   }
@@ -57,7 +57,7 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
 
   void watch(World watched) {
     world = watched;
-    // Few instances are watched, and questions within a step need no thread switch.
+    // Few instances are watched, and queries within a step need no thread switch.
     watched.askEverythingAtEnds();
   }
 
@@ -98,17 +98,17 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
     }
   }
 
-  /** True if a rule is broken, a peer's code failed, or there were too many events. */
+  /** True if a rule is violated, a peer's code failed, or there were too many events. */
   boolean isOver() {
     return broken || isTooLong() || (world != null && world.fault() != null);
   }
 
-  /** Reports a broken rule that no check sees. */
+  /** Reports a violation that the checks don't detect. */
   void breaks(String rule, String text) {
     add(rule, TraceEvent.NONE, events.size() - 1, text, null, null);
   }
 
-  /** Reports a peer whose code broke a rule of the API. */
+  /** Reports a peer whose code violated a rule of the API. */
   void breaks(PeerFault fault) {
     Effect.Fault told = fault.fault();
     add(told.rule(), fault.peer(), fault.at(), told.text(), told.where(), told.cause());
@@ -128,7 +128,7 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
     broken = true;
   }
 
-  /** Ends the run: checks that judge a whole run report now. */
+  /** Ends the run, so that the checks of a whole run report their results. */
   void end() {
     checks.end();
   }

@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Statistics of a search so far. */
+/** Accumulates the coverage statistics of a search. */
 public final class Coverage {
   private final Set<Long> states = new HashSet<>();
   private final Map<RequiredCoverage, Integer> sometimes = new EnumMap<>(RequiredCoverage.class);

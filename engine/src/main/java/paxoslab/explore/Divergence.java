@@ -13,8 +13,8 @@ import paxoslab.trace.Choice;
 import paxoslab.trace.Trace;
 
 /**
- * The event at which a failing run and the nearest passing one part; the nearest is the one that
- * stays the same for longest.
+ * The event at which a failing run diverges from the nearest passing run, which is the one with the
+ * longest common prefix.
  *
  * @param event the id of the event in either run
  * @param text what happens in each of them, in two sentences
@@ -23,11 +23,11 @@ public record Divergence(int event, String text) {
   /** The most choices to try; each costs a run. */
   private static final int MOST_TRIED = 60;
 
-  /** A passing run goes on after the event at which the failing run was stopped. */
+  /** Limits a passing run, which continues beyond the event at which the failing run stopped. */
   private static final int MOST_TIMES_LONGER = 20;
 
   /**
-   * The event at which a short failing run parts from the nearest passing one among those that
+   * The event at which a short failing run diverges from the nearest passing one among those that
    * change one of its choices; empty if none of them passes, or if there are too many to try.
    */
   public static Optional<Divergence> nearest(Experiment experiment, Trace failing) {
@@ -54,7 +54,7 @@ public record Divergence(int event, String text) {
     return passing.stream().max(Comparator.comparingInt(Divergence::event));
   }
 
-  /** The event at which two runs part; empty if the same happens in both. */
+  /** The event at which two runs diverge; empty if the same happens in both. */
   static Optional<Divergence> of(Trace failing, Trace passing) {
     EventText here = new EventText(new TraceIndex(failing));
     EventText there = new EventText(new TraceIndex(passing));

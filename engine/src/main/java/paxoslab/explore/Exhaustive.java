@@ -22,13 +22,13 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Plays all schedules of real peers in a small scope, up to the order of arrivals at different
- * peers.
+ * Model-checks a solution: runs all schedules of real peers in a small scope, up to the order of
+ * arrivals at different peers.
  *
- * <p>All proposers start at once; then prepares, accepts and their replies arrive in every order.
+ * <p>All proposers start together; then prepares, accepts and their replies arrive in every order.
  * No timer and no timeout comes before the last of them has arrived, and no message is lost except
  * those of later ballots than the scope has, and those that are neither prepare nor accept. A
- * message that a peer sends to itself arrives at once.
+ * message that a peer sends to itself arrives immediately.
  *
  * <pre>{@code
  * Exhaustive all = new Exhaustive(solution, pool, new Scope(3, 2, 1));
@@ -43,7 +43,7 @@ public final class Exhaustive {
   /** Much longer than all arrivals take, at a microsecond each, and shorter than any timeout. */
   private static final long MOMENT_MICROS = 1_000;
 
-  /** A message, whatever the schedule: the n-th among equal ones. */
+  /** Identifies a message across schedules, by its content and its index among equal messages. */
   private record Arrival(
       boolean reply, int from, int to, Class<?> type, int ballot, int occurrence) {}
 
@@ -61,7 +61,7 @@ public final class Exhaustive {
     this(solution, pool, scope, null);
   }
 
-  /** If there is a comparison, plays all orders, and tells it the arrivals at each peer. */
+  /** With a comparison, runs all orders without reduction, and passes it each peer's arrivals. */
   Exhaustive(
       Solution solution,
       CarrierPool pool,
@@ -77,16 +77,16 @@ public final class Exhaustive {
   }
 
   /**
-   * Plays one schedule after another until a rule breaks, none is left, or the budget is spent.
+   * Runs one schedule after another until a rule is violated, none is left, or the budget is spent.
    *
-   * @param goesOn asked before each run
-   * @param listener receives the number of schedules played, after each
+   * @param goesOn checked before each run
+   * @param listener receives the number of schedules run, after each
    * @return the run that failed
    */
   public Optional<PlayedRun> run(BooleanSupplier goesOn, LongConsumer listener) {
     while (goesOn.getAsBoolean()) {
       if (new Play(Choices.unrecorded()).attempt().failure().isPresent()) {
-        // Played again, now with a record of its choices.
+        // Repeat the run, now recording its choices.
         tree.again();
         return Optional.of(new Play(Choices.recorded(Map.of())).attempt());
       }
@@ -100,7 +100,7 @@ public final class Exhaustive {
     return Optional.empty();
   }
 
-  /** The number of schedules played to their end, no two alike. */
+  /** The number of distinct schedules that ran to their end. */
   public long traces() {
     return tree.traces();
   }

@@ -16,9 +16,9 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
 /**
- * A run in which a person decides: it begins with new peers, every message waits until the person
- * delivers it, and the application's calls are choices like any other. So such a run is a trace
- * that can be replayed.
+ * An interactive run that the user steers. It begins with new peers, every message waits until the
+ * user delivers it, and the application's calls are choices like any other. So such a run is a
+ * trace that can be replayed.
  *
  * <pre>{@code
  * Trace nothing = LiveRun.begin(solution, pool, 3);
@@ -34,7 +34,7 @@ public final class LiveRun {
   private static final String PEERS = "peers";
   private static final String WITHOUT = "without";
 
-  /** A run without a rule goes on until two values are chosen. */
+  /** A run with a disabled rule continues until two values are chosen. */
   private static final Set<String> TWO_VALUES =
       Set.of(Rules.ONE_CHOICE.id(), Rules.AGREEMENT.id(), Rules.STABLE.id());
 
@@ -73,10 +73,10 @@ public final class LiveRun {
   }
 
   /**
-   * The same for peers that don't keep a rule: where they break it is noted, and the run goes on
-   * until two values are chosen.
+   * The same with one rule disabled: violating it is only a warning, and the run continues until
+   * two values are chosen.
    *
-   * @param without the rule's id; null for peers that should keep them all
+   * @param without the rule's id; null to enforce all rules
    */
   public static Trace begin(
       Solution solution, CarrierPool pool, int peers, @Nullable String without) {
@@ -88,7 +88,7 @@ public final class LiveRun {
   }
 
   /**
-   * Plays a live run again, or one with other choices.
+   * Replays a live run, possibly with changed choices.
    *
    * @throws IllegalArgumentException if the trace's parameters or choices are not those of a live
    *     run
@@ -120,7 +120,7 @@ public final class LiveRun {
     return LiveScript.until(micros);
   }
 
-  /** The choice that makes a step the next one of a run, at its present time. */
+  /** The choice that makes a step the next one of a run, at its current time. */
   public static Choice next(Trace run, LiveStep step) {
     return LiveScript.of(run.choiceValues(), run.header().nodes().size()).next(step, now(run));
   }

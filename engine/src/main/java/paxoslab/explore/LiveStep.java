@@ -19,7 +19,7 @@ import paxoslab.wire.Value;
  * @param value the proposed value, a client's call, or the isolated servers, as in {@code 1,3}
  */
 public record LiveStep(Kind kind, int peer, int number, String value) {
-  /** The kinds of steps, each with its part of a choice's key, and in words. */
+  /** The kinds of steps, each with the formats of its choice key and its description. */
   public enum Kind {
     START("start/%d/%d/%s", "p%d start(%d, \"%s\")"),
     DONE("done/%d/%d", "p%d done(%d)"),
@@ -50,17 +50,17 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     return new LiveStep(Kind.DONE, peer, seq, "");
   }
 
-  /** The peer stops for good. */
+  /** The peer stops permanently. */
   public static LiveStep kill(int peer) {
     return new LiveStep(Kind.KILL, peer, 0, "");
   }
 
-  /** Nothing passes from one peer to another any more. */
+  /** Cuts the link from one peer to another. */
   public static LiveStep cut(int from, int to) {
     return new LiveStep(Kind.CUT, from, to, "");
   }
 
-  /** Nothing passes between the peer and the others any more, which can all talk to each other. */
+  /** Isolates the peer from all others, which stay connected to each other. */
   public static LiveStep cutOff(int peer) {
     return cutOff(new TreeSet<>(Set.of(peer)));
   }

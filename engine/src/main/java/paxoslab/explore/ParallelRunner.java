@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import paxoslab.host.CarrierPool;
 
 /**
- * Threads that play runs ahead, and return them in the order of their seeds, so that a search's
- * result doesn't depend on the number of threads.
+ * Runs schedules ahead on several threads, and returns them in the order of their seeds, so that a
+ * search's result doesn't depend on the number of threads.
  */
 final class ParallelRunner implements AutoCloseable {
   /** Enough runs to keep a thread busy while earlier ones are checked. */
@@ -57,8 +57,8 @@ final class ParallelRunner implements AutoCloseable {
   }
 
   /**
-   * Carriers for one thread: with carriers of its own the threads of a run stay on one processor,
-   * where one wakes another in a tenth of the time.
+   * A separate carrier pool for each thread keeps a run's threads on one processor, where one wakes
+   * another in a tenth of the time.
    */
   private CarrierPool pool() {
     CarrierPool pool = new CarrierPool();
@@ -105,7 +105,7 @@ final class ParallelRunner implements AutoCloseable {
     return pools.stream().mapToInt(CarrierPool::live).sum();
   }
 
-  /** Ends all threads once their present runs have ended; nobody checks the runs played ahead. */
+  /** Ends all threads after their current runs, and discards the runs that were computed ahead. */
   @Override
   public void close() {
     played.forEach(run -> run.cancel(false));

@@ -13,13 +13,13 @@ import paxoslab.sim.Picker;
  * Weissenbacher, "Randomized Testing of Distributed Systems with Probabilistic Guarantees", OOPSLA
  * 2018): messages form chains, in each of which every message is caused by the one before; chains
  * have random priorities; the message of the highest chain arrives first; at a few random moments
- * the active chain falls to the lowest priority. A fault that shows whenever d events come in some
+ * the active chain falls to the lowest priority. A bug that shows whenever d events come in some
  * order, among n events of at most w concurrent chains, is found with a probability of at least 1 /
  * (w² n^(d-1)).
  *
  * <p>From time to time a timer or a timeout comes instead of a message, or late messages would
- * never meet a proposer that has given up on them. News of a decision comes last, and mostly not at
- * all while a proposer still waits for something: see {@link Strategy#withLateNews}.
+ * never meet a proposer that has given up on them. The announcement of a decision comes last, and
+ * mostly not at all while a proposer still waits for something: see {@link Strategy#withLateNews}.
  */
 final class Pctcp implements Picker {
   /** The number of the d events that may be placed freely, besides the first. */
@@ -28,7 +28,7 @@ final class Pctcp implements Picker {
   private static final int EXPECTED_MESSAGES = 60;
   private static final double OF_TIME = 0.4;
 
-  /** The same if only news of a decision is under way. */
+  /** The probability that time passes if only announcements of a decision are in flight. */
   private static final double OF_TIME_BEFORE_NEWS = 0.9;
 
   /** Below every priority to which a chain falls. */

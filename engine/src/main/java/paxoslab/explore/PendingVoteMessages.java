@@ -6,7 +6,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** The voting messages of a run that are under way: prepares, accepts, and the answers to them. */
+/** Tracks a run's voting messages in flight: prepares, accepts and their replies. */
 final class PendingVoteMessages {
   private final List<TraceEvent> events;
   private final RunIndex run;
@@ -24,7 +24,7 @@ final class PendingVoteMessages {
     this.run = new RunIndex(events);
   }
 
-  /** True if a message under way may still change an acceptor, or a proposer's count. */
+  /** True if a message in flight may still change an acceptor, or a proposer's count. */
   boolean isUnderWay() {
     while (seen < events.size()) {
       see(events.get(seen++));

@@ -28,12 +28,12 @@ public record PlayedRun(
     this(trace, steps, List.of(), coverage);
   }
 
-  /** A run that is no part of a search. */
+  /** A run that is not part of a search. */
   public PlayedRun(Trace trace, List<String> steps) {
     this(trace, steps, null);
   }
 
-  /** The first finding that is not advice. */
+  /** The first violation that is not a warning. */
   public Optional<Finding> failure() {
     return trace.failure();
   }

@@ -1,11 +1,11 @@
 package paxoslab.explore;
 
 /**
- * Events that must happen in some run, or a search has shown nothing: rules also hold in runs where
- * nothing goes wrong.
+ * Situations that some run of a search must reach. Otherwise the search proves little, because the
+ * rules also hold in runs where nothing goes wrong.
  */
 public enum RequiredCoverage {
-  /** An acceptor refused a ballot. */
+  /** An acceptor rejected a ballot. */
   PREEMPTED("a proposal was preempted"),
   /** A proposer proposed a value that was not its own. */
   ADOPTED("a value was adopted"),
@@ -13,11 +13,11 @@ public enum RequiredCoverage {
   LATE_ACCEPT("a late accept arrived"),
   /** A request was handled, and its sender never learned of it. */
   REPLY_LOST("a reply was lost after execution"),
-  /** Three ballots were under way for the instance. */
+  /** Three ballots were in progress for the instance. */
   THREE_BALLOTS("three ballots competed"),
   /** Acceptors accepted at two ballots or more. */
   TWO_ACCEPTED("two ballots were accepted by some"),
-  /** A peer went on with what its disk had kept; only a search with crashes has this. */
+  /** A peer restarted from its disk; only a search with crashes reaches this. */
   CAME_BACK("a peer crashed and restarted");
 
   private final String words;

@@ -16,7 +16,7 @@ import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
-/** The events and states that one run of one instance has shown so far. */
+/** Collects the coverage of one run of one instance: the situations and states that it reached. */
 final class RunCoverage {
   private static final long ODD = 0x9E3779B97F4A7C15L;
 
@@ -25,7 +25,7 @@ final class RunCoverage {
 
   /**
    * The states in which the run showed all acceptors together: for each its highest promise, and
-   * the highest ballot that it accepted, with its value, as its answers report them. As hashes of
+   * the highest ballot that it accepted, with its value, as its replies report them. As hashes of
    * 64 bits, like in model checkers: even among a million states a collision is unlikely.
    */
   final List<Long> states = new ArrayList<>();
@@ -41,7 +41,7 @@ final class RunCoverage {
     own = new Object[book.peers()];
   }
 
-  /** Takes in an event that the book has seen. */
+  /** Processes an event that the ballot book has already seen. */
   void on(TraceEvent event) {
     Handling handling = book.handling();
     if (event instanceof TraceEvent.Send s) {

@@ -7,11 +7,12 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * All schedules of a system that can only be played from its beginning. Schedules that differ only
- * in the order of arrivals at different processes (a Mazurkiewicz trace) count as one. A move is
- * the arrival of one message; it has the same number in all runs.
+ * Enumerates all schedules of a system that can only be rerun from its beginning, with dynamic
+ * partial order reduction. Schedules that differ only in the order of arrivals at different
+ * processes (a Mazurkiewicz trace) count as one. A move is the arrival of one message; it has the
+ * same number in all runs.
  *
- * <p>Source sets tell which moves must be tried at a point, sleep sets which need not be tried
+ * <p>Source sets determine which moves must be tried at a point, sleep sets which need not be tried
  * again (Abdulla, Aronis, Jonsson and Sagonas, "Optimal Dynamic Partial Order Reduction", POPL
  * 2014, algorithm 1): whenever two moves at one process could have come in the other order, the
  * point before the first of them gets a move that leads there. That is sound only if an arrival
@@ -29,10 +30,10 @@ import java.util.function.Supplier;
  * }</pre>
  */
 final class ScheduleTree {
-  /** The result at the end of the present run. */
+  /** The result at the end of the current run. */
   static final int END = -1;
 
-  /** A point of the present run, and the next move. */
+  /** A point of the current run, and the next move. */
   private static final class Node {
     private final int[] enabled;
 
@@ -95,7 +96,7 @@ final class ScheduleTree {
   }
 
   /**
-   * The next move of the present run, or {@link #END}.
+   * The next move of the current run, or {@link #END}.
    *
    * @param enabled all moves that are possible, in any order that is the same after the same moves;
    *     called only at points that no earlier run has passed
@@ -120,19 +121,19 @@ final class ScheduleTree {
     return path.get(depth++).chosen;
   }
 
-  /** True if the present run ended because another run covers its continuation. */
+  /** True if the current run ended because another run covers its continuation. */
   boolean isBlocked() {
     return blocked;
   }
 
-  /** Plays the present run again from its beginning. */
+  /** Restarts the current run from its beginning. */
   void again() {
     depth = 0;
     knownTo = path.size();
     blocked = false;
   }
 
-  /** Ends the present run and begins the next one; false if there is none. */
+  /** Ends the current run and begins the next one; false if there is none. */
   boolean advance() {
     traces += blocked ? 0 : 1;
     depth = 0;
@@ -156,9 +157,7 @@ final class ScheduleTree {
     return traces;
   }
 
-  /**
-   * Without reduction wants all moves; else one that doesn't sleep, and more if races require it.
-   */
+  /** Fills the backtrack set: all moves without reduction; else one that doesn't sleep. */
   private void want(Node node) {
     for (int move : node.enabled) {
       if (!reduces || (node.wanted.isEmpty() && !node.sleep.get(move))) {

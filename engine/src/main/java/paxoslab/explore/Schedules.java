@@ -25,8 +25,8 @@ import paxoslab.trace.Trace;
 import paxoslab.wire.Value;
 
 /**
- * Plays one instance that several peers start: first under a schedule that looks for trouble, then,
- * after the network has healed, until every peer knows the decision.
+ * Runs randomized schedules of one instance that several peers start: first with network faults,
+ * then, after the network has healed, until every peer knows the decision.
  *
  * <pre>{@code
  * PlayedRun attempt = new Schedules(solution, pool, new Scope(3, 2, 0)).play(seed);
@@ -36,7 +36,7 @@ public final class Schedules {
   private static final int SEQ = 0;
   private static final int MOST_EVENTS = 100_000;
 
-  /** The number of further seeds played to find a shorter run. */
+  /** The number of further seeds tried to find a shorter run. */
   private static final int ALIKE = 150;
 
   /** The number of their failing runs that are shortened. */
@@ -52,7 +52,7 @@ public final class Schedules {
 
   private static final long DOWN_MICROS = 100_000;
 
-  /** The share of requests that come twice, the second time while the peer may still sync. */
+  /** The share of requests that arrive twice, the second time while the peer may still sync. */
   private static final double COPIES = 0.1;
 
   private static final long COPY_MICROS = 4_000;
@@ -85,17 +85,17 @@ public final class Schedules {
     this.rules = rules;
   }
 
-  /** The same schedules, played on other carriers. */
+  /** The same schedules on another carrier pool. */
   Schedules on(CarrierPool others) {
     return new Schedules(solution, others, scope, rules);
   }
 
-  /** Plays the schedule of a seed. */
+  /** Runs the schedule of a seed. */
   public PlayedRun play(long seed) {
     return new Play(seed, Choices.seeded(seed), MOST_EVENTS, true).attempt();
   }
 
-  /** Plays with these choices, all others take their defaults. */
+  /** Runs with these choices; all others take their defaults. */
   public PlayedRun replay(long seed, Map<String, Long> choices, int mostEvents) {
     return new Play(seed, Choices.recorded(choices), mostEvents, false).attempt();
   }
@@ -131,9 +131,8 @@ public final class Schedules {
   }
 
   /**
-   * The shortest run that breaks the same rule as a failing run: that run shortened, or one of the
-   * runs of the seeds after it. The result of one run can't always be shortened further: a ballot
-   * that came late stays late.
+   * Finds the shortest run that violates the same rule, by shrinking this run and failing runs of
+   * the following seeds. One run can't always be shrunk far, because a late ballot stays late.
    */
   public ShrinkResult shortest(PlayedRun failing) {
     String rule = failing.failure().orElseThrow().rule();
@@ -212,7 +211,7 @@ public final class Schedules {
         step("fault/" + fault, () -> adversary.fault(number));
       }
       if (forgets) {
-        // Chance tells whether it was decided before all were done.
+        // No progress check: all peers may be done before the instance is decided.
         world.run(Strategy.SAFETY_MICROS);
         watcher.end();
         return;
@@ -237,8 +236,8 @@ public final class Schedules {
     }
 
     /**
-     * True if all proposers know the decision, and no vote is under way. Only news of the decision
-     * remains, which a healed network delivers as well.
+     * True if all proposers know the decision, and no vote is in flight. Only the announcement of
+     * the decision remains, which a healed network delivers as well.
      */
     private boolean isSettled(World world, PendingVoteMessages voting) {
       if (started < proposing.size() || voting.isUnderWay()) {
@@ -255,14 +254,14 @@ public final class Schedules {
       adversary.rest();
       world.heal();
       world.clearRules();
-      // The picker's messages have their times recorded to the end of the run, and take them again.
+      // Messages that the picker held keep their recorded latencies until the run ends.
       world.channel(strategy == Strategy.PCTCP ? recorded() : Channel.reliable());
       if (picker != null) {
         picker.inOrder();
       }
     }
 
-    /** After safety comes progress: now the instance must be decided. */
+    /** Checks liveness after the safety phase: the instance must now be decided. */
     private void demandProgress(World world, Runnable heal) {
       if (healed == NOT_YET) {
         heal.run();
@@ -288,9 +287,7 @@ public final class Schedules {
       }
     }
 
-    /**
-     * A peer that lost the news need not report the decision until it starts the instance itself.
-     */
+    /** A peer that missed the decision need not report it until it starts the instance itself. */
     private boolean startsElsewhere(World world) {
       boolean any = false;
       for (int peer = scope.crashes() ? 0 : scope.proposers(); peer < scope.peers(); peer++) {
@@ -321,7 +318,7 @@ public final class Schedules {
           });
     }
 
-    /** The applications need the instance no more, decided or not, so in the end all forget it. */
+    /** Makes each application call done, decided or not, so that all peers forget the instance. */
     private void done(World world) {
       for (int peer = 0; peer < scope.peers(); peer++) {
         int who = peer;
@@ -330,7 +327,7 @@ public final class Schedules {
       }
     }
 
-    /** An application asks again, as its peer may have forgotten it in a crash. */
+    /** Applications retry, because a peer may have lost the proposal in a crash. */
     private void startAgain(World world) {
       for (int time = 1; time <= STARTS; time++) {
         for (int peer = 0; peer < scope.proposers(); peer++) {

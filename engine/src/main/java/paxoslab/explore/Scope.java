@@ -15,7 +15,7 @@ import paxoslab.sim.Verdict;
  * @param proposers the number of peers that start the instance, each with its own value
  * @param ballots the number of ballots that a proposer may use; messages of later ones are lost. 0:
  *     any number
- * @param crashes true if peers crash, and come back with their disks
+ * @param crashes true if peers crash, and restart from their disks
  */
 public record Scope(int peers, int proposers, int ballots, boolean crashes) {
   /** The scenario's name in a trace. */
@@ -75,7 +75,7 @@ public record Scope(int peers, int proposers, int ballots, boolean crashes) {
     return params;
   }
 
-  /** Loses the messages of each proposer's later ballots, so that the scope is finite. */
+  /** Drops the messages of each proposer's later ballots, so that the scope is finite. */
   Rule ballotLimit() {
     Map<Integer, Set<Integer>> byProposer = new HashMap<>();
     return (m, choices) -> {

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Plays one seed after another until a rule breaks.
+ * Runs one seed after another until a rule is violated.
  *
  * <pre>{@code
  * Search search = new Search(new Schedules(solution, pool, new Scope(3, 2, 0)));
@@ -18,29 +18,29 @@ public final class Search {
   private final int atATime;
   private final Coverage coverage = new Coverage();
 
-  /** A search that plays one schedule at a time. */
+  /** A search that runs one schedule at a time. */
   public Search(Schedules schedules) {
     this(schedules, 1);
   }
 
-  /** A search that plays several schedules at a time; the result doesn't depend on their number. */
+  /** A search that runs schedules in parallel; the result doesn't depend on their number. */
   public Search(Schedules schedules, int atATime) {
     this.schedules = schedules;
     this.atATime = atATime;
   }
 
-  /** Plays each seed from the first on, as {@link #run(long, int, BooleanSupplier, Consumer)}. */
+  /** Runs each seed from the first on, as {@link #run(long, int, BooleanSupplier, Consumer)}. */
   public Optional<PlayedRun> run(
       long firstSeed, BooleanSupplier goesOn, Consumer<Coverage> listener) {
     return run(firstSeed, 1, goesOn, listener);
   }
 
   /**
-   * Plays until a run fails or the budget is spent.
+   * Searches until a run fails or the budget is spent.
    *
    * @param step the distance from one seed to the next; more than 1 leaves the others to other
    *     machines
-   * @param goesOn asked before each run
+   * @param goesOn checked before each run
    * @param listener receives the coverage after each run
    * @return the run that failed
    */

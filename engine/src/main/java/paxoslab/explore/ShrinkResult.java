@@ -8,7 +8,7 @@ import paxoslab.trace.TraceEvent;
 /**
  * The result of shrinking a run.
  *
- * @param trace the shortest run found that breaks the same rule
+ * @param trace the shortest run found that violates the same rule
  * @param runs the number of runs tried
  * @param complete false if the budget was spent while more might be left out
  */

@@ -27,10 +27,10 @@ import paxoslab.wire.Value;
  * length. So whole fault cycles, faults, clients and operations go first.
  */
 public final class Shrinker {
-  /** This many are played in about three seconds. */
+  /** The default budget in events, which takes about three seconds. */
   public static final long MOST_EVENTS = 1_000_000;
 
-  /** A number of choices that a reader may go through one by one. */
+  /** Values are lowered only in runs with at most this many choices, which a reader can follow. */
   private static final int FEW = 100;
 
   /** Long values take time to copy and to collect: this many characters count as one event. */
@@ -45,15 +45,17 @@ public final class Shrinker {
   /** The same afterwards, before the search goes through single choices. */
   private static final int MOST_CHUNKS = 16;
 
-  /** Hard rules by which a lesson judges what it expected: void once a step is left out. */
+  /**
+   * Hard rules that depend on the test's expectations, and so don't apply once a step is omitted.
+   */
   private static final Set<String> OF_THE_LESSON =
       Set.of(Rules.LESSON.id(), HostRules.TASK_LEAK.id(), HostRules.DETERMINISTIC.id());
 
-  /** Plays one scenario repeatedly, each time with other choices. */
+  /** Runs one scenario repeatedly, each time with other choices. */
   @FunctionalInterface
   public interface Experiment {
     /**
-     * Plays the scenario with these choices; all others take their defaults.
+     * Runs the scenario with these choices; all others take their defaults.
      *
      * @param mostEvents a run that has more is abandoned, without a failure
      */
@@ -105,21 +107,21 @@ public final class Shrinker {
   }
 
   /**
-   * The cost of playing a run once more, in events and not in time, so that decisions based on it
-   * are the same on every machine.
+   * The cost of replaying a run, in events and not in time, so that decisions based on it are the
+   * same on every machine.
    */
   public static long price(Trace trace) {
     return trace.length() + letters(trace) / CHARACTERS_PER_EVENT;
   }
 
-  /** The length of all texts that applications proposed or wrote. */
+  /** The length of all strings that applications proposed or wrote. */
   public static long letters(Trace trace) {
     return RunIndex.all(trace.events(), TraceEvent.Call.class)
         .mapToLong(call -> call.value() instanceof Value.Text text ? text.text().length() : 0)
         .sum();
   }
 
-  /** True if the finding still means something in a run that lacks steps or messages. */
+  /** True if the violation is still meaningful in a run that omits steps or messages. */
   public static boolean leavesOutSteps(Finding finding) {
     return finding.severity() == Severity.HARD && !OF_THE_LESSON.contains(finding.rule());
   }
@@ -179,7 +181,7 @@ public final class Shrinker {
     } while (ShrinkResult.ORDER.compare(best.trace(), before) < 0 && !budget.isSpent());
   }
 
-  /** Faults, delays and all other choices of the network. */
+  /** Resets faults, delays and all other choices of the network to their defaults. */
   private void takeBackChoices() {
     leaveOut(Shrinker::randomChoices, Shrinker::without);
   }
@@ -198,7 +200,7 @@ public final class Shrinker {
         Shrinker::with);
   }
 
-  /** Loses each peer's messages from the earliest time that still breaks the rule. */
+  /** Drops each peer's messages from the earliest time at which the rule is still violated. */
   private void silencePeers() {
     int peers = best.trace().header().peers();
     for (int peer = 0; peer < peers && !budget.isSpent(); peer++) {
@@ -274,7 +276,7 @@ public final class Shrinker {
     return choices;
   }
 
-  /** True if it breaks the same rule; what comes too late must do so for the same cause. */
+  /** True if the run violates the same rule; a timeout must also have the same cause. */
   private boolean isSame(PlayedRun attempt) {
     return attempt.breaks(finding.rule())
         && (finding.severity() != Severity.BOUND
@@ -288,7 +290,7 @@ public final class Shrinker {
     return tried(choices, experiment);
   }
 
-  /** Plays the run with these choices; keeps it if it breaks the same rule and is smaller. */
+  /** Runs with these choices; keeps the run if it violates the same rule and is smaller. */
   private boolean tried(Map<String, Long> choices, Experiment how) {
     if (budget.isSpent()) {
       return false;

@@ -20,7 +20,7 @@ import paxoslab.sim.World;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Header;
 
-/** A solution's peers, one for each of a scenario's nodes, and worlds to put them into. */
+/** Creates a solution's peers and their simulated world for each run of a scenario. */
 final class SolutionPeers {
   private final Solution solution;
   private final CarrierPool pool;
@@ -76,7 +76,7 @@ final class SolutionPeers {
         Header.RPC_TIMEOUT_MICROS);
   }
 
-  /** Plays one run from its beginning to its end. */
+  /** Executes one run from its beginning to its end. */
   void play(
       long seed,
       Choices choices,
@@ -91,7 +91,7 @@ final class SolutionPeers {
     try (World world = new World(stage, hosts, hosts.size(), choices, watcher, picker)) {
       watcher.watch(world);
       world.listen(heard -> listener.accept(heard, world.nextEvent()));
-      // Not at once: events within one step take no thread switch.
+      // Scheduled, not called directly: events within one step take no thread switch.
       world.at(0, world::begin);
       scenario.accept(world);
       if (world.fault() != null) {

@@ -8,18 +8,17 @@ import paxoslab.sim.Choices;
 import paxoslab.sim.Latency;
 
 /**
- * The ways in which a search makes its choices. Each seed picks one, because none finds all faults
- * first. Shares, times and delays are those that found the faults of {@code lab bench} in the
- * fewest runs.
+ * The scheduling strategies of a search. Each seed picks one, because no strategy is fastest for
+ * all bugs. The shares, times and delays are those that found the seeded bugs of {@code lab bench}
+ * in the fewest runs.
  *
- * <p>All of them decide only how long a message takes, so a run of each can be replayed, and
- * shrunk, from those times alone. Loss needs no choice of its own: a message that takes forever is
- * lost.
+ * <p>A strategy decides only message latencies, so a run can be replayed and shrunk from those
+ * alone. Loss needs no separate choice, because a message that takes forever is lost.
  */
 enum Strategy {
   /** In order of sending, except for about one to ten messages, which come much later. */
   FEW_DELAYS("a few long delays", 1),
-  /** Each message under way is as likely as any other to arrive next. */
+  /** Each message in flight is as likely as any other to arrive next. */
   RANDOM_WALK("random walk", 3),
   /** Latencies of many magnitudes, and partitions that come and go. */
   PARTITIONS("partitions", 2),
@@ -31,7 +30,7 @@ enum Strategy {
   /** Long enough for a duel of some ballots, although many calls time out. */
   static final long SAFETY_MICROS = 5_000_000;
 
-  /** The average time until news of a decision arrives, in virtual microseconds. */
+  /** The average time until the announcement of a decision arrives, in virtual microseconds. */
   private static final long NEWS_MICROS = 4 * SAFETY_MICROS;
 
   private static final List<Strategy> ALL = List.of(values());
@@ -90,9 +89,9 @@ enum Strategy {
   }
 
   /**
-   * The same, but most news of a decision comes after the search for trouble: a peer that has not
-   * heard of the decision goes on proposing, and so must learn the value from the promises. Faults
-   * of later ballots then show after half as many runs.
+   * The same, but most announcements of a decision arrive after the safety phase. A peer that
+   * doesn't know the decision keeps proposing, and so must learn the value from the promises. Bugs
+   * in later ballots then appear after half as many runs.
    */
   Channel withLateNews(Choices choices) {
     Latency usual = latency(choices);

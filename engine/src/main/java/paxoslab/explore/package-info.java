@@ -1,10 +1,10 @@
 /**
- * Looks for the schedule that breaks a rule, and shortens the run that it finds.
+ * Searches for a schedule that violates a rule, and shrinks the run that it finds.
  *
- * <p>Also plays runs in which a person makes all choices ({@code LiveRun}).
+ * <p>Also executes runs in which the user makes all choices ({@code LiveRun}).
  *
  * <p>A run is a function of its choices, so a search is a way to make choices, and shrinking a run
- * means taking choices back.
+ * means resetting choices to their defaults.
  *
  * <p>Imports {@code check}, {@code check.ballots}, {@code diagnose}, {@code host}, {@code
  * host.local}, {@code rules}, {@code sim}, {@code solution}, {@code trace}, {@code wire}.

@@ -25,14 +25,14 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Value;
 
 /**
- * Checks of what the clients of any service saw: each answer must fit the service's {@link Model}.
- * One that fits nowhere is left to {@link Repeats} first.
+ * Checks that the results that clients saw in a run are linearizable with respect to the service's
+ * {@link Model}. If one isn't, {@link Repeats} first tries to explain it as a repeated execution.
  */
 public abstract class AnswerChecks {
-  /** A guess at the cause is worth less work than the verdict. */
+  /** A lower search limit for guessing the cause than for reaching the verdict. */
   private static final int MOST_GUESSES = 20_000;
 
-  /** So many of the operations behind the right result are shown, the latest ones. */
+  /** How many of the latest operations that determine the correct result are shown. */
   private static final int MOST_BASIS = 3;
 
   private final ClientLog log;
@@ -47,7 +47,7 @@ public abstract class AnswerChecks {
    *
    * @param run has each event before these checks see it, and no later one
    * @param once the rule that an operation takes effect once
-   * @param linearizable the rule that all answers fit the model
+   * @param linearizable the rule that all results fit the model
    */
   protected AnswerChecks(
       Header header,
@@ -74,19 +74,19 @@ public abstract class AnswerChecks {
     return log.all();
   }
 
-  /** An operation as it stood at an event of the run. */
+  /** An operation's state at an event of the run. */
   protected abstract Operation operation(ClientOperation one, int event);
 
-  /** An operation as it stands now. */
+  /** An operation's current state. */
   protected final Operation operation(ClientOperation one) {
     return operation(one, Integer.MAX_VALUE);
   }
 
-  /** The operations that may have taken effect again before an answer, and how often. */
+  /** The operations that may have taken effect again before the wrong result, and how often. */
   protected abstract Map<ClientOperation, Integer> mayRepeat(ClientOperation misfit);
 
   /**
-   * What the run shows of how servers handled an operation that may have taken effect again.
+   * Describes how servers handled an operation that may have taken effect again.
    *
    * @param evidence gets the events that show it
    * @return a clause that begins with {@code "; "}, or ""
@@ -98,15 +98,15 @@ public abstract class AnswerChecks {
     return null;
   }
 
-  /** The finding about an answer that fits nowhere, with the cause of it, if that is known. */
+  /** Adds the cause to the violation for a wrong result, if the cause is known. */
   protected Finding explained(Finding finding, ClientOperation misfit) {
     return finding;
   }
 
-  /** The finding about answers that could not be judged. */
+  /** The report entry for results whose linearizability couldn't be decided. */
   protected abstract Finding notJudged(KeyVerdict.Unknown unknown);
 
-  /** Judges all answers so far. */
+  /** Checks all results so far. */
   protected final Optional<Finding> judge() {
     Map<Operation, ClientOperation> byOperation = new LinkedHashMap<>();
     log.all().forEach(one -> byOperation.put(operation(one), one));
@@ -126,8 +126,8 @@ public abstract class AnswerChecks {
             .map(one -> Objects.requireNonNull(byOperation.get(one)))
             .toList();
     Repeats repeats = repeats(misfit);
-    // An operation that no server heard of is a fact; a repeat is only a guess. Part B has a
-    // rule of its own for that.
+    // An operation that no server received is a fact; a repeat is only a guess. Part B has its own
+    // rule for that.
     boolean unsent =
         !header.lab().isEmpty()
             && proof.stream()
@@ -146,7 +146,7 @@ public abstract class AnswerChecks {
     Finding plain = finding(linearizable, misfit, null, failure.text(), evidence);
     Finding finding =
         plain.with(plain.facts().withValues(plain.facts().values(), failure.expected()));
-    // The write that was complete before, and that the answer doesn't show.
+    // Mark the write that completed earlier, and that the result doesn't reflect.
     Finding told =
         explained(
             evidence.stream()
@@ -161,7 +161,7 @@ public abstract class AnswerChecks {
     return proof.size() > 1 || told.cause() != null ? told : withBasis(told, misfit, basis);
   }
 
-  /** A result that no writes can produce is its own proof, but doesn't show the right one. */
+  /** Adds the operations that determine the correct result, if the proof is the wrong one alone. */
   private static Finding withBasis(
       Finding finding, ClientOperation misfit, List<ClientOperation> basis) {
     Stream<Integer> more =
@@ -179,22 +179,25 @@ public abstract class AnswerChecks {
   }
 
   /**
-   * The finding about an operation that seems to have taken effect more than once.
+   * The violation for an operation that seems to have taken effect more than once.
    *
-   * @param shows how the answer of another one shows it
+   * @param shows how another operation's result reveals it
    */
   protected final Finding tookEffectAgain(
       ClientOperation again, ClientOperation misfit, String shows) {
     return repeats(misfit).of(again, shows);
   }
 
-  /** True if all answers up to one are right, provided that an operation got another one. */
+  /**
+   * True if the history up to {@code misfit} would be linearizable had {@code one} returned {@code
+   * instead}.
+   */
   protected final boolean fits(ClientOperation misfit, ClientOperation one, Value instead) {
     Operation told = operation(one, misfit.result().id());
     return fits(until(misfit).stream().map(o -> o.equals(told) ? o.answered(instead) : o).toList());
   }
 
-  /** The operations on its key that were called before an answer, as they stood then. */
+  /** The operations on the same key that were called before this result, in their state then. */
   final List<Operation> until(ClientOperation misfit) {
     int answered = misfit.result().id();
     String key = operation(misfit).key();
@@ -212,7 +215,7 @@ public abstract class AnswerChecks {
         == Outcome.LINEARIZABLE;
   }
 
-  /** The call, and the last reply to it before the wrong answer, if the evidence has one. */
+  /** The call, and the last reply to it before the wrong result, if the evidence has one. */
   protected List<TraceEvent> marked(
       ClientOperation again, List<TraceEvent> evidence, ClientOperation misfit) {
     List<TraceEvent> marked = new ArrayList<>(List.of(again.call()));
@@ -237,9 +240,10 @@ public abstract class AnswerChecks {
   }
 
   /**
-   * A finding about an operation.
+   * Creates a violation for an operation.
    *
-   * @param clients the request whose line is to blame; else it is the server's that answered last
+   * @param clients the client's request whose line is to blame; null to blame the server's last
+   *     reply
    */
   protected final Finding finding(
       RuleEntry rule,

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation with its index in the history: two operations may be equal.
+ * An operation with its index in the history, which distinguishes equal operations.
  *
  * @param index its index in the history
  * @param effect what it does, as the model knows it
@@ -38,14 +38,14 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
     return calls.stream().map(call -> call.equals(one) ? other : call).toList();
   }
 
-  /** The other operations that had been invoked when this one got its answer. */
+  /** The other operations that had been invoked when this one completed. */
   List<Call> knownAmong(List<Call> calls) {
     return calls.stream()
         .filter(call -> !call.equals(this) && call.operation.begin() <= operation.end())
         .toList();
   }
 
-  /** The same operation, whatever its answer was. */
+  /** The same operation without its result, so that any result is allowed. */
   Call unheard() {
     return isAnswered() ? new Call(index, operation.unheard(), model) : this;
   }
@@ -69,9 +69,9 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
   }
 
   /**
-   * True if this operation must have taken effect before another one got its answer. Of answers
-   * with the same place, those listed first count as the earlier ones; operations without an answer
-   * make none of them impossible.
+   * True if this operation must have taken effect before another one completed. Of results at the
+   * same position, those listed first count as earlier; operations without a result make none of
+   * them impossible.
    */
   boolean isOverBefore(Call other) {
     long over = operation.end();
@@ -79,12 +79,12 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
     return over < now || (over == now && (!isAnswered() || index < other.index));
   }
 
-  /** True if an answer may show what this write wrote. */
+  /** True if the read's result may reflect this write. */
   boolean isShownIn(Call read) {
     return model.mayShow(read.operation, operation);
   }
 
-  /** True if not every order of operations explains it. */
+  /** True if it has a result, which constrains the order of operations. */
   boolean isAnswered() {
     return operation.answer() != null;
   }

@@ -13,19 +13,19 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** The operations of a run's clients, with the requests that each of them led to. */
+/** Collects the operations of a run's clients, with the requests that each of them caused. */
 public final class ClientLog {
   private final RunIndex run;
   private final List<ClientOperation> all = new ArrayList<>();
 
-  /** By client: the operation that is under way. */
+  /** By client: the operation that is in progress. */
   private final Map<Integer, ClientOperation> open = new HashMap<>();
 
   ClientLog(RunIndex run) {
     this.run = run;
   }
 
-  /** Those of a recorded run, in the order of their calls. */
+  /** The operations of a recorded run, in the order of their calls. */
   public static List<ClientOperation> of(List<TraceEvent> events) {
     ClientLog log = new ClientLog(new RunIndex(events));
     events.forEach(log::on);

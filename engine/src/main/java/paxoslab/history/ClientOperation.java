@@ -22,9 +22,9 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** An operation of a client, with what the run showed of it. */
+/** A client's operation, with its call, requests, replies and result in the trace. */
 public final class ClientOperation {
-  /** The parts of a request that name its operation. */
+  /** The names of the request fields that identify an operation. */
   static final List<String> NUMBERS = List.of("opId", "clientId");
 
   private final Call call;
@@ -47,9 +47,9 @@ public final class ClientOperation {
   }
 
   /**
-   * The request that the client repeated most, as often as it did. It may have made others for the
-   * same operation: to find a server, or to do one thing after the other. Repeated requests may
-   * differ in the {@link #NUMBERS}.
+   * All sends of the request that the client retried most. The client may have sent other requests
+   * for the same operation, to find a server or to perform several steps. Retries may differ in the
+   * {@link #NUMBERS}.
    */
   List<Send> repeated() {
     Map<Object, List<Send>> alike = new LinkedHashMap<>();
@@ -71,7 +71,7 @@ public final class ClientOperation {
         .orElse(List.of());
   }
 
-  /** The parts of a request that have one of the {@link #NUMBERS} as their name. */
+  /** The fields of a request with this name, which is one of the {@link #NUMBERS}. */
   static Stream<Value.Field> numbers(Send send, String name) {
     return Messages.body(send.msg()).fields().stream().filter(part -> part.name().equals(name));
   }
@@ -80,7 +80,7 @@ public final class ClientOperation {
     return (int) requests.stream().flatMap(send -> run.about(send, Deliver.class)).count();
   }
 
-  /** The arrivals at servers of the request that the client repeated, and of its copies. */
+  /** The arrivals at servers of the request that the client repeated, and of its duplicates. */
   List<Deliver> arrivals() {
     return repeated().stream()
         .flatMap(send -> run.about(send, Deliver.class))
@@ -92,7 +92,7 @@ public final class ClientOperation {
     return (int) arrivals().stream().filter(arrival -> arrival.id() < event).count();
   }
 
-  /** The answers of servers, in order. */
+  /** The servers' replies, in order. */
   List<Reply> replies() {
     return about(Reply.class).toList();
   }
@@ -126,7 +126,7 @@ public final class ClientOperation {
     return result != null;
   }
 
-  /** True if its answer came no later than an event of the run. */
+  /** True if its result came no later than an event of the run. */
   public boolean isCompleteBy(int event) {
     return result != null && result.id() <= event;
   }

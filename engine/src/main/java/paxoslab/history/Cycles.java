@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.history.LinearizationProblem.Precedence;
 
 /**
- * Finds orders of single keys that contradict each other.
+ * Finds cycles between the linearization orders of different keys.
  *
  * <p>Example: in one microsecond client 0 ends a read of y and begins to write x, and client 1 ends
  * a read of x and begins to write y. Each may read what the other one writes, but not both: write
@@ -68,7 +68,7 @@ final class Cycles {
   /**
    * Finds a cycle, if there is one.
    *
-   * @param place that of an operation in the order of its key, or null
+   * @param place returns an operation's position in the order of its key, or null
    * @return pairs of operations, at least one of which must be in this order; empty if the orders
    *     agree
    */
@@ -118,7 +118,7 @@ final class Cycles {
   private static List<Call> cycle(Map<Call, List<Call>> predecessors) {
     Map<Call, List<Call>> rest = new LinkedHashMap<>(predecessors);
     while (rest.values().removeIf(before -> before.stream().noneMatch(rest::containsKey))) {
-      // What comes after none of the others isn't in a cycle; without it, that may hold for more.
+      // An operation without a remaining predecessor is in no cycle; removing it may free more.
     }
     List<Call> path = new ArrayList<>();
     Call next = rest.isEmpty() ? null : rest.keySet().iterator().next();
@@ -133,7 +133,7 @@ final class Cycles {
     return next == null ? List.of() : path.subList(path.indexOf(next), path.size());
   }
 
-  /** The way through each key, from its last operation in the cycle back to its first. */
+  /** For each key's segment of the cycle, the precedence that would reverse it. */
   private static List<Precedence> changes(List<Call> cycle) {
     int size = cycle.size();
     List<Precedence> result = new ArrayList<>();

@@ -8,14 +8,14 @@ import java.util.Map;
  * The operations of all clients of a service.
  *
  * <p>An operation comes <em>before</em> another if it was completed before the other was invoked,
- * that is at an earlier place, or, if both belong to one client, at the same one. All others are
- * concurrent. A client runs one operation at a time, but may go on if no answer came.
+ * that is at an earlier position, or, if both belong to one client, at the same one. All others are
+ * concurrent. A client runs one operation at a time, but may continue if no result arrived.
  *
- * @param model what the answers must look like
+ * @param model the specification that the results must satisfy
  * @param operations the operations; those of each client in the order in which it invoked them
  */
 public record History(Model model, List<Operation> operations) {
-  /** Refuses operations of one client that overlap or are out of order. */
+  /** Rejects operations of one client that overlap or are out of order. */
   public History {
     operations = List.copyOf(operations);
     Clients clients = new Clients();
@@ -28,7 +28,7 @@ public record History(Model model, List<Operation> operations) {
   static final class Clients {
     private final Map<Integer, Operation> last = new HashMap<>();
 
-    /** Adds the next operation of its client; refuses it if the one before isn't over. */
+    /** Adds the next operation of its client; rejects it if the one before isn't over. */
     void add(Operation next) {
       Operation before = last.put(next.client(), next);
       if (before == null) {

@@ -30,17 +30,17 @@ public final class HistoryReader {
   }
 
   /**
-   * Reads the operations of a store, after the header. A file that was cut short is refused: a
-   * missing operation would look like a wrong answer.
+   * Reads the operations of a store, after the header. A truncated file is rejected: a missing
+   * operation would look like a wrong result.
    *
-   * @throws TraceFormatException if a line is no operation; names line and column
+   * @throws TraceFormatException if a line is not an operation; names line and column
    */
   public static History operations(JsonLines lines) throws IOException {
     return operations(lines, KeyValueStore.MODEL, HistoryReader::ofStore);
   }
 
   /**
-   * The same for a lab of one's own.
+   * The same for a lab that defines its own operations.
    *
    * @param client the interface of its clients
    */

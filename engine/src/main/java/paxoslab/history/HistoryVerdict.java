@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The verdict on a history. It is linearizable if the operations of each key are (Herlihy and Wing,
  * Linearizability: A Correctness Condition for Concurrent Objects, 1990, theorem 1), and if clients
- * that made calls in the microsecond of an answer don't contradict each other over several keys.
+ * that made calls in the microsecond of a result don't contradict each other over several keys.
  *
  * @param keys one verdict for each key, in the order in which the keys were first named
  */

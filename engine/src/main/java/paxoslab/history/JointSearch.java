@@ -13,23 +13,24 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.LinearizationProblem.Precedence;
 
 /**
- * Looks for an order of operations on several keys. One order for each key would do (Herlihy and
- * Wing, theorem 1) if no client made its next call in the very microsecond in which its last one
- * ended. Such clients may tie the orders of several keys into a cycle; see {@link Cycles}. At least
- * one pair of operations in it must then change places, so the search tries one after another.
+ * Searches for a linearization of operations on several keys. One order for each key would do
+ * (Herlihy and Wing, theorem 1) if no client made its next call in the very microsecond in which
+ * its last one ended. Such clients may tie the orders of several keys into a cycle; see {@link
+ * Cycles}. At least one pair of operations in it must then change places, so the search tries one
+ * after another.
  */
 final class JointSearch {
   /** The most operations that are put in order again; ends the search after some seconds. */
   private static final long MOST_WORK = 20_000_000;
 
-  /** The most pairs that may have changed places at once. */
+  /** The most pairs that may be swapped together. */
   private static final int DEEPEST = 1_000;
 
   private final SearchLimits limits;
   private final Map<String, LinearizationProblem> puzzles = new LinkedHashMap<>();
   private final Map<String, List<Call>> orders = new HashMap<>();
 
-  /** By key: the place of each operation in its order, once somebody asks. */
+  /** By key: the position of each operation in its order, computed on demand. */
   private final Map<String, Map<Call, Integer>> places = new HashMap<>();
 
   /** The keys whose orders contradicted each other. */
@@ -126,7 +127,7 @@ final class JointSearch {
     return orders.getOrDefault(key, List.of());
   }
 
-  /** The place of an operation in the order of its key; null if it had no effect. */
+  /** The position of an operation in the order of its key; null if it had no effect. */
   private @Nullable Integer place(Call call) {
     return places
         .computeIfAbsent(

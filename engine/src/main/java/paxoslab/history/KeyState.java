@@ -10,7 +10,9 @@ final class KeyState implements Model.State {
   /** The state of a key that was never written. */
   static final KeyState EMPTY = new KeyState(null, "");
 
-  /** The state of a key whose value nobody will see: appends don't change that, a put does. */
+  /**
+   * The state of a key whose value no get will observe. Appends keep this state; a put leaves it.
+   */
   static final KeyState UNSEEN = new KeyState();
 
   private static final int BASE = 31;
@@ -75,7 +77,7 @@ final class KeyState implements Model.State {
   }
 
   /** True if appends can turn this into a value. */
-  @SuppressWarnings("ReferenceEquality") // the value of one and the same get, looked at again
+  @SuppressWarnings("ReferenceEquality") // identity means that the same get is checked again
   private boolean begins(String value) {
     if (length > value.length()) {
       return false;
@@ -98,7 +100,7 @@ final class KeyState implements Model.State {
             && sameText(this, other));
   }
 
-  /** Compares from the end, up to where both go on from one state. */
+  /** Compares from the end, back to a common ancestor state. */
   @SuppressWarnings("ReferenceEquality")
   private static boolean sameText(KeyState one, KeyState other) {
     KeyState a = one;

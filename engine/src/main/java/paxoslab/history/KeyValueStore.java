@@ -6,9 +6,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
 /**
- * A store as a model: {@code get} returns the value of a key, "" before the first write; {@code
- * put} replaces it, and {@code append} adds to its end. From what a get returned, the model knows
- * which writes can have led there.
+ * The sequential specification of a key-value store: {@code get} returns the value of a key, ""
+ * before the first write; {@code put} replaces it, and {@code append} adds to its end. From what a
+ * get returned, the model knows which writes can have led there.
  */
 public final class KeyValueStore implements Model {
   public static final Model MODEL = new KeyValueStore();

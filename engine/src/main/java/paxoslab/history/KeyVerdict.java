@@ -7,7 +7,7 @@ public sealed interface KeyVerdict {
   String key();
 
   /**
-   * All answers can be explained.
+   * The operations on the key are linearizable.
    *
    * @param order the operations in an order that explains them; a pending write that is missing
    *     there had no effect, or none that a client saw
@@ -15,10 +15,10 @@ public sealed interface KeyVerdict {
   record Linearizable(String key, List<Operation> order) implements KeyVerdict {}
 
   /**
-   * No order explains all answers.
+   * No order explains all results.
    *
-   * @param misfit the get that fits nowhere: an order exists before its completion, but not after
-   *     it
+   * @param misfit the get that can't be linearized: an order exists before its completion, but not
+   *     after it
    * @param text the reason, in a sentence
    * @param expected some results that would have been right, if the text names them
    * @param subHistory the fewest operations found that can't be put in order, whatever the other

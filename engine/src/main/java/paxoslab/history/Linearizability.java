@@ -13,22 +13,22 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.trace.VirtualTime;
 
 /**
- * Judges histories. A history is linearizable if its operations, each of which took effect at one
- * moment between its invocation and its completion, explain all answers; a pending one took effect
- * at some moment after its invocation, or never.
+ * Checks histories for linearizability. A history is linearizable if all results can be explained
+ * by each operation taking effect at one moment between its invocation and its completion. A
+ * pending operation took effect at some moment after its invocation, or never.
  */
 public final class Linearizability {
   private static final int MOST_CANDIDATES = 10;
 
   private Linearizability() {}
 
-  /** Judges a history within the usual limits. */
+  /** Checks a history within the usual limits. */
   public static HistoryVerdict check(History history) {
     return check(history, SearchLimits.DEFAULT, (done, keys) -> {});
   }
 
   /**
-   * Judges a history.
+   * Checks a history.
    *
    * @param progress receives before each key the number of finished keys, and of all keys
    */
@@ -51,13 +51,13 @@ public final class Linearizability {
     return new HistoryVerdict(List.copyOf(verdicts.values()));
   }
 
-  /** The verdict alone, which takes less time if it is bad. */
+  /** Only the outcome, which is faster than a full verdict if the history isn't linearizable. */
   public static Outcome outcome(History history, SearchLimits limits) {
     return JointSearch.of(LinearizationProblem.whole(history.model(), Call.all(history)), limits)
         .run();
   }
 
-  /** Judges a key by itself; an order that is found goes to the joint search. */
+  /** Checks a key by itself; an order that is found goes to the joint search. */
   private static KeyVerdict key(
       String key, List<Call> calls, SearchLimits limits, JointSearch joint) {
     LinearizationProblem puzzle = LinearizationProblem.whole(calls.get(0).model(), calls);
@@ -138,7 +138,9 @@ public final class Linearizability {
         prefix(reads, last, calls, limits));
   }
 
-  /** The first index at which a condition holds that holds from there on, as at the last one. */
+  /**
+   * Binary search for the first index at which a monotonic condition holds; it holds at the last.
+   */
   static int first(int size, IntPredicate holds) {
     int first = 0;
     int last = size - 1;

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The operations that must be put in order.
+ * The input of a linearization search: the operations that must be put in order.
  *
- * @param model what they must look like
+ * @param model their sequential specification
  * @param required operations that took effect once, between invocation and completion
  * @param optional writes that took effect once after their invocation, or never; without answers
  * @param free writes that may have taken effect at any time and any number of times; so operations
@@ -37,7 +37,7 @@ record LinearizationProblem(
     return new LinearizationProblem(model, required, optional, List.of());
   }
 
-  /** The operations known when one got its answer, with that one or without it. */
+  /** The operations known when {@code last} completed, with or without {@code last} itself. */
   static LinearizationProblem until(Call last, boolean included, List<Call> calls) {
     List<Call> required = new ArrayList<>();
     List<Call> optional = new ArrayList<>();
@@ -52,7 +52,7 @@ record LinearizationProblem(
     return new LinearizationProblem(last.model(), required, optional, List.of());
   }
 
-  /** The same puzzle with one more pair that must keep its order. */
+  /** The same problem with one more pair that must keep its order. */
   LinearizationProblem with(Precedence precedence) {
     List<Precedence> all = new ArrayList<>(precedences);
     all.add(precedence);

@@ -12,23 +12,23 @@ import paxoslab.history.Model.State;
 import paxoslab.history.Timetable.Entry;
 
 /**
- * Looks for an order of one key's operations that explains every get. The method is that of Wing
+ * Searches for an order of one key's operations that explains every get. The method is that of Wing
  * and Gong (Testing and Verifying Concurrent Objects, 1993) with Lowe's improvements (Testing for
  * linearizability, 2017): operations take effect only when a completion demands it, configurations
- * that were met before are skipped, and a get that fits takes effect at once, since that rules out
- * no other order.
+ * that were visited before are skipped, and a get that fits takes effect immediately, since that
+ * rules out no other order.
  *
  * <p>Properties of puts and appends keep the number of configurations small. All values that no
  * later get may see count as one. While the value is one of these, writes that no get shows take
- * effect at once. And a configuration is abandoned as soon as some get can't return its result any
- * more.
+ * effect immediately. And a configuration is abandoned as soon as some get can't return its result
+ * any more.
  */
 final class LinearizationSearch {
   /**
    * A point of the search; everything that follows depends on it alone.
    *
    * @param position the completion that can't be passed yet
-   * @param done the operations under way that have taken effect
+   * @param done the operations in progress that have taken effect
    */
   private record Configuration(int position, long done, State state) {}
 
@@ -71,7 +71,7 @@ final class LinearizationSearch {
   /** The state after {@link #order}. */
   State state;
 
-  /** Stands for all states that no answer shows; null if the model knows none. */
+  /** Stands for all states that no result shows; null if the model knows none. */
   private final @Nullable State unseen;
 
   LinearizationSearch(LinearizationProblem puzzle, SearchLimits limits) {
@@ -126,7 +126,7 @@ final class LinearizationSearch {
     return Outcome.LINEARIZABLE;
   }
 
-  @SuppressWarnings("ReferenceEquality") // there is one
+  @SuppressWarnings("ReferenceEquality") // unseen is a singleton
   private boolean isUnseen() {
     return state == unseen;
   }
@@ -179,8 +179,8 @@ final class LinearizationSearch {
 
   /**
    * The likeliest write: one that the next get waits for, the one that is due, or the first to end.
-   * Of equal writes under way only the first to end is tried: in any order that begins with another
-   * one the two can change places.
+   * Of equal writes in progress only the first to end is tried: in any order that begins with
+   * another one the two can change places.
    */
   private @Nullable Entry next(Branch branch) {
     Entry best = null;
@@ -234,7 +234,7 @@ final class LinearizationSearch {
     return null;
   }
 
-  /** True if an operation under way, or one that is over, has taken effect. */
+  /** True if an operation in progress, or one that is over, has taken effect. */
   private boolean isDone(Entry entry) {
     return entry.deadline < position
         || ((done & entry.bit) != 0 && byBit[Long.numberOfTrailingZeros(entry.bit)] == entry);
@@ -249,7 +249,7 @@ final class LinearizationSearch {
     return true;
   }
 
-  /** True if a get under way, or the next to end, can't return its result any more. */
+  /** True if a get in progress, or the next to end, can't return its result any more. */
   private boolean isHopeless() {
     if (freeReset) {
       return false;
@@ -310,7 +310,7 @@ final class LinearizationSearch {
     return false;
   }
 
-  /** Goes on to the next completion of an operation that has not taken effect. */
+  /** Advances to the next completion of an operation that has not taken effect. */
   private void advance() {
     while (position < times.size()) {
       Entry entry = times.events[position];
@@ -330,7 +330,7 @@ final class LinearizationSearch {
     }
   }
 
-  /** Goes back to an earlier choice. */
+  /** Backtracks to an earlier choice. */
   private void restore(Branch branch) {
     Configuration to = branch.from;
     while (position > to.position) {

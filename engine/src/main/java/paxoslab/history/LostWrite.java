@@ -6,9 +6,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * An old value comes back if its write takes effect again, and also if a later write is lost; a
- * swap that is repeated looks like one that is lost, or that had nothing to swap. Clients' results
- * can't tell these apart, so a report has to name both.
+ * Finds a lost write that would explain a wrong result. An old value reappears if its write takes
+ * effect again, but also if a later write is lost. Likewise, a repeated swap looks like a lost one,
+ * or one with nothing to swap. The clients' results can't distinguish these cases, so a report
+ * names both.
  */
 final class LostWrite {
   /** Each candidate costs two searches. */

@@ -4,11 +4,11 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
 /**
- * A service as if it ran on one machine and did one thing after another: what its clients see must
- * look like that.
+ * The sequential specification of a service: its behaviour on one machine that executes one
+ * operation at a time. The results that clients see must be linearizable with respect to it.
  *
- * <p>A model needs an initial state and no more. Whatever else it can tell spares the search orders
- * that lead nowhere, so that it can judge histories of any length.
+ * <p>Only the initial state is required. The other methods let the search prune hopeless orders, so
+ * that it can check histories of any length.
  */
 public interface Model {
   /** The state before the first operation, of the service or of one of its keys. */
@@ -19,14 +19,14 @@ public interface Model {
     return Effect.CHANGES;
   }
 
-  /** False if the answer of a read shows that a write can't have led to it. */
+  /** False if the result of a read shows that a write can't have led to it. */
   default boolean mayShow(Operation read, Operation write) {
     return true;
   }
 
   /**
-   * The state that stands for all those that no answer will show; null if this model can't tell
-   * from an answer what it shows.
+   * The state that represents all states that no result will reveal; null if this model can't infer
+   * from a result which writes it reflects.
    */
   default @Nullable State unseen() {
     return null;
@@ -41,17 +41,17 @@ public interface Model {
     RESETS
   }
 
-  /** A state, which never changes. States are equal if no answer can tell them apart. */
+  /** An immutable state. States are equal if no result can distinguish them. */
   interface State {
-    /** The state after an operation; null if its answer would be another one here. */
+    /** The state after an operation; null if the operation's result is wrong in this state. */
     @Nullable State after(Operation operation);
 
-    /** The right answer here, to be told to people; null if a model has none to tell. */
+    /** The correct result in this state, for reports; null if the model provides none. */
     default @Nullable Value answer(Operation operation) {
       return null;
     }
 
-    /** False if only an operation that resets the state can make the answer of a read right. */
+    /** False if only an operation that resets the state can make the result of a read right. */
     default boolean mayLeadTo(Operation read) {
       return true;
     }

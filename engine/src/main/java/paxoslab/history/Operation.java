@@ -9,20 +9,20 @@ import paxoslab.wire.Value;
 /**
  * One operation that a client requested from a service, with its times.
  *
- * <p>An operation that ends before another one begins comes before it. In a history from outside
- * only the times tell that; in a recorded run, the order of events does, because many events may
- * have the same time.
+ * <p>An operation that ends before another one begins comes before it. In an external history only
+ * the times show that; in a recorded run, the order of events does, because many events may have
+ * the same time.
  *
  * @param client the number of the client, 0 or more
  * @param op the name of the client's method
- * @param key what it touches: operations on different keys have nothing to do with each other; ""
- *     if there is only one thing to touch
+ * @param key the key that it accesses; operations on different keys are independent; "" if the
+ *     service has no keys
  * @param arguments the other arguments
- * @param answer null if none came, or this operation has none
+ * @param answer the result; null if none arrived, or this operation has none
  * @param invoked the time of the request, in virtual microseconds
- * @param completed the time of the answer, no earlier than {@code invoked}, or {@link #PENDING}
- * @param begin the place of the request among all requests and answers
- * @param end the place of the answer, or {@link #PENDING}
+ * @param completed the time of the result, no earlier than {@code invoked}, or {@link #PENDING}
+ * @param begin the position of the request among all requests and results
+ * @param end the position of the result, or {@link #PENDING}
  */
 public record Operation(
     int client,
@@ -34,14 +34,14 @@ public record Operation(
     long completed,
     long begin,
     long end) {
-  /** No answer came: the operation took effect at some time after its invocation, or never. */
+  /** No result arrived: the operation took effect at some time after its invocation, or never. */
   public static final long PENDING = Long.MAX_VALUE;
 
   public Operation {
     arguments = List.copyOf(arguments);
   }
 
-  /** An operation of a history from outside. */
+  /** An operation of an external history, which has only times. */
   public Operation(
       int client,
       String op,
@@ -57,7 +57,7 @@ public record Operation(
    * The same operation in a recorded run.
    *
    * @param call the request
-   * @param result the answer, or null while the operation is pending
+   * @param result the result's event, or null while the operation is pending
    */
   public Operation between(TraceEvent call, @Nullable TraceEvent result) {
     long last = result == null ? PENDING : result.id();
@@ -68,22 +68,22 @@ public record Operation(
     return end == PENDING;
   }
 
-  /** The same operation, whatever its answer was. */
+  /** The same operation without its result, so that any result is allowed. */
   Operation unheard() {
     return answered(null);
   }
 
-  /** The same operation with another answer. */
+  /** The same operation with another result. */
   Operation answered(@Nullable Value other) {
     return new Operation(client, op, key, arguments, other, invoked, completed, begin, end);
   }
 
-  /** The same operation once more, which nobody is waiting for. */
+  /** A second execution of the operation, as a pending operation of a fictitious client. */
   Operation again(int nobody) {
     return new Operation(nobody, op, key, arguments, null, invoked, PENDING, begin, PENDING);
   }
 
-  /** True if the other one would do the same, and got the same answer. */
+  /** True if the other one would do the same, and got the same result. */
   boolean isAlike(Operation other) {
     return op.equals(other.op)
         && arguments.equals(other.arguments)

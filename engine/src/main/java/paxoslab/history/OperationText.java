@@ -39,7 +39,7 @@ public final class OperationText {
     return value.length() <= LONGEST;
   }
 
-  /** An answer or an argument: a text in quotes, any other value briefly. */
+  /** A result or an argument: a string in quotes, any other value abbreviated. */
   public static String value(@Nullable Value value) {
     return value instanceof Value.Text text ? value(text.text()) : Brief.of(value);
   }

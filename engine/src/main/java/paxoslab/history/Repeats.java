@@ -22,7 +22,7 @@ import paxoslab.wire.Value;
  * prove that it did: a lost or misapplied write may give the same ones. So the report says "as if".
  */
 final class Repeats {
-  /** How often one operation may take effect besides. */
+  /** The most additional executions of one operation that are considered. */
   private static final int MOST_REPEATS = 20;
 
   private final AnswerChecks checks;
@@ -75,7 +75,7 @@ final class Repeats {
   }
 
   /**
-   * The finding about one such operation.
+   * The violation for an operation that seems to have been executed again.
    *
    * @param shows how the result shows it
    */
@@ -86,7 +86,7 @@ final class Repeats {
     String renumbered = renumbered(sends);
     String sent = sent(again, renumbered) + checks.handling(again, evidence);
 
-    // With several numbers it is the client that makes many operations of one.
+    // With several ids, the client is to blame for turning one operation into many.
     Send line = renumbered.isEmpty() ? null : sends.get(sends.size() - 1);
     TraceEvent applied = line == null ? checks.appliedAgain(again, misfit) : null;
     if (applied != null) {
@@ -136,8 +136,8 @@ final class Repeats {
   }
 
   /**
-   * Tells that a client gave its operation a new number from one request to the next: then no
-   * server can know that it is the same one.
+   * Describes a client that changed an operation's id between retries, so that no server can detect
+   * the duplicate.
    */
   private static String renumbered(List<Send> sends) {
     for (String number : ClientOperation.NUMBERS) {

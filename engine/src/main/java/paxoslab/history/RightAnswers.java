@@ -11,9 +11,12 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.Model.State;
 import paxoslab.wire.Value;
 
-/** The answers that would have been right, for a model that can't say what a wrong one shows. */
+/**
+ * Searches for the results that would have been correct, for a model that can't infer from a wrong
+ * result which writes it reflects.
+ */
 final class RightAnswers {
-  /** So many right answers are named. */
+  /** The most correct results that a report names. */
   private static final int MOST_NAMED = 3;
 
   /** Each operation that may be left out costs a search of the whole history. */
@@ -24,11 +27,11 @@ final class RightAnswers {
   private final SearchLimits limits;
   private final Set<Value> right;
 
-  /** True once a search has proved that no other answer would be right. */
+  /** True once a search has proved that no other result would be right. */
   private boolean allFound;
 
   /**
-   * Searches for them.
+   * Searches for the correct results.
    *
    * @param calls all operations on the misfit's key, at least
    */
@@ -95,7 +98,7 @@ final class RightAnswers {
     return right.stream().limit(MOST_NAMED).map(OperationText::value).toList();
   }
 
-  /** The same as a clause. */
+  /** Describes the correct results in a clause. */
   String onOneMachine() {
     return right.isEmpty()
         ? "no order of the operations gives that result"
@@ -104,9 +107,9 @@ final class RightAnswers {
             + (allFound ? "" : ", for example");
   }
 
-  /** A right answer besides those that are known, or null. */
+  /** A correct result besides the known ones, or null. */
   private @Nullable Value rightAnswer(Operation asked, Set<Value> found) {
-    // The misfit keeps its answer here, because the search drops writes that no answer may show.
+    // The misfit keeps its result here, because the search drops writes that no result may show.
     LinearizationProblem puzzle = LinearizationProblem.until(misfit, true, calls);
     Model model = () -> new Asked(misfit.model().initial(), misfit.operation(), found);
     LinearizationSearch search =
@@ -127,7 +130,7 @@ final class RightAnswers {
     return null;
   }
 
-  /** A state in which one operation may get any answer but those that are known. */
+  /** A state in which one operation may return any result except the known ones. */
   private record Asked(State state, Operation asked, Set<Value> found) implements State {
     @Override
     public @Nullable State after(Operation operation) {

@@ -29,11 +29,11 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 
 /**
- * Checks each answer that a client of a lab of one's own gets, as soon as it comes. There is one
- * finding at most.
+ * Checks linearizability after each client result, in labs that define their own service. It
+ * reports at most one violation.
  */
 public final class ServiceChecks extends AnswerChecks {
-  /** Each answer may need a search of its own. */
+  /** Lower than the default, because each result may need its own search. */
   private static final SearchLimits LIMITS =
       new SearchLimits(SearchLimits.MOST_CONCURRENT, 100_000);
 
@@ -67,14 +67,14 @@ public final class ServiceChecks extends AnswerChecks {
       return;
     }
     latest = done;
-    // Most answers fit after all the others.
+    // Fast path: most results are correct in the order of completion.
     state = state == null ? null : state.after(operation(done));
     if (state == null) {
       Outcome outcome = search();
       told = outcome != Outcome.LINEARIZABLE;
       if (told) {
         Optional<Finding> verdict = judge();
-        // The first search may have found an answer wrong for which this one hit its limits.
+        // The first search may have found a result wrong for which this one hit its limits.
         boolean undecided =
             verdict.filter(it -> !it.rule().equals(LabRules.UNDECIDED.id())).isEmpty();
         Optional<Finding> again =
@@ -113,7 +113,7 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   /**
-   * A request that arrived several times may have taken effect as often, unless all refused it.
+   * A request that arrived several times may have taken effect as often, unless all rejected it.
    * Those that arrived after the client's next operation come first: servers forget old ones.
    */
   @Override
@@ -157,7 +157,7 @@ public final class ServiceChecks extends AnswerChecks {
             .formatted(name(groups.get(0).from()), name(groups.get(1).from()));
   }
 
-  /** Tells that the last copy of an operation's request arrived after the client's next one. */
+  /** Describes a duplicate of the request that arrived after the client's next operation. */
   private String afterTheNext(ClientOperation again, List<TraceEvent> evidence) {
     return next(again)
         .map(
@@ -169,7 +169,10 @@ public final class ServiceChecks extends AnswerChecks {
         .orElse("");
   }
 
-  /** The latest operation of the same client that a server got before its last copy of this one. */
+  /**
+   * The latest operation of the same client that a server got before its last duplicate of this
+   * one.
+   */
   private Optional<ClientOperation> next(ClientOperation again) {
     return operations().stream()
         .filter(one -> one.call().peer() == again.call().peer())
@@ -186,13 +189,13 @@ public final class ServiceChecks extends AnswerChecks {
     return repeated.arrivals().get(repeated.arrivals().size() - 1);
   }
 
-  /** Those to the request that the client repeated. */
+  /** The replies to the request that the client retried. */
   private static List<Reply> answers(ClientOperation one) {
     List<Integer> asked = one.repeated().stream().map(Send::rpc).toList();
     return one.replies().stream().filter(reply -> asked.contains(reply.rpc())).toList();
   }
 
-  /** The first answer of each group that did the operation, if servers share a Paxos. */
+  /** The first reply of each replica group that executed the operation. */
   private List<Reply> groups(ClientOperation again) {
     Map<Header.Group, Reply> first = new LinkedHashMap<>();
     for (Reply reply : answers(again)) {
@@ -215,7 +218,7 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   /**
-   * A client that didn't wait for its servers is the cause, even if another one's answer shows it.
+   * Blames a client that didn't wait for its servers, even if another client's result exposes it.
    */
   @Override
   protected Finding explained(Finding finding, ClientOperation misfit) {
@@ -279,8 +282,8 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   /**
-   * A server that did an operation long ago has to give the same answer when it is asked again.
-   * Proved if its first answer would fit those of all other operations.
+   * Detects a server that replied to a duplicate request with a new result instead of the original
+   * one. This is confirmed if its first result would be consistent with all other operations.
    */
   private Optional<Finding> answeredAnew(
       Finding finding, ClientOperation one, ClientOperation misfit) {
@@ -342,7 +345,7 @@ public final class ServiceChecks extends AnswerChecks {
             .marking(marks));
   }
 
-  /** The operation between two answers of a server that was the first to get the later one. */
+  /** The first operation between a server's two replies that got the later reply's result. */
   private Optional<ClientOperation> between(Reply first, Reply last, Value.Field now) {
     return operations().stream()
         .filter(
@@ -355,7 +358,7 @@ public final class ServiceChecks extends AnswerChecks {
         .min(Comparator.comparingInt(other -> firstAnswer(other).orElseThrow().id()));
   }
 
-  /** The first reply with which a server did an operation. */
+  /** The first reply in which a server executed the operation. */
   private static Optional<Reply> firstAnswer(ClientOperation one) {
     return answers(one).stream()
         .filter(any -> any.msg() instanceof LabReply && !isRefusal(any))

@@ -11,21 +11,19 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.wire.Value;
 
 /**
- * The fewest operations that prove that there is no order. A get that is left out counts as never
- * requested; a write that is left out may have taken effect at any time and any number of times. So
- * the remaining operations can't be put in order whatever the others did, and a reader can ignore
- * the others.
+ * Finds the fewest operations that prove that a history isn't linearizable. A get that is left out
+ * counts as never requested; a write that is left out may have taken effect at any time and any
+ * number of times. So the remaining operations can't be put in order whatever the others did, and a
+ * reader can ignore the others.
  */
 final class SubHistory {
-  /** The limit for one puzzle; an operation in doubt stays in, which is never wrong. */
+  /** The limit for one search; an operation in doubt stays in, which is never wrong. */
   private static final int MOST_CONFIGURATIONS = 20_000;
 
   /** Ends the work on a key after about a second; it never gets more than the verdict does. */
   private static final int MOST_WORK = 1_000_000;
 
-  /**
-   * So many operations are tried alone, the latest ones, to be sure that no single one proves it.
-   */
+  /** How many of the latest operations are tried alone, to rule out a proof by a single one. */
   private static final int MOST_SINGLES = 1_000;
 
   /** Up to this many pairs are tried, to be sure that no three operations prove it. */
@@ -151,7 +149,7 @@ final class SubHistory {
     return outcome;
   }
 
-  /** The writes among some operations; those that do the same are in one list. */
+  /** Groups the writes among these operations by identical effect. */
   static List<List<Call>> alike(List<Call> calls) {
     record Effect(String key, String op, List<Value> arguments) {}
     Map<Effect, List<Call>> result = new LinkedHashMap<>();
@@ -167,10 +165,10 @@ final class SubHistory {
   }
 
   /**
-   * A puzzle of a wrong answer and some other operations.
+   * Builds the search problem for a wrong result and some other operations.
    *
-   * @param writes all writes, {@link #alike}; those not among the operations are free, or at least
-   *     optional where the model can't tell which of endlessly many may help
+   * @param writes all writes, {@link #alike}; those not among the operations are free, or only
+   *     optional if the model can't identify the useful ones among unlimited repetitions
    */
   static LinearizationProblem puzzle(Call misfit, List<List<Call>> writes, Set<Call> some) {
     List<Call> required = new ArrayList<>();

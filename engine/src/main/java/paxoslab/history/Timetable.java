@@ -8,9 +8,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.LinearizationProblem.Precedence;
 
-/** The invocations and completions of a puzzle in the order of time. */
+/**
+ * Orders the invocations and completions of a {@link LinearizationProblem} by time, with indexes
+ * for the search.
+ */
 final class Timetable {
-  /** An operation with its place in the order of time. */
+  /** An operation with its position in the order of time. */
   static final class Entry {
     private static final Entry[] NONE = {};
 
@@ -20,7 +23,7 @@ final class Timetable {
 
     final Operation operation;
 
-    /** The bit that stands for it while it is under way; later another operation uses it. */
+    /** The bit that stands for it while it is in progress; later another operation uses it. */
     long bit;
 
     /** The number of the event at which it began. */
@@ -62,7 +65,7 @@ final class Timetable {
   /** True if some operation began in the very microsecond in which one that precedes it ended. */
   boolean ties;
 
-  /** The first time at which too many operations were under way; null if there was none. */
+  /** The first time at which too many operations were concurrent; null if there was none. */
   @Nullable Long crowdedAt;
 
   Timetable(LinearizationProblem puzzle, int mostConcurrent) {
@@ -70,7 +73,7 @@ final class Timetable {
     puzzle.required().forEach(call -> begins.add(new Entry(call)));
     Entry[] ends = begins.toArray(Entry[]::new);
     for (Call call : puzzle.optional()) {
-      // A write that no answer shows makes no difference if it may be left out.
+      // An optional write that no result shows can be ignored.
       if (!call.isRead()
           && puzzle.required().stream().anyMatch(o -> o.isAnswered() && call.isShownIn(o))) {
         begins.add(new Entry(call));

@@ -12,7 +12,7 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.trace.VirtualTime;
 
 /**
- * Explains why an answer fits nowhere, in a sentence whose every word can be checked in the
+ * Explains why a result isn't linearizable, in a sentence that a reader can verify against the
  * history.
  */
 final class WrongAnswer {
@@ -21,7 +21,7 @@ final class WrongAnswer {
   private final List<Call> others;
   private final SearchLimits limits;
 
-  /** True if the model knows from an answer which writes it shows; else a search has to tell. */
+  /** True if the model infers from a result which writes it reflects; else a search is needed. */
   private final boolean shows;
 
   private final RightAnswers right;
@@ -32,7 +32,7 @@ final class WrongAnswer {
   private boolean exact;
 
   /**
-   * Prepares to explain an answer.
+   * Prepares to explain a result.
    *
    * @param calls all operations on its key, at least
    * @param proof a few operations that can't be put in order, including the misfit; on several keys
@@ -92,12 +92,11 @@ final class WrongAnswer {
     return call.key().equals(misfit.key());
   }
 
-  /** A write was over before the call, and the answer doesn't show it. */
+  /** Describes a write that completed before the call, but is missing from the result. */
   private Optional<String> missing() {
     return writes(others)
         .filter(write -> write.precedes(misfit) && !isShown(write))
-        // If only its result is in the way, it may be a read that the model can't tell from a
-        // write.
+        // If only its result conflicts, it may be a read that the model can't tell from a write.
         .filter(write -> shows || !fitsWithoutResult(write))
         .max(Call.BY_COMPLETION)
         .map(write -> completed(write) + fromIt(write) + witness(write) + since(write));
@@ -153,8 +152,8 @@ final class WrongAnswer {
   }
 
   /**
-   * The answer shows a write that began after it, in the same microsecond: a client does one thing
-   * at a time.
+   * Describes a write that the result reflects, although the same client began it afterwards, in
+   * the same microsecond.
    */
   private Optional<String> foreseen() {
     return writes(others)
@@ -166,7 +165,7 @@ final class WrongAnswer {
                     .formatted(write.operation().client(), OperationText.call(write.operation())));
   }
 
-  /** Another operation got an answer that contradicts this one. */
+  /** Describes another operation whose result contradicts this one. */
   private Optional<String> answeredBefore() {
     List<Call> answered = others.stream().filter(Call::isAnswered).toList();
     return answered.stream()
@@ -181,7 +180,7 @@ final class WrongAnswer {
                             + (answered.size() == 1 ? "both results" : "all their results")));
   }
 
-  /** The answer would be right if a write had taken effect once more. */
+  /** Describes a write whose second execution would make the result correct. */
   private Optional<String> repeated() {
     return writes(others)
         .filter(write -> write.isShownIn(misfit) && fitsWith(write))
@@ -231,7 +230,7 @@ final class WrongAnswer {
     return Optional.empty();
   }
 
-  /** What a get returned. */
+  /** The string that the wrong get returned. */
   private String read() {
     return KeyValueStore.text(misfit.operation());
   }

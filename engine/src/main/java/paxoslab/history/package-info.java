@@ -1,9 +1,9 @@
 /**
- * Judges the answers that clients of a service got: whether they fit its {@link
+ * Checks that the results that a service's clients got are linearizable with respect to its {@link
  * paxoslab.history.Model}.
  *
  * <p>A {@link paxoslab.history.History} holds operations, each with the times of its call and its
- * answer. {@link paxoslab.history.Linearizability} looks for an order that explains all answers,
+ * result. {@link paxoslab.history.Linearizability} looks for an order that explains all results,
  * and shows why if there is none. {@link paxoslab.history.AnswerChecks} does so for a run, and
  * finds repeats that would explain a result. The file format is {@code docs/formats/history.md}.
  *

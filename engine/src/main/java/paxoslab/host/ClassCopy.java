@@ -8,18 +8,18 @@ public enum ClassCopy {
   ANY,
 
   /**
-   * Another one than in the run before: the same run, played again, then shows what depends on hash
-   * codes.
+   * A different copy than in the previous run, so that repeating the run exposes any dependence on
+   * hash codes.
    */
   OTHER,
 
   /**
-   * One that can stop before any line, as {@link Stimulus.StopAfter} asks, and decide a condition
-   * the other way.
+   * An instrumented copy that can stop before any line, for {@link Stimulus.StopAfter}, and invert
+   * a condition.
    */
   STOPPING;
 
-  /** The solution whose hosts have such classes. */
+  /** The variant of the solution that provides this kind of copy. */
   public Solution of(Solution solution) {
     return this == STOPPING ? solution.stopping() : solution;
   }

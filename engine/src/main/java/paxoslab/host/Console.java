@@ -6,7 +6,7 @@ import paxoslab.wire.OutputLine;
 
 /**
  * Shows the nodes' output as it happens, for real processes and under a debugger. It is quiet by
- * default, because traces keep the lines. Safe for several runs at once.
+ * default, because traces keep the lines. Safe for parallel runs.
  */
 final class Console {
   private static final int MOST_LINES = 5_000;

@@ -6,10 +6,10 @@ import java.lang.management.ManagementFactory;
 import java.util.Set;
 
 /**
- * Collects all garbage, for verdicts that rest on what is left. {@link System#gc} alone won't do:
- * Java 17 drops the request while native code of another thread works on an array, as it does to
- * read a jar. A weak reference can't tell whether it did, for a collection of young objects
- * follows.
+ * Forces a full garbage collection, for checks of which objects are still reachable. {@link
+ * System#gc} alone isn't enough: Java 17 drops the request while another thread's native code works
+ * on an array, for example to read a jar. A weak reference can't detect that, because a young
+ * collection follows.
  */
 final class FullCollection {
   /** The full collectors that drop requests: the serial and the parallel one. */
@@ -21,7 +21,9 @@ final class FullCollection {
     run(System::gc);
   }
 
-  /** Repeats the request until the whole heap was collected, unless Java is told to ignore it. */
+  /**
+   * Repeats the request until the whole heap was collected, unless Java is configured to ignore it.
+   */
   static void run(Runnable request) {
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
       if (DROPPING.contains(collector.getName())) {

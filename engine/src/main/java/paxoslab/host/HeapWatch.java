@@ -8,11 +8,11 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices peers that fill the memory. Java itself would notice it only when nothing is left, and
- * collect garbage for minutes before that.
+ * Detects peers that use too much memory. The JVM would notice only when the heap is full, after
+ * minutes of garbage collection.
  */
 final class HeapWatch {
-  /** More than all peers and the lab together need for the largest lesson. */
+  /** More than the peers and the simulator together need for the largest test. */
   static final long MOST_BYTES = 500L << 20;
 
   private final long mostBytes;
@@ -37,11 +37,11 @@ final class HeapWatch {
   }
 
   /**
-   * Called several times a second while a run's tasks run. It may find no memory itself: then the
-   * tasks have all of it.
+   * Measures the heap; called several times a second while tasks run. If the measurement itself
+   * runs out of memory, the tasks have exceeded the limit.
    *
-   * @param now the number of the present turn
-   * @return true once the tasks keep too much
+   * @param now the number of the current turn
+   * @return true once the tasks retain too much
    */
   boolean look(long now) {
     try {

@@ -8,7 +8,7 @@ public interface HostFactory {
   /**
    * The hosts of one run; release them when it is over.
    *
-   * @param stage runs the tasks of those that live in this JVM
+   * @param stage runs the tasks of the hosts in this JVM
    * @param cast the nodes that take part
    * @param seeds the seed of each node's own random numbers
    * @param copy the classes that each peer gets
@@ -23,7 +23,7 @@ public interface HostFactory {
     return true;
   }
 
-  /** Says which run of a lesson the next {@link #hosts} are for; peers don't learn it. */
+  /** Identifies the run that the next {@link #hosts} are for; the peers can't see this. */
   default void newRun(String lesson, long seed) {}
 
   /**

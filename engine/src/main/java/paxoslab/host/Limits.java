@@ -1,9 +1,10 @@
 package paxoslab.host;
 
 /**
- * Limits on a peer's work while no time passes, and on the text that it may produce in one run: far
- * beyond honest work. They rest on counts alone, so that a peer reaches a limit at the same line
- * wherever it runs. Only memory can't be counted: {@link HeapWatch} looks at it now and then.
+ * Limits on a peer's work while no time passes, and on the text that it may produce in one run.
+ * They are far above a correct solution's needs. They depend only on counts, so a peer reaches a
+ * limit at the same line on every machine. Memory can't be counted, so {@link HeapWatch} samples
+ * it.
  */
 public final class Limits {
 
@@ -30,13 +31,13 @@ public final class Limits {
 
   private Limits() {}
 
-  /** A sentence on peers that have filled the memory of this Java. */
+  /** The message for peers that have filled this JVM's heap. */
   public static String fullMemory() {
     return tooMuchMemory(Runtime.getRuntime().maxMemory());
   }
 
   static String tooMuchMemory(long bytes) {
-    // Each run prepares this sentence, and a format would cost more than a short run.
+    // Each run builds this message, and String.format would cost more than a short run.
     return "the run takes up more than " + (bytes >> 20) + " MB of memory";
   }
 }

@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays one peer alone, up to any moment of a run: a host is a pure function of its stimuli, so it
- * can be asked there what nobody asked it in the run.
+ * Replays one peer in isolation, up to any moment of a run. A host is a pure function of its
+ * stimuli, so the replay can query state that the original run never queried.
  */
 public final class LonePeer implements Conductor {
   /** A stimulus and the virtual time at which the peer gets it. */
@@ -20,7 +20,7 @@ public final class LonePeer implements Conductor {
   private final Iterator<Turn> turns;
   private final List<List<Effect>> effects;
 
-  /** The timers that it has set, and the calls that it has made, until they are answered. */
+  /** The peer's pending timers and calls. */
   private final Set<Integer> timers = new HashSet<>();
 
   private final Set<Integer> calls = new HashSet<>();
@@ -31,13 +31,13 @@ public final class LonePeer implements Conductor {
     this.effects = effects;
   }
 
-  /** Plays a fresh host these turns; the effects of each. */
+  /** Runs these turns on a fresh host; returns the effects of each. */
   public static List<List<Effect>> play(Stage stage, Host host, List<Turn> turns) {
     return play(stage, host, effects -> turns.iterator());
   }
 
   /**
-   * Plays a fresh host turns that depend on what it does.
+   * Runs a fresh host with turns that depend on its effects so far.
    *
    * @param world makes the turns; gets the list to which the effects of each turn are added
    */
@@ -60,10 +60,10 @@ public final class LonePeer implements Conductor {
     return null;
   }
 
-  /** False for the answer to something that the peer did in the run, but not here. */
+  /** False for a timer or reply that the peer requested in the original run, but not here. */
   private boolean isAwaited(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Restart) {
-      // The next life numbers its own.
+      // A restarted peer numbers its timers and calls anew.
       timers.clear();
       calls.clear();
     } else if (stimulus instanceof Stimulus.TimerFired fired) {

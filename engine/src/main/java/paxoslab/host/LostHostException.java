@@ -1,12 +1,10 @@
 package paxoslab.host;
 
-/**
- * A peer that lives in another process can't be asked any more: it ended, or broke the protocol.
- */
+/** Signals that a peer's child process has ended or violated the protocol. */
 public final class LostHostException extends RuntimeException {
   private final int peer;
 
-  /** The loss of a peer; the reason is a sentence, which a report can show. */
+  /** Creates the exception; {@code reason} is a sentence that a report can show. */
   public LostHostException(int peer, String reason) {
     super(reason);
     this.peer = peer;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The nodes that take part in a run, by index: first those with a vote, then clients.
+ * The nodes of a run, by index: first the peers or servers, then the clients.
  *
  * @param names the addresses of peers, or of a store's servers
  * @param clients the ids of a store's clients; empty without a store
@@ -33,7 +33,7 @@ public record NodeList(List<String> names, List<String> clients) {
     return IntStream.range(0, count).mapToObj(i -> letter + i).toList();
   }
 
-  /** True if a store's server is beside each peer. */
+  /** True if each peer's node also runs a server of a store. */
   public boolean isStore() {
     return !clients.isEmpty();
   }

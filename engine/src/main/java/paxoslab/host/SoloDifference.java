@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
  * A difference in a peer's behaviour when it was replayed alone with the same input.
  *
  * @param peer its index
- * @param heard the number of stimuli that are events of the run (calls, messages, timers, its end)
- *     and that it had got by then; 0 if it differs in its constructor
+ * @param heard the number of stimuli that are events of the run (calls, messages, timers, its kill)
+ *     and that it had received by then; 0 if it differs in its constructor
  * @param was its effect in the run; null if there was no other in that turn
  * @param is its effect when replayed alone; null if there was no other in that turn
  */

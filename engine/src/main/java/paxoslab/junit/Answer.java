@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Value;
 
-/** The answer to a client's operation, available once the operation is complete. */
+/** The result of a client's operation, available once the operation is complete. */
 public final class Answer<R> {
   private final Decoder decoder;
   private final IntConsumer onRead;
@@ -14,7 +14,7 @@ public final class Answer<R> {
   private boolean complete;
   private @Nullable Object value;
 
-  /** An open answer; {@code onRead} gets the event that completed it whenever a test reads it. */
+  /** Creates a pending result. Each read passes the completing event's id to {@code onRead}. */
   Answer(ClassLoader loader, IntConsumer onRead) {
     this.decoder = new Decoder(loader);
     this.onRead = onRead;
@@ -31,11 +31,11 @@ public final class Answer<R> {
   }
 
   /**
-   * The answer, null where the student's client returned null.
+   * The result; null if the student's client returned null.
    *
    * @throws NoSuchElementException if the operation isn't complete
    */
-  @SuppressWarnings({"unchecked", "NullAway"}) // the lesson's author knows what the client returns
+  @SuppressWarnings({"unchecked", "NullAway"}) // the test's author knows the result's type
   public R get() {
     if (!complete) {
       throw new NoSuchElementException("the operation isn't complete");

@@ -6,9 +6,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * A lesson that expects something that messages don't show: only the process in which peers run
- * sees whether a value is still held, or a task still waits. In grading, the student's code
- * controls that process, so such points are bounded.
+ * Marks a test that checks something which messages don't show, such as whether a value is still
+ * held or a task still waits. Only the peers' own process can see that. In grading, the student's
+ * code controls that process, so the points for such tests are capped.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

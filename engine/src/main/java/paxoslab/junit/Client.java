@@ -4,23 +4,23 @@ import paxoslab.api.KvClient;
 import paxoslab.host.Stimulus.Invoke;
 import paxoslab.host.Stimulus.Op;
 
-/** One client of a lesson's store. */
+/** A client of part B's store, as a test controls it. */
 public final class Client extends ServiceClient<KvClient> {
   Client(Cluster cluster, int node) {
     super(cluster, node, KvClient.class);
   }
 
-  /** Will replace the value of a key. */
+  /** Queues a put, which replaces the value of a key. */
   public void put(String key, String value) {
     add(Invoke.of(0, Op.PUT, key, value), answer -> {});
   }
 
-  /** Will add to the end of the value of a key. */
+  /** Queues an append to the value of a key. */
   public void append(String key, String value) {
     add(Invoke.of(0, Op.APPEND, key, value), answer -> {});
   }
 
-  /** Will read a key. */
+  /** Queues a get, and returns a handle to its result. */
   public Reading get(String key) {
     Reading reading = new Reading();
     add(Invoke.of(0, Op.GET, key, null), reading::completed);

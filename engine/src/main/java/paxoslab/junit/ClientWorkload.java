@@ -4,7 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import paxoslab.solution.LabKit;
 
-/** A lab's clients ask for anything. */
+/** The workload of a lab's randomized test: idle clients start random operations. */
 final class ClientWorkload implements StormWorkload {
   private final Service<?> service;
   private final List<Integer> students;

@@ -4,19 +4,19 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server that the lab plays, as a lab declares it for {@linkplain Service#storm storms}. It keeps
- * every rule of the protocol, but has no clock: the storm decides when it does something, and which
- * of its messages arrive. {@code labs/raft} and {@code labs/backup} have examples.
+ * A scripted server that a lab provides for {@linkplain Service#storm randomized tests}. It follows
+ * the protocol, but has no clock: the test decides when it acts, and which of its messages arrive.
+ * {@code labs/raft} and {@code labs/backup} have examples.
  *
- * <p>It sends requests by {@link LessonNetwork#say}.
+ * <p>It sends requests with {@link LessonNetwork#say}.
  */
 public interface HonestServer {
-  /** Its answer to a request of another node; null for none. */
+  /** Returns the reply to another node's request, or null to send none. */
   @Nullable Record answer(Record request);
 
   /**
-   * Does something by itself, as if a timer had run out. The more different things an honest server
-   * may do here, the more a storm finds.
+   * Acts on its own, as if a timer had fired. The more varied its correct actions are, the more
+   * bugs a randomized test finds.
    */
   void act(Random random);
 }

@@ -22,7 +22,7 @@ public final class LessonInvocation {
   private final Cluster cluster;
   private @Nullable Service<?> service;
 
-  /** An invocation in a world that has begun. */
+  /** Creates an invocation in a simulation that has started. */
   public LessonInvocation(World world, Supervisor supervisor, ScriptPlayer player) {
     this.cluster = new Cluster(world, supervisor, player);
   }
@@ -32,7 +32,7 @@ public final class LessonInvocation {
     return scenario(crashes ? "swarmWithCrashes" : "swarm");
   }
 
-  /** The test of traces that have random operations without a swarm. */
+  /** The test that replays traces with random operations but no swarm. */
   public static Method randomOperations(boolean crashes) {
     return scenario(crashes ? "playWithCrashes" : "play");
   }
@@ -59,7 +59,7 @@ public final class LessonInvocation {
     try {
       call(test, argument(lab, solution));
     } finally {
-      cluster.catchUp(); // A rule that a peer broke counts more than what the test threw.
+      cluster.catchUp(); // A peer's violation takes precedence over what the test threw.
     }
   }
 

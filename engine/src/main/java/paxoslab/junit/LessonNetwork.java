@@ -14,8 +14,8 @@ import paxoslab.sim.Rule;
 import paxoslab.sim.World;
 
 /**
- * A lesson's network and its time, whoever talks over it. Steps happen at once in virtual time;
- * only {@link #run} and the await methods let time pass.
+ * Controls the network and the virtual time of a test, in any lab. Steps take no virtual time; only
+ * {@link #run} and the await methods let time pass.
  */
 public abstract sealed class LessonNetwork permits Cluster, Service {
   final World world;
@@ -31,7 +31,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
     this.random = new Random(supervisor.header().seed() * 31 + 7);
   }
 
-  /** The same network, for others. */
+  /** Shares the network of another instance. */
   LessonNetwork(LessonNetwork same) {
     this.world = same.world;
     this.supervisor = same.supervisor;
@@ -76,9 +76,9 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /**
-   * Sets a channel that loses or delays messages at random. Bad luck can make correct code miss any
-   * time limit there. So a wait that reaches its limit makes the network reliable and goes on: it
-   * fails if that doesn't help, and only warns otherwise.
+   * Sets a channel that loses or delays messages at random. With bad luck, correct code can miss
+   * any time limit there. So a wait that reaches its limit makes the network reliable and
+   * continues: it fails if that doesn't help, and only warns otherwise.
    */
   public void lossyChannel(Channel channel) {
     player.channel(channel, true);
@@ -90,30 +90,30 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
     lossyChannel(Channel.swarm(world.choices()));
   }
 
-  /** Adds a rule that is asked before the channel's. */
+  /** Adds a network fault, which applies before those of the channel. */
   public void rule(Rule rule) {
     player.step("rule", () -> world.rule(rule));
     player.overhear();
   }
 
-  /** Removes the rules added. */
+  /** Removes the faults that {@link #rule} added. */
   public void clearRules() {
     player.step("clear-rules", world::clearRules);
   }
 
   /**
-   * From now on the lesson plays this server or peer, and none of the student's code runs there.
-   * The laws judge the student's servers only.
+   * Scripts this server or peer from now on, so that none of the student's code runs there.
+   * Invariants check only the student's servers.
    *
-   * @param answers gives the reply to a request, both records of the API; null for none
+   * @param answers maps a request to its reply, both records of the API; null sends no reply
    */
   public void play(int server, Function<Record, @Nullable Record> answers) {
     PlayedServers its = played();
-    // A shorter run plays the same servers: the lesson goes on to speak for them.
+    // A shortened run must script the same servers, because the test still sends for them.
     player.always(() -> its.play(server, answers));
   }
 
-  /** A server that the lesson {@linkplain #play plays} sends a request. */
+  /** Sends a request from a {@linkplain #play scripted} server. */
   public void say(int from, int to, Record request) {
     say(from, to, request, answer -> {});
   }
@@ -121,7 +121,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   /**
    * As {@link #say(int, int, Record)}.
    *
-   * @param listener gets the answer, if one comes within half a second
+   * @param listener gets the reply, if one arrives within half a second
    */
   public void say(int from, int to, Record request, Consumer<Record> listener) {
     PlayedServers its = played();

@@ -31,7 +31,7 @@ record MinEverywhere(World world, int min, List<String> names) implements WaitCo
     return "min() is %d, not %d, at %s".formatted(lowest, min, peers);
   }
 
-  /** The last one that all are to be done with. */
+  /** The last instance that all peers must be done with. */
   @Override
   public int instance() {
     return min - 1;

@@ -5,8 +5,8 @@ import java.util.List;
 import paxoslab.scenario.WaitCondition;
 
 /**
- * Holds once some clients are free. Each operation has the whole bound for itself, however long its
- * client was busy with those before it.
+ * Holds once the given clients are idle. Each operation gets the full time limit, however long its
+ * client's earlier operations took.
  */
 final class OpenOperations implements WaitCondition {
   private final List<? extends ServiceClient<?>> clients;

@@ -17,7 +17,7 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.Value;
 
-/** The disks of a lesson's peers. */
+/** Checks the syncs and the contents of the peers' disks in a test. */
 public final class PeerDisks {
   private final World world;
   private final Supervisor supervisor;

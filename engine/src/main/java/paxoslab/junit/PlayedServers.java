@@ -18,12 +18,12 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** The servers or peers that a lesson plays itself. */
+/** Manages the servers or peers that a test scripts in place of the student's code. */
 final class PlayedServers {
   private final World world;
   private final IntFunction<String> names;
 
-  /** From a message as the network carries it to the lesson's record, and back. */
+  /** Convert a message from its wire form to the test's record, and back. */
   private final UnaryOperator<Record> read;
 
   private final UnaryOperator<Record> written;
@@ -55,7 +55,7 @@ final class PlayedServers {
         });
   }
 
-  /** A lesson gets the values in messages in their neutral form, and may pass them on. */
+  /** A test gets the values in messages in their wire form, and may pass them on. */
   static PlayedServers ofPaxos(World world, IntFunction<String> names) {
     return new PlayedServers(
         world,
@@ -74,7 +74,7 @@ final class PlayedServers {
           "there is no server %d to script; they are 0 to %d".formatted(server, world.peers() - 1));
     }
     if (all.isEmpty()) {
-      // Once time passes, the lesson has said which servers it plays.
+      // Deferred until time passes, when the test has named all its scripted servers.
       world.at(world.now(), () -> world.note(note()));
     }
     all.add(server);

@@ -1,6 +1,6 @@
 package paxoslab.junit;
 
-/** The application of a Paxos peer starts one instance after the other, two at a time at most. */
+/** The workload of a Paxos peer: starts instances in order, at most two undecided at a time. */
 final class Proposals implements StormWorkload {
   private static final int AT_ONCE = 2;
 
@@ -16,7 +16,7 @@ final class Proposals implements StormWorkload {
   @Override
   public void ask() {
     if (cluster.random().nextBoolean() && undecided() < AT_ONCE) {
-      cluster.decidedCount(started); // From now on the lab watches this instance.
+      cluster.decidedCount(started); // Makes the simulator watch this instance.
       cluster.peer(peer).start(started, "mine" + started);
       started++;
     }

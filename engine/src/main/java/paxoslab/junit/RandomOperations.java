@@ -19,17 +19,14 @@ import paxoslab.trace.Header;
 final class RandomOperations {
   private static final int EACH = 6;
 
-  /**
-   * The share of a server's messages and writes after which it crashes, and how long it is down at
-   * most.
-   */
+  /** The probability of a crash after a server's message or write, and its longest downtime. */
   private static final double CRASHES = 0.05;
 
   private static final long DOWN_MICROS = 1_000_000;
 
   private static final int SECONDS_OF_TROUBLE = 10;
 
-  /** A Paxos of so many can lose one for good. */
+  /** The smallest group that survives the permanent loss of one server. */
   private static final int SAFE = 3;
 
   private static final int LATEST_DEATH_MILLIS = 1_000;
@@ -71,8 +68,8 @@ final class RandomOperations {
   }
 
   /**
-   * Waits until all is answered, in the end without trouble: servers that crash again and again, or
-   * lose most of their messages, need not get anything done.
+   * Waits until all operations are complete, and eventually stops the faults, because servers that
+   * keep crashing or lose most of their messages need not make progress.
    */
   private static void settle(Service<?> service) {
     OpenOperations open = new OpenOperations(service.clients);

@@ -11,7 +11,7 @@ import paxoslab.solution.Solution;
 
 /** The operations and crashes that a search may use in a lab's runs with a solution. */
 record SearchSpace(InstalledLab lab, Solution solution, int servers) {
-  /** True if this node may crash and come back. */
+  /** Whether this node may crash and restart. */
   boolean mayCrash(int node) {
     return node < servers && lab.mayCrash(node, servers);
   }
@@ -30,7 +30,7 @@ record SearchSpace(InstalledLab lab, Solution solution, int servers) {
             code -> new String(code, StandardCharsets.ISO_8859_1).contains("not implemented yet"));
   }
 
-  /** The operations that clients can ask for: one with a default need not have been written. */
+  /** The clients' operations, without default methods that the solution doesn't implement. */
   List<Method> operations() {
     return Stream.of(lab.client().getMethods())
         .filter(method -> !method.isDefault() || solution.clientHas(method.getName()))

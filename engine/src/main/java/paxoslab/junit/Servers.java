@@ -5,16 +5,16 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** The numbers of servers and clients in a lesson's store. */
+/** The numbers of servers and clients in a test. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)
 public @interface Servers {
-  /** From 1 up; a server that stands on Paxos is a group of several, and counts as one. */
+  /** At least 1. A server that is replicated by a consensus group counts as one. */
   int value();
 
   /** Other numbers of servers: consecutive seeds take turns with {@link #value} and these. */
   int[] or() default {};
 
-  /** From 1 up. */
+  /** At least 1. */
   int clients();
 }

@@ -35,9 +35,9 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * A lesson's servers and clients, on their network, in any lab. Clients' operations run while time
- * passes: in {@link #run} and the await methods. A broken rule ends the lesson at the step during
- * which it was broken.
+ * The servers, clients and network of a test, in any lab. Clients' operations run while time
+ * passes: in {@link #run} and the await methods. A violation ends the test at the step during which
+ * it happened.
  *
  * @param <C> the interface of the clients that students write
  */
@@ -57,9 +57,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   private @Nullable PlayedServers played;
 
-  /**
-   * The number of events when an operation was complete, or an expectation held, for the last time.
-   */
+  /** The number of events when an operation last completed, or an expectation last held. */
   private int served;
 
   Service(Cluster cluster, SearchSpace explored, Class<C> type) {
@@ -71,9 +69,9 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /**
-   * A service with clients of its own.
+   * Creates a service with a custom type of client.
    *
-   * @param progress the rule that operations complete in time
+   * @param progress the id of the rule that operations complete in time
    */
   Service(
       Cluster cluster,
@@ -118,16 +116,17 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /**
-   * Plays all servers but one as honest ones, which do what they may at any time.
+   * Creates a randomized test in which all servers but one are scripted. They follow the protocol,
+   * but may act at any time.
    *
    * @param student the server that runs the student's code
-   * @param honest makes each of the others
+   * @param honest creates each of the other servers
    */
   public Storm storm(int student, BiFunction<Service<C>, Integer, HonestServer> honest) {
     return storm(List.of(student), honest);
   }
 
-  /** The same with several servers that run the student's code. */
+  /** As {@link #storm(int, BiFunction)}, with several servers that run the student's code. */
   public Storm storm(List<Integer> students, BiFunction<Service<C>, Integer, HonestServer> honest) {
     return new Storm(
         this, students, server -> honest.apply(this, server), new ClientWorkload(this, students));
@@ -143,12 +142,12 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     return played;
   }
 
-  /** Stops a server for good. */
+  /** Stops a server permanently. */
   public void kill(int server) {
     cluster.peer(server).kill();
   }
 
-  /** Stops a server that may come back: all that it keeps is what its disk has synced. */
+  /** Crashes a server, which may restart later. It keeps only what its disk has synced. */
   public void crash(int server) {
     cluster.peer(server).crash();
   }
@@ -158,7 +157,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     cluster.peer(server).crash(kept);
   }
 
-  /** Constructs a server that has crashed again, with its disk. */
+  /** Restarts a crashed server by constructing it again, with its disk. */
   public void restart(int server) {
     cluster.peer(server).restart();
   }
@@ -206,7 +205,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     return latest(type, any -> true);
   }
 
-  /** The latest one of this type that passes a test. */
+  /** The latest request or reply of this type that matches a predicate. */
   public <M extends Record> Optional<M> latest(Class<M> type, Predicate<M> test) {
     SentRecords<?> all =
         messages.computeIfAbsent(type, any -> new SentRecords<>(supervisor.events(), type));
@@ -227,7 +226,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
         && body.equals(Encoder.encode(message));
   }
 
-  /** All records of a type of the lab's that a server's disk has now, alone or in other ones. */
+  /** All records of one of the lab's types on a server's disk, including those nested in others. */
   public <R extends Record> List<R> onDisk(int server, Class<R> type) {
     supervisor
         .lastRead()
@@ -279,7 +278,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     return world.remoteCalls();
   }
 
-  /** The same for requests of one of the lab's types. */
+  /** As {@link #remoteCalls()}, for one of the lab's request types. */
   public long remoteCalls(Class<? extends Record> type) {
     return RunIndex.all(supervisor.events(), TraceEvent.Send.class)
         .filter(send -> send.from() < servers() && send.to() < servers())
@@ -301,7 +300,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /**
-   * From now on follows these strings in the servers' memory, in place of earlier ones. Call this
+   * Starts tracking these strings in the servers' memory, in place of earlier ones. Call this
    * before clients send them, and choose strings that have no other use in the run.
    */
   public void followValues(List<String> values) {
@@ -309,7 +308,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /**
-   * Expects that no live server's fields, tasks or callbacks hold a string that equals a followed
+   * Expects that no live server's fields, tasks or callbacks hold a string that equals a tracked
    * one. Its disk doesn't count. Mark the test as {@link Attested}.
    */
   public void expectValuesReleased() {
@@ -347,7 +346,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     cluster.expectNoTaskLeak(before, operations, "operations");
   }
 
-  /** Waits until all requested operations are complete, within the lesson's bound. */
+  /** Waits until all requested operations are complete, within the test's time limit. */
   public void await() {
     await(clients);
   }
@@ -365,7 +364,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     }
   }
 
-  /** Fails the lesson with a sentence unless the condition holds. */
+  /** Fails the test with this message unless the condition holds. */
   public void expect(boolean condition, String otherwise) {
     served = condition ? supervisor.events().size() : served;
     if (requests() > 0) {
@@ -381,8 +380,8 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /**
-   * As {@link #expect(boolean, String)}, with a question that leads to the mistake and does not
-   * give the answer away.
+   * As {@link #expect(boolean, String)}, with a question that leads to the bug without giving the
+   * answer away.
    */
   public void expect(boolean condition, String otherwise, String question) {
     if (condition || requests() == 0) {
@@ -395,9 +394,8 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /**
-   * True if a client got an answer, or an expectation of the lesson held, after somebody had
-   * answered a request. A lesson that only forbids something passes without that, also with code
-   * that does nothing.
+   * Whether an operation completed, or an expectation held, after some node had received a reply.
+   * Without this check, code that does nothing would pass a test that only forbids something.
    */
   boolean hasWorked() {
     return supervisor.events().stream()

@@ -26,19 +26,19 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
 /**
- * One client of a lesson, as its application sees it. It runs one operation at a time; requests
- * that come while it is busy wait.
+ * A client in a test, as its application sees it. It runs one operation at a time, and queues the
+ * others.
  *
  * @param <C> the interface of the clients that students write
  */
 public sealed class ServiceClient<C> permits Client {
-  /** An operation to run, whose number is still open, and the one who gets its answer. */
+  /** A queued operation, which has no number yet, and the listener for its result. */
   private record Wanted(Invoke what, Consumer<@Nullable Value> listener) {}
 
-  /** How many different texts or numbers a search uses: so that operations meet. */
+  /** The number of distinct random arguments; small, so that operations conflict. */
   private static final int FEW = 4;
 
-  /** The letters of a text that a report shows. */
+  /** The most characters of a string that a report shows. */
   private static final int LONGEST = 61;
 
   private final Class<C> type;
@@ -64,10 +64,10 @@ public sealed class ServiceClient<C> permits Client {
   }
 
   /**
-   * Will call the client, after its earlier operations: {@code ask(c -> c.add(5))}.
+   * Queues a call of the client, after its earlier operations: {@code ask(c -> c.add(5))}.
    *
    * @param operation calls one method of the client
-   * @return gets the answer once the operation is complete
+   * @return a handle that holds the result once the operation is complete
    */
   public <R> Answer<R> ask(Function<C, R> operation) {
     Answer<R> answer = new Answer<>(type.getClassLoader(), this::readsResult);
@@ -89,12 +89,12 @@ public sealed class ServiceClient<C> permits Client {
                 && reply.id() <= completedAt);
   }
 
-  /** Will call any of these methods with any arguments. */
+  /** Queues a call of a random one of these methods, with random arguments. */
   void askAnything(List<Method> methods, Random random) {
     askAnything(methods, random, this::unique);
   }
 
-  /** The same; {@code soleText} changes a text that is the only argument. */
+  /** Queues a random call; {@code soleText} transforms a string that is the only argument. */
   void askAnything(List<Method> methods, Random random, UnaryOperator<String> soleText) {
     Method method = methods.get(random.nextInt(methods.size()));
     List<Value> arguments = new ArrayList<>();
@@ -119,7 +119,7 @@ public sealed class ServiceClient<C> permits Client {
     add(Invoke.of(0, method.getName(), arguments), answer -> {});
   }
 
-  /** Numbers a text, so that a result shows which operations came before it. */
+  /** Appends a number to a string, so that a result shows which operations came before it. */
   String unique(String text) {
     return text + (asked++ * FEW + node - world.peers());
   }
@@ -142,7 +142,7 @@ public sealed class ServiceClient<C> permits Client {
             .formatted(wanted.getSimpleName()));
   }
 
-  /** An object that asks the student's client for whatever is called on it. */
+  /** A proxy that queues each call on it as an operation of the student's client. */
   private C recorder(Answer<?> answer) {
     Object recorder =
         Proxy.newProxyInstance(
@@ -162,7 +162,7 @@ public sealed class ServiceClient<C> permits Client {
     return type.cast(recorder);
   }
 
-  /** Will run an operation, whose number is still open. */
+  /** Queues an operation, which gets its number when it starts. */
   void add(Invoke what, Consumer<@Nullable Value> listener) {
     if (player.takes(what.op() + '/' + node + '/' + what.key())) {
       waiting.add(new Wanted(what, listener));
@@ -180,12 +180,12 @@ public sealed class ServiceClient<C> permits Client {
     return calls - (current == null ? 0 : 1);
   }
 
-  /** When its present operation was called, in virtual time. */
+  /** When its current operation was called, in virtual time. */
   long calledMicros() {
     return calledMicros;
   }
 
-  /** Its present operation, such as {@code append(k, "a")}, or that it is free. */
+  /** Describes its current operation, such as {@code append(k, "a")}; "nothing" if it is idle. */
   String doing() {
     Wanted now = current;
     if (now == null) {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import paxoslab.api.KvClient;
 import paxoslab.rules.StoreRules;
 
-/** A lesson's store: servers, each with its peer, and clients, on their network. */
+/** Part B's store in a test: the servers with their Paxos peers, the clients and the network. */
 public final class Store extends Service<KvClient> {
   static final List<Method> OPERATIONS =
       Stream.of(KvClient.class.getMethods()).sorted(Comparator.comparing(Method::getName)).toList();
@@ -21,7 +21,7 @@ public final class Store extends Service<KvClient> {
     return (Client) super.client(index);
   }
 
-  /** A store's servers never come back: their peers are those of part A. */
+  /** Unsupported, because the store's servers use part A's peers, which don't restart. */
   @Override
   public void crash(int server) {
     throw new UnsupportedOperationException("a store's servers don't restart; use kill");
@@ -34,14 +34,14 @@ public final class Store extends Service<KvClient> {
   }
 
   /**
-   * Expects no more requests between peers, since an earlier count, than the lesson allows for
-   * operations.
+   * Expects that the requests between peers since an earlier count stay within the test's budget
+   * for this many operations.
    */
   public void expectCallsFor(long since, int operations) {
     cluster.expectCallsFor(since, operations);
   }
 
-  // ---- what a lesson expects ----
+  // ---- expectations ----
 
   /**
    * Expects that a client's latest operation is not complete: no server that it reaches has a
@@ -53,7 +53,7 @@ public final class Store extends Service<KvClient> {
     }
   }
 
-  /** Fails the lesson with a rule and a sentence unless the condition holds. */
+  /** Fails the test with this rule and message unless the condition holds. */
   public void expect(boolean condition, String rule, String otherwise) {
     cluster.expect(condition, rule, otherwise);
   }
@@ -72,20 +72,20 @@ public final class Store extends Service<KvClient> {
     return highest;
   }
 
-  /** From now on follows the texts of 10,000 characters and more that servers receive. */
+  /** Starts tracking the strings of at least 10,000 characters that servers receive. */
   public void followTexts() {
     cluster.followValues();
   }
 
-  /** Expects that no live server still holds a text that {@link #followTexts} follows. */
+  /** Expects that no live server still holds a string that {@link #followTexts} tracks. */
   public void expectTextsReleased() {
-    // If some puts are left out, a held text may be the current value of a key.
+    // If some puts are left out, a held string may be the current value of a key.
     if (!player.isPartial()) {
       cluster.expectValuesReleased();
     }
   }
 
-  /** Expects no more live tasks than in an earlier count, give or take one a server. */
+  /** Expects no more live tasks than in an earlier count, with a tolerance of one per server. */
   public void expectNobodyWaits(int before) {
     cluster.expectNobodyWaits(before);
   }

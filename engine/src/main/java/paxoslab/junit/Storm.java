@@ -20,30 +20,31 @@ import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /**
- * One server runs the student's code, and the lab plays the others: honest ones that speak, fall
- * silent and come late at any time. Each seed has a storm of its own.
+ * A randomized test of the student's servers against scripted ones. The scripted servers follow the
+ * protocol, but may send, fall silent or be delayed at any time. Each seed gives a different
+ * schedule.
  */
 public final class Storm {
   private static final int ROUNDS = 20;
 
-  /** No played server acts: it is the student's turn. */
+  /** No scripted server is active, so the student's server may take over. */
   private static final int NOBODY = -1;
 
-  /** For so many milliseconds, longer than anybody waits for others, a server insists. */
+  /** Milliseconds for which a deaf server keeps acting; longer than any server's timeout. */
   private static final int INSISTS = 2_200;
 
-  /** The time after which a student's server notices that nobody else does anything. */
+  /** Milliseconds after which the student's server notices that the others are silent. */
   private static final int TO_TAKE_OVER = 600;
 
-  /** So often an honest server acts in the end, until all others have what it has. */
+  /** How often each scripted server acts at the end, so that the others catch up with it. */
   private static final int TO_SETTLE = 6;
 
-  /** The time for the student's server to take over and to serve all clients; and how often. */
+  /** The time for the student's server to take over and serve all clients, and the attempts. */
   private static final long CALM_MICROS = 8_000_000;
 
   private static final int PATIENCE = 4;
 
-  /** Once in so many deeds of others, the student's server crashes right afterwards. */
+  /** The student's server crashes right after one in this many actions of scripted servers. */
   private static final int CRASH_ONCE_IN = 10;
 
   private final LessonNetwork network;
@@ -53,7 +54,7 @@ public final class Storm {
   private final StormWorkload demand;
   private final Random random;
 
-  /** The student's server; if there are several, the one that the weather is about. */
+  /** The student's server; if there are several, the one that the current faults target. */
   private int student;
 
   private boolean asks = true;
@@ -90,19 +91,19 @@ public final class Storm {
     return IntStream.range(0, network.world.peers()).boxed().toList();
   }
 
-  /** The student's server crashes as well, and comes back with its disk. */
+  /** Also crashes the student's server, and restarts it from its disk. */
   public Storm withCrashes() {
     crashes = true;
     return this;
   }
 
-  /** No client asks for anything. */
+  /** Runs the test without client operations. */
   public Storm withoutClients() {
     asks = false;
     return this;
   }
 
-  /** Plays the storm, and then fair weather, in which all operations must complete. */
+  /** Runs the random faults, and then a reliable phase in which all operations must complete. */
   public void play() {
     network.player.randomized();
     int active = NOBODY;
@@ -142,7 +143,7 @@ public final class Storm {
     return (m.from() == one && m.to() == other) || (m.from() == other && m.to() == one);
   }
 
-  /** Clients reach only the student's server. */
+  /** Drops clients' messages to scripted rivals, so that the student's server must serve them. */
   private Verdict loseFromClients(Message message, Choices choices) {
     boolean lost = message.from() >= network.world.peers() && rivals.contains(message.to());
     return lost ? Verdict.DROP : Verdict.PASS;
@@ -150,7 +151,7 @@ public final class Storm {
 
   private void act(int server, int times, int pause) {
     for (int time = 0; time < times; time++) {
-      // A step that is left out must not change the others.
+      // A separate generator, so that omitting a step doesn't change the others.
       Random its = new Random(random.nextLong());
       network.player.step(
           "act/" + server, () -> Objects.requireNonNull(others.get(server)).act(its));
@@ -170,7 +171,7 @@ public final class Storm {
     }
   }
 
-  /** A server that hears nobody goes on for a long time: nothing of it may keep others quiet. */
+  /** Lets a server that receives nothing keep sending. That must not suppress the other servers. */
   private void insist(int server) {
     network.channel(deaf(server));
     List<Integer> rest = others.keySet().stream().filter(other -> other != server).toList();
@@ -185,8 +186,8 @@ public final class Storm {
   }
 
   /**
-   * The student's server crashes right after some of its messages, and one that has missed them
-   * asks it again and again: what it has said must have been on its disk.
+   * Crashes the student's server right after some of its messages. A server that missed them then
+   * sends it requests, which shows whether it had persisted what it sent.
    */
   private void crash() {
     int late = some(List.copyOf(others.keySet()));
@@ -199,7 +200,7 @@ public final class Storm {
     network.channel(weather());
   }
 
-  /** All is well, but this server hears nobody. */
+  /** A reliable channel, except that it drops all messages to this server. */
   private static Channel deaf(int server) {
     return Channel.reliable().with((m, choices) -> m.to() == server ? Verdict.DROP : Verdict.PASS);
   }
@@ -208,7 +209,7 @@ public final class Storm {
     return all.get(random.nextInt(all.size()));
   }
 
-  /** Some time up to this one: short ones are as likely as long ones. */
+  /** Waits for a random time up to this limit, with a log-uniform distribution. */
   private void pause(int mostMillis) {
     double micros = StrictMath.exp(random.nextDouble() * StrictMath.log(mostMillis)) * 1_000;
     network.run(Duration.ofNanos((long) micros * 1_000));
@@ -220,14 +221,14 @@ public final class Storm {
     }
   }
 
-  /** Who is heard for a while, who is deaf, and what comes late or twice. */
+  /** Draws a channel with random cut links, deaf servers, delays and duplicates. */
   private Channel weather() {
     List<Rule> rules = new ArrayList<>();
     student = students.size() == 1 ? student : some(students);
     List<Integer> all = new ArrayList<>(servers());
     all.remove((Integer) student);
     Collections.shuffle(all, random);
-    // Any number of them is as likely as any other: often one is missing for a majority.
+    // The number of healthy links varies, so that often one is missing for a majority.
     int fair = random.nextInt(3) == 0 ? all.size() : random.nextInt(all.size() + 1);
     for (int other : all.subList(fair, all.size())) {
       rules.add(

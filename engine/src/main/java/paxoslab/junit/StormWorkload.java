@@ -1,16 +1,16 @@
 package paxoslab.junit;
 
-/** What the application wants of the student's servers in a {@link Storm}. */
+/** The application's requests to the student's servers in a {@link Storm}. */
 sealed interface StormWorkload permits ClientWorkload, Proposals {
-  /** May ask for something more. */
+  /** May start further requests, at random. */
   void ask();
 
-  /** True if all is done that was asked for. */
+  /** Whether all requests so far are complete. */
   boolean isMet();
 
-  /** Waits for that within the lesson's bound, or fails. */
+  /** Waits for all requests within the test's time limit, or fails the test. */
   void await();
 
-  /** True if this played server could serve a client instead of the student's. */
+  /** Whether this scripted server could serve a client instead of the student's server. */
   boolean isRival(int server);
 }

@@ -97,7 +97,7 @@ public final class Swarm {
     return this;
   }
 
-  /** Runs the test. Afterwards all servers are up, and the network is whole and reliable. */
+  /** Runs the test. Afterwards all servers are up, and the network is connected and reliable. */
   public void play() {
     newRun().play();
   }

@@ -28,7 +28,7 @@ final class SwarmClients implements SwarmWorkload {
   private final List<Method> operations;
   private final int longestBurst;
 
-  /** True if the first text of an operation names an object, as in {@code put(key, value)}. */
+  /** Whether an operation's first string argument is a key, as in {@code put(key, value)}. */
   private final boolean hasKeys;
 
   SwarmClients(Service<?> service, List<Method> allowed, SwarmRandom random) {
@@ -75,7 +75,7 @@ final class SwarmClients implements SwarmWorkload {
     request(node, operations, random);
   }
 
-  /** A key must recur, so that operations meet. Another text is new, or empty as an edge case. */
+  /** Keys must recur, so that operations conflict. Other strings are unique, or sometimes empty. */
   private void request(int node, List<Method> some, SwarmRandom random) {
     ServiceClient<?> client = client(service, node);
     operation(

@@ -6,7 +6,7 @@ import paxoslab.junit.swarm.SwarmRandom;
 import paxoslab.junit.swarm.SwarmWorkload;
 import paxoslab.scenario.ScriptPlayer.Part;
 
-/** The applications of Paxos peers in a {@link Swarm}: each seed draws who proposes how much. */
+/** The proposals in a {@link Swarm} of Paxos peers: each seed draws who proposes how much. */
 final class SwarmProposals implements SwarmWorkload {
   private static final int MOST_INSTANCES_PER_BURST = 3;
 

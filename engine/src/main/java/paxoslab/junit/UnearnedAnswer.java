@@ -12,11 +12,11 @@ import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 
-/** The answer that completed a client's operation although no majority could be reached. */
+/** Reports an operation that completed although its server could not reach a majority. */
 final class UnearnedAnswer {
   private UnearnedAnswer() {}
 
-  /** The broken rule, with the server that answered the client's latest operation and its line. */
+  /** The violation, with the server and line that replied to the client's latest operation. */
   static Finding finding(Supervisor run, int client) {
     RunIndex index = new RunIndex(run.events());
     Result last = null;
@@ -24,7 +24,7 @@ final class UnearnedAnswer {
     Reply latest = null;
     for (TraceEvent event : run.events()) {
       if (event instanceof Call call && call.isStores() && call.peer() == client) {
-        // An answer to an earlier operation is no answer to this one.
+        // A reply to an earlier operation doesn't count for this one.
         latest = null;
       } else if (event instanceof DeliverReply arrival && arrival.to() == client) {
         latest = index.reply(arrival).orElseThrow();

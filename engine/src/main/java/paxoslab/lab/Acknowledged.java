@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The servers that have acknowledged something, and up to where: votes, copies, entries of a log.
- * For laws that count servers, such as those about a majority.
+ * Tracks which servers have acknowledged something, and how far: votes, state transfers or log
+ * entries. Invariants use it to count servers, for example for a majority.
  *
  * <pre>{@code
  * Acknowledged<Integer> entries = new Acknowledged<>(); // by the leader's term
@@ -33,15 +33,15 @@ public final class Acknowledged<K> {
   private final Map<K, Map<String, Latest>> all = new HashMap<>();
 
   /**
-   * Notes that the {@linkplain Moment#other other node} acknowledges all up to a number. A lower
-   * number than before changes nothing.
+   * Records that the {@linkplain Moment#other other node} acknowledges everything up to a number. A
+   * lower number than before changes nothing.
    */
   public void add(K what, long upTo, Moment now) {
     all.computeIfAbsent(what, any -> new HashMap<>())
         .merge(now.other(), new Latest(upTo, now), (old, its) -> its.upTo > old.upTo ? its : old);
   }
 
-  /** The highest number that at least so many nodes have acknowledged; 0 if there is none. */
+  /** The highest number that at least this many nodes have acknowledged; 0 if there is none. */
   public long upTo(K what, int nodes) {
     if (nodes == 0) {
       return Long.MAX_VALUE;

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes the base that a course has chosen into a lab's handout.
+ * Rewrites a lab's handout to name the consensus protocol (the base) that a course has chosen.
  *
  * @param protocols those that the handout may name
  */

@@ -23,25 +23,28 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 
-/** The operations of a run's clients, each with the breach of a law that may explain its answer. */
+/**
+ * Keeps suspected violations for each client operation. One is reported only if the operation later
+ * returns a wrong result or stalls, or if its server throws an index exception.
+ */
 final class CandidateCauses {
   private final RunIndex run;
 
-  /** By client, the operation that it was asked for last. */
+  /** By client: its latest operation. */
   private final Map<Integer, Call> latest = new HashMap<>();
 
   /** By client, the event at which its last operation returned. */
   private final Map<Integer, Integer> returned = new HashMap<>();
 
-  /** By the Send of a client's request, the operation that needs it. */
+  /** By the Send of a client's request: the operation that it belongs to. */
   private final Map<Integer, Call> operations = new HashMap<>();
 
-  /** A breach, and the reply that it explains; null if its law gave another moment. */
+  /** A suspected violation, and the reply that it explains; null if the moment was no reply. */
   private record Explained(@Nullable Reply reply, Supplier<Finding> breach) {}
 
   private final Map<Call, List<Explained>> breaches = new HashMap<>();
 
-  /** Why a node may use an index that doesn't exist, until it has sent to the other one again. */
+  /** A suspected cause of an index exception, kept until the node next sends to the other one. */
   private record WrongIndex(int node, int other, Supplier<Finding> breach) {}
 
   private final List<WrongIndex> indexes = new ArrayList<>();
@@ -72,7 +75,7 @@ final class CandidateCauses {
         .isPresent();
   }
 
-  /** The operation that a client's request belongs to; "" for a message between servers. */
+  /** Describes the operation of a client's request; "" for a message between servers. */
   String words(TraceEvent message) {
     return operation(message)
         .map(
@@ -83,7 +86,7 @@ final class CandidateCauses {
         .orElse("");
   }
 
-  /** Keeps a node's breach that explains an answer. A flood may add thousands; few are reported. */
+  /** Keeps a suspected violation. It is built lazily, because few of thousands are reported. */
   void add(TraceEvent answer, int node, int other, Supplier<Finding> breach) {
     operation(answer)
         .ifPresentOrElse(
@@ -98,8 +101,8 @@ final class CandidateCauses {
   }
 
   /**
-   * The breach that explains a wrong answer, or an operation that is never complete; the finding
-   * itself if no law does.
+   * The suspected violation that explains a wrong result or a stalled operation; the given
+   * violation itself if there is none.
    */
   Finding explained(Finding finding) {
     Finding deed =

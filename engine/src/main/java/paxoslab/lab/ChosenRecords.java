@@ -8,7 +8,10 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Value;
 
-/** The records that each node knows to be chosen. Laws ask often, so each event is read once. */
+/**
+ * Tracks the records that each node knows to be chosen. Reads each event only once, because
+ * invariants query it often.
+ */
 final class ChosenRecords {
   private record Known(int node, Value record) {}
 

@@ -28,7 +28,7 @@ record ConsensusChoice(List<String> offered) {
   /** The name of Paxos in a course's list of labs. */
   private static final String PART_A = "a";
 
-  /** Students write a whole peer there, too. */
+  /** Part D also counts as teaching Paxos, because students write a whole peer there. */
   private static final String PART_D = "d";
 
   static ConsensusChoice only(String protocol) {
@@ -53,7 +53,7 @@ record ConsensusChoice(List<String> offered) {
             .map(name -> name.equals(PART_A) ? Role.PAXOS : name)
             .toList();
     int place = taught.contains(lab) ? taught.indexOf(lab) : taught.size();
-    // Students have these when they begin the lab; one that is only handed out is meant for it.
+    // Students have the earlier ones at the lab's start. One only handed out is meant for this lab.
     List<ConsensusProtocol> earlier = new ArrayList<>();
     List<ConsensusProtocol> later = new ArrayList<>();
     for (ConsensusProtocol one : ConsensusProtocol.all(root)) {
@@ -71,7 +71,7 @@ record ConsensusChoice(List<String> offered) {
             .toList());
   }
 
-  /** The base of a lab that declares this one: that, unless the course offers only others. */
+  /** The base to use: the declared one, unless the course offers only others. */
   String instead(String declared) {
     return offered.isEmpty() || offered.contains(declared)
         ? declared
@@ -92,7 +92,9 @@ record ConsensusChoice(List<String> offered) {
     return course(file).has(protocol.name());
   }
 
-  /** An empty one if there is none. Whoever reads all of the file says what is wrong there. */
+  /**
+   * The course's fields; empty if the file is missing or invalid. Its full parser reports errors.
+   */
   private static Fields course(Path file) {
     try {
       String text =

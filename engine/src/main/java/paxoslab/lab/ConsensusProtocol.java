@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A protocol that can replicate the servers of other labs, as their <i>base</i>: Paxos, or a lab
- * whose folder has the file {@value #FILE}. That is a file, and no part of {@link Lab}, so that a
- * course can be read without compiling its labs.
+ * whose folder has the file {@value #FILE}. This is a file, and not a part of {@link Lab}, so that
+ * a course can be read without compiling its labs.
  *
  * @param name in {@code course.json} and in traces: that of the lab, or {@link Role#PAXOS}
  * @param title the name that students read

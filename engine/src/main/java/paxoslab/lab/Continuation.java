@@ -14,20 +14,20 @@ import paxoslab.intake.Intake;
 import paxoslab.solution.SolutionException;
 
 /**
- * A lab in which students go on with the classes of an earlier one. It has lessons, a handout and a
- * solution of its own; messages, laws and stubs are the earlier lab's.
+ * Describes a lab in which students extend their classes from an earlier lab. It has its own tests,
+ * handout and reference, and uses the earlier lab's messages, invariants and stubs.
  *
  * @param base the folder of the earlier lab
- * @param begunWith a text that students' code has once they have begun this lab
+ * @param begunWith a string whose presence in a student's code shows that they have begun this lab
  * @param brings the classes of the earlier lab that only this one teaches, such as {@code
  *     api.Snapshot}
  */
 public record Continuation(Path base, String begunWith, List<String> brings) {
-  /** The file in a lab's folder that says so. */
+  /** The file in a lab's folder that declares the continuation. */
   static final String FILE = "continues.properties";
 
   /**
-   * What the lab in a folder continues; empty if it begins with stubs of its own.
+   * Reads the continuation of the lab in a folder; empty if the lab has its own stubs.
    *
    * @throws SolutionException if the file lacks a line, or the earlier lab isn't there
    */
@@ -49,14 +49,14 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
     return Optional.of(new Continuation(folder.resolveSibling(lab), begunWith, brings));
   }
 
-  /** True if the code of a source has the mark; a comment about the lab doesn't begin it. */
+  /** Whether a source's code contains {@code begunWith}. A mention in a comment doesn't count. */
   public boolean isBegunIn(String source) {
     String mark = Intake.tokens(begunWith).strip();
     if (!mark.replace(" ", "").equals(begunWith.replaceAll("\\s", ""))) {
-      // The mark itself is a comment, a literal or an import.
+      // The marker itself is a comment, a literal or an import.
       return source.contains(begunWith);
     }
-    // The name of a class must not be found in that of a variable, such as logSnapshot.
+    // A class name must not match a part of a variable's name, such as logSnapshot.
     boolean isClass = brings.contains(InstalledLab.API + "." + mark);
     return Intake.tokens(source).contains(isClass ? " " + mark : mark);
   }

@@ -7,19 +7,19 @@ import java.util.Set;
 import paxoslab.rules.LabRules;
 import paxoslab.solution.SolutionException;
 
-/** Mistakes that an instructor can make in a lab's laws, told before the first run. */
+/** Validates the invariants that a lab declares, before the first run. */
 final class DeclaredLaws {
   private DeclaredLaws() {}
 
   /**
-   * Checks the laws of a lab.
+   * Checks the invariants of a lab.
    *
-   * @param shown the lab's folder
-   * @throws SolutionException if some law can't be used
+   * @param shown the lab's folder, for error messages
+   * @throws SolutionException if an invariant is invalid
    */
   static void check(String shown, Lab lab) {
     List<Law> laws = lab.laws();
-    // An author may have left them out, whatever the annotations say.
+    // An author may return null despite the annotations.
     if (Objects.isNull(laws) || laws.stream().anyMatch(Objects::isNull)) {
       throw new SolutionException(shown + ": laws() must not be null, and none of its laws");
     }

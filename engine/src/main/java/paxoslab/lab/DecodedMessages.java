@@ -20,7 +20,7 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** A run's messages as the lab's own records; those of Paxos are in the trace as they are. */
+/** Decodes a run's messages into the lab's own records. Paxos messages need no decoding. */
 final class DecodedMessages {
   private record Decoded(Value.Struct body, Object record) {}
 
@@ -29,22 +29,22 @@ final class DecodedMessages {
   private final Set<String> types;
   private final int nodes;
 
-  /** By a request's type as the run names it. */
+  /** By a request's type name in the trace: whether any invariant checks that type. */
   private final Map<String, Boolean> wanted = new HashMap<>();
 
-  /** By the place of its Send or Reply in the run. */
+  /** By the position of its Send or Reply in the run. */
   private final List<@Nullable Object> records = new ArrayList<>();
 
-  /** By link: most messages are heartbeats and their replies, and equal to the one before. */
+  /** A cache by link, because most messages are heartbeats or replies that equal the last one. */
   private final @Nullable Decoded[] latest;
 
-  /** By link: the latest request in the sender's present life. */
+  /** By link: the latest request since the sender's last restart. */
   private final @Nullable Object[] requests;
 
   /**
-   * The messages of one run.
+   * Creates the decoder for one run.
    *
-   * @param types the simple names of the requests that are of interest
+   * @param types the simple names of the request types that invariants check
    */
   DecodedMessages(RunIndex run, Decoder decoder, Set<String> types, int nodes) {
     this.types = types;
@@ -93,7 +93,7 @@ final class DecodedMessages {
     return type.substring(0, type.lastIndexOf('.') + 1);
   }
 
-  /** True if a request equals the one before on its link. Ask once for each, in their order. */
+  /** Whether a request equals the previous one on its link. Call once per request, in order. */
   boolean repeats(Send send, Object request) {
     int link = send.from() * nodes + send.to();
     Object before = requests[link];

@@ -13,7 +13,10 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** A law has thrown. That is the lab's defect, unless the solution gave it a null to read. */
+/**
+ * Handles an exception thrown by an invariant. It is a bug in the lab, unless a null in the
+ * solution's message or record caused it.
+ */
 record FailedLaw(Law law, RuntimeException thrown) {
   SolutionException defect() {
     return new SolutionException(
@@ -21,7 +24,7 @@ record FailedLaw(Law law, RuntimeException thrown) {
             .formatted(law.rule().id(), thrown, line()));
   }
 
-  /** The lab's own line. */
+  /** The first line of the stack trace that is in the lab's own code. */
   private String line() {
     return Stream.of(thrown.getStackTrace())
         .filter(frame -> !frame.getClassName().matches("(java|jdk|paxoslab)\\..*"))
@@ -30,7 +33,7 @@ record FailedLaw(Law law, RuntimeException thrown) {
         .orElse("in no file of the lab");
   }
 
-  /** The violation of a request or its reply that has a null. A null that no law reads is fine. */
+  /** The violation for a null in a request or its reply. A null that no invariant reads is fine. */
   Finding nullIn(TraceEvent.Send send, TraceEvent.@Nullable Reply reply, LawChecks run) {
     if (reply != null && reply.msg() instanceof LabReply answer && hasNull(answer.body())) {
       return nullIn(answer.body(), reply, run);
@@ -40,7 +43,7 @@ record FailedLaw(Law law, RuntimeException thrown) {
     throw defect();
   }
 
-  /** The same for a record that a node sent or wrote in this event. */
+  /** The violation for a null in a record that a node sent or wrote in this event. */
   Finding nullIn(Value value, TraceEvent source, LawChecks run) {
     if (!(thrown instanceof NullPointerException)
         || !(value instanceof Value.Struct record)
@@ -65,7 +68,7 @@ record FailedLaw(Law law, RuntimeException thrown) {
     return nulls("", value).findAny().isPresent();
   }
 
-  /** Such as {@code entries.word}. */
+  /** The paths of the null fields in a value, such as {@code entries.word}. */
   private static Stream<String> nulls(String path, Value value) {
     if (value instanceof Value.Struct struct) {
       String prefix = path.isEmpty() ? "" : path + ".";

@@ -34,14 +34,14 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Folders;
 
-/** Compiles what instructors and students write against the harness: lessons and labs. */
+/** Compiles the tests and labs that instructors and students write against the engine. */
 public final class HarnessCompiler {
-  /** The classes of a folder whose sources students don't get. */
+  /** The jar with a folder's compiled classes, for those whose sources students don't get. */
   public static final String COMPILED = "compiled.jar";
 
   private HarnessCompiler() {}
 
-  /** The Java files of a folder and of those in it, by path, but not of hidden ones. */
+  /** The Java files in a folder and its subfolders, sorted by path, without hidden ones. */
   public static List<Path> sources(Path folder) {
     // The folder itself may be a link to a place outside the project.
     Path inside = folder.resolve(".");
@@ -66,7 +66,7 @@ public final class HarnessCompiler {
     return compile(name, List.of(folder), sources);
   }
 
-  /** The same for the sources of several folders; messages name files from the first one. */
+  /** Compiles the sources of several folders. Error messages give paths relative to the first. */
   static Map<String, byte[]> compile(String name, List<Path> folders, List<Path> sources) {
     List<Path> jars =
         folders.stream().map(folder -> folder.resolve(COMPILED)).filter(Files::exists).toList();
@@ -121,7 +121,7 @@ public final class HarnessCompiler {
   }
 
   private static String inWords(Path folder, Diagnostic<? extends JavaFileObject> error) {
-    // Of the methods that don't fit, the first tells enough.
+    // Of the overloads that don't match, showing the first is enough.
     String message =
         error
             .getMessage(Locale.ROOT)
@@ -138,7 +138,7 @@ public final class HarnessCompiler {
                 message);
   }
 
-  /** Loads compiled classes, which see the harness. */
+  /** Loads the compiled classes, with the engine's class loader as their parent. */
   public static class Loader extends ClassLoader {
     private final Map<String, byte[]> classes;
     private final Map<String, byte[]> others = new LinkedHashMap<>();
@@ -153,7 +153,7 @@ public final class HarnessCompiler {
       this.classes = classes;
     }
 
-    /** The class files that the source of a class gives, by their paths. */
+    /** The class files of a class and its nested classes, by their paths. */
     public SortedMap<String, byte[]> files(Class<?> type) {
       SortedMap<String, byte[]> files = new TreeMap<>();
       classes.forEach(
@@ -165,7 +165,7 @@ public final class HarnessCompiler {
       return files;
     }
 
-    /** All of them, in order. */
+    /** Loads all compiled classes, in order. */
     public List<Class<?>> all() {
       return classes.keySet().stream().<Class<?>>map(this::named).toList();
     }

@@ -33,17 +33,17 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Decoder;
 
 /**
- * A lab that was found in its folder.
+ * A lab that has been compiled and loaded from its folder.
  *
- * @param name that of its folder, and of its package
- * @param title the first line of its handout
- * @param kit what students get, and write
- * @param model the service on one machine
+ * @param name the name of its folder and of its package
+ * @param title the first heading of its handout
+ * @param kit the API that students get, and the classes that they write
+ * @param model the sequential model of the service
  * @param client the interface of its clients
- * @param classes its lessons among them
- * @param declaration the words of its instructor
- * @param crashing the kinds of server that a search may crash; empty: all
- * @param below the lab on whose servers this one's stand; null if there is none
+ * @param classes its compiled classes, including its tests
+ * @param declaration the author's declaration
+ * @param crashing the kinds of server that a search may crash; empty for all
+ * @param below the consensus lab that replicates this lab's servers; null if there is none
  */
 public record InstalledLab(
     String name,
@@ -59,16 +59,16 @@ public record InstalledLab(
   /** The folder of the messages and interfaces that students see; its package is NAME.api. */
   public static final String API = "api";
 
-  /** The folder of the classes that students begin with. */
+  /** The folder of the stubs that students start from. */
   public static final String STUB = "stub";
 
-  /** The folder of the staff's solution. */
+  /** The folder of the reference solution. */
   public static final String REFERENCE = "reference";
 
-  /** The folder of lessons that students get to change, as their own. */
+  /** The folder of example tests that students get to edit. */
   public static final String OWN_LESSONS = "own-lessons";
 
-  /** The page for students. */
+  /** The handout's file name. */
   public static final String HANDOUT = "handout.md";
 
   public InstalledLab {
@@ -76,7 +76,7 @@ public record InstalledLab(
     crashing = Set.copyOf(crashing);
   }
 
-  /** The first line of a handout, or else the name of the lab. */
+  /** The first heading of a handout, or else the name of the lab. */
   public static String title(Path folder, String name) {
     Path handout = folder.resolve(HANDOUT);
     if (!Files.isRegularFile(handout)) {
@@ -95,23 +95,23 @@ public record InstalledLab(
     }
   }
 
-  /** The same lab, where a search may crash servers of these kinds. */
+  /** A copy of this lab in which a search may crash servers of these kinds. */
   public InstalledLab crashing(Set<String> kinds) {
     return new InstalledLab(
         name, title, folder, kit, model, client, classes, declaration, kinds, below);
   }
 
-  /** True if a search may crash this one of so many servers. */
+  /** Whether a search may crash this server, given the number of servers. */
   public boolean mayCrash(int server, int of) {
     return crashing.isEmpty() || crashing.contains(kit.role(server, of).simpleName());
   }
 
-  /** Its laws as rules, in the instructor's order. */
+  /** Its invariants as rules, in the author's order. */
   public List<RuleEntry> laws() {
     return declaration.laws().stream().map(Law::rule).toList();
   }
 
-  /** The same without those that a later lab teaches. */
+  /** As {@link #laws}, without those that a later lab teaches. */
   public List<RuleEntry> taughtLaws() {
     return declaration.laws().stream()
         .filter(law -> law.taughtIn.isEmpty() || law.taughtIn.equals(name))
@@ -119,14 +119,14 @@ public record InstalledLab(
         .toList();
   }
 
-  /** All rules that its runs can break: its laws first. */
+  /** All rules that its runs can violate, with its invariants first. */
   public List<RuleEntry> rules() {
     return Stream.concat(laws().stream(), LabRules.ofEachLab().stream()).toList();
   }
 
   /**
-   * The checks of one run, which get each event: first the laws, because they name causes, then the
-   * model.
+   * Creates the checks for one run. Each event goes first to the invariants, because they name
+   * causes, and then to the linearizability check.
    */
   public Consumer<TraceEvent> checks(Header header, Consumer<Finding> sink) {
     List<TraceEvent> run = new ArrayList<>();
@@ -148,7 +148,7 @@ public record InstalledLab(
     };
   }
 
-  /** The laws for those servers of another lab that agree by this one. */
+  /** This lab's invariants, applied to a group of another lab's servers that it replicates. */
   private Consumer<TraceEvent> lawsOfGroup(
       Header header, List<Integer> group, List<TraceEvent> run, Consumer<Finding> sink) {
     List<Node> nodes = new ArrayList<>();
@@ -165,8 +165,8 @@ public record InstalledLab(
   }
 
   /**
-   * The findings of a run. Where clients got wrong answers, or none, the breach of a law that
-   * explains this takes the finding's place.
+   * Replaces each violation that reports a wrong result or a stall by the invariant violation that
+   * explains it, if there is one.
    */
   public List<Finding> explained(List<Finding> findings, Header header, List<TraceEvent> run) {
     if (findings.stream().allMatch(finding -> finding.law() != null)) {
@@ -192,7 +192,7 @@ public record InstalledLab(
   }
 
   /**
-   * A page for students as it reads in their course, where this lab may have another base.
+   * Adapts a page for students to the base that their course has chosen for this lab.
    *
    * @param protocols those that the page may name
    */
@@ -202,7 +202,7 @@ public record InstalledLab(
         : page;
   }
 
-  /** A source file of this lab as it reads in the course: its roles name the base there. */
+  /** Adapts a source file of this lab, so that its roles name the course's base. */
   public String sourceInCourse(String source) {
     String call = ".on(\"%s\",";
     return LabLoader.declaredBase(declaration)
@@ -221,7 +221,7 @@ public record InstalledLab(
     return "paxoslab.student." + kit.origin();
   }
 
-  /** The staff's solution as a student would have written it: in the package of their files. */
+  /** The reference solution, moved into the package of the student's files. */
   public Sources referenceAsStudents(Path root) {
     Sources staff = sources(REFERENCE, root);
     Map<String, String> files = new TreeMap<>();
@@ -232,7 +232,7 @@ public record InstalledLab(
     return new Sources(staff.name(), studentPackage(), files, staff.leftOut(), kit, staff.peers());
   }
 
-  /** The folder of the known faults, each of which breaks the staff's solution. */
+  /** The folder of the seeded bugs, each of which patches the reference solution. */
   public Path faults() {
     return folder.resolve("faults");
   }
@@ -241,7 +241,7 @@ public record InstalledLab(
    * Finds the sources of a solution.
    *
    * @param spec {@code skeleton}, {@code reference}, a directory or an archive
-   * @throws SolutionException if there is none, or it is refused
+   * @throws SolutionException if there is none, or it is rejected
    */
   public Sources sources(String spec, Path root) {
     Sources own = withoutPeers(spec, root);
@@ -264,7 +264,7 @@ public record InstalledLab(
     }
   }
 
-  /** The part of a solution by which this lab's servers agree: Paxos, or that of another lab. */
+  /** Compiles the consensus protocol that replicates this lab's servers: Paxos or another lab. */
   public Solution carrier(String spec, Path root) {
     if (below == null) {
       return SolutionFinder.find(peers(spec, root), root);
@@ -274,14 +274,16 @@ public record InstalledLab(
     return SolutionFinder.compile(below.asCarrier(spec, root), root);
   }
 
-  /** The name of a solution's peers: the staff have others for servers that come back. */
+  /**
+   * The name of the solution that provides the peers. Durable servers need the durable reference.
+   */
   public String peers(String spec, Path root) {
     boolean others =
         spec.equals(REFERENCE) && !durable().isEmpty() && SolutionFinder.hasDurable(root);
     return others ? SolutionFinder.DURABLE : spec;
   }
 
-  /** The kinds of server that stand on peers of part D. */
+  /** The kinds of server that need a durable base, such as the peers of part D. */
   public Set<String> durable() {
     return declaration.servers().stream()
         .filter(Role::durable)
@@ -289,9 +291,7 @@ public record InstalledLab(
         .collect(Collectors.toSet());
   }
 
-  /**
-   * As {@link #sources}, without the peers on which its servers stand: they are to stand on others.
-   */
+  /** As {@link #sources}, but without the consensus protocol, which another solution provides. */
   public Sources withoutPeers(String spec, Path root) {
     Path own = students(root);
     return switch (spec) {
@@ -309,7 +309,7 @@ public record InstalledLab(
     return folder.resolveSibling(kit.origin());
   }
 
-  /** The staff's solution in a folder; a lab that continues another has the files that differ. */
+  /** The reference in a folder. A lab that continues another has only the files that differ. */
   private Sources reference(Path of) {
     String begun = kit.origin() + "." + REFERENCE;
     Sources first = SolutionFinder.read(REFERENCE, origin().resolve(REFERENCE), begun, kit);
@@ -318,7 +318,7 @@ public record InstalledLab(
         : first.continuedIn(of.resolve(REFERENCE), of.getFileName() + "." + REFERENCE);
   }
 
-  /** A solution on which other labs' servers stand: the staff's is the last that they wrote. */
+  /** This lab's solution as a base for other labs. The reference is that of its continuation. */
   public Sources asCarrier(String spec, Path root) {
     return spec.equals(REFERENCE) ? reference(Continuation.furthest(folder)) : sources(spec, root);
   }

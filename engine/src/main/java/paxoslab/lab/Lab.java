@@ -6,8 +6,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instructor declares of a lab. Messages follow from the servers' interfaces, and what an
- * application can ask follows from the client's.
+ * The declaration of a lab, which its author implements. The servers' interfaces define the
+ * messages, and the client's interface defines the application's operations.
  *
  * <pre>{@code
  * public final class CounterLab implements Lab {
@@ -22,34 +22,37 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public interface Lab {
-  /** The kinds of server that students write, in the order of a lesson's servers. */
+  /** The kinds of server that students write, in the order of a test's servers. */
   List<Role> servers();
 
   /** The client that students write. */
   Role client();
 
   /**
-   * The service as if it ran on one machine, before the first operation. For each method of the
-   * client the record has one of the same name and parameters that returns what comes {@link After}
-   * it. What clients see must fit this model: each operation takes effect once, at one moment
-   * between its call and its answer.
+   * The initial state of the service's sequential model. For each method of the client, the record
+   * has one with the same name and parameters that returns an {@link After}. The clients' history
+   * must be linearizable with respect to this model: each operation takes effect once, at one
+   * moment between its call and its return.
    */
   Record model();
 
   /**
-   * The rules of the protocol, judged at each message. None if only the answers count that clients
-   * get. Called for each run, so that a law can remember in variables what it has seen of the run.
+   * The protocol's invariants, which are checked at each message. Return none if only the clients'
+   * results matter. This is called for each run, so an invariant can keep that run's state in
+   * variables.
    */
   default List<Law> laws() {
     return List.of();
   }
 
   /**
-   * Sentences for records of the lab's API, in reports and pictures; all others are told by their
-   * parts, as {@code add(5)}. For example {@code g{from} hands shard {shards.number} to g{to}}:
-   * braces hold the name of a part, or of one in each record of a list. After {@code " | "} stands
-   * what to say instead if the record's only boolean is false, as in {@code yes | no}; without a
-   * boolean, if one of these lists or texts is empty, or one of these numbers 0.
+   * Labels for records of the lab's API, in reports and diagrams. Other records are shown by their
+   * fields, as in {@code add(5)}.
+   *
+   * <p>In a label such as {@code g{from} hands shard {shards.number} to g{to}}, braces name a
+   * field, or a field of each record in a list. An alternative may follow {@code " | "}, as in
+   * {@code yes | no}. It is used if the record's only boolean is false; without a boolean, if one
+   * of the named lists or strings is empty, or one of the named numbers is 0.
    */
   default Map<Class<? extends Record>, String> words() {
     return Map.of();
@@ -65,12 +68,12 @@ public interface Lab {
   }
 
   /**
-   * Who is in charge, for pictures: a sentence for each record that tells it, such as {@code
-   * {primary} is primary of view {number}}. The first braces hold the part with the server's name,
-   * the last ones the part that counts views or terms. Without it, pictures go by names such as
-   * {@code primary}, {@code leaderId} and {@code term}.
+   * Tells diagrams who leads, with a template for each record that shows it, such as {@code
+   * {primary} is primary of view {number}}. The first braces name the field with the server's name,
+   * and the last ones the field that counts views or terms. By default, diagrams look for fields
+   * such as {@code primary}, {@code leaderId} and {@code term}.
    *
-   * <p>For a request, {@code leads ballot {ballot}} speaks of its sender, and {@code asks to lead
+   * <p>For a request, {@code leads ballot {ballot}} refers to its sender, and {@code asks to lead
    * ballot {ballot}} marks it as the request of an election.
    */
   default Map<Class<? extends Record>, String> leaders() {
@@ -78,16 +81,16 @@ public interface Lab {
   }
 
   /**
-   * Columns beside the servers in pictures: their heads, each with a part of a record, such as
-   * {@code voted for {candidateId}}. A server has the value of the last such request that it has
-   * sent or said yes to, or of the last such answer that it has given; with {@code in {term}} at
-   * the end, until it knows of a later term. The term or view of {@link #leaders} comes first, then
-   * the others by their heads.
+   * The state columns beside the servers in diagrams. Each is a heading and a field of a record,
+   * such as {@code voted for {candidateId}}. A server shows the value from the last such request
+   * that it has sent or accepted, or from the last such reply that it has sent. With {@code in
+   * {term}} at the end, the value lasts until the server learns of a later term. The term or view
+   * of {@link #leaders} comes first, then the other columns sorted by heading.
    *
-   * <p>{@code log {entries} after {prevLogIndex}} stands for a list that such requests continue:
-   * each server's log is drawn below its name. With {@code , {leaderCommit} committed} at the end,
-   * pictures say where a leader commits its entries. {@code snapshot up to {lastIncludedIndex}} is
-   * for a record on a server's disk that stands for the first entries of that log.
+   * <p>{@code log {entries} after {prevLogIndex}} declares a log that such requests extend, which
+   * is drawn below each server's name. With {@code , {leaderCommit} committed} at the end, diagrams
+   * show where a leader commits its entries. {@code snapshot up to {lastIncludedIndex}} declares a
+   * record on a server's disk that replaces a prefix of that log.
    *
    * <p>{@code log {command} at {slot} in {ballot}} declares a log with holes. {@code
    * docs/author/diagrams.md} lists its other forms. Several columns of one record are separated by
@@ -98,36 +101,36 @@ public interface Lab {
   }
 
   /**
-   * The object that an operation touches, such as an account or a key; pictures show its values
-   * over time. The first text if there are other parameters too, and otherwise "": then the service
-   * has only one.
+   * The object that an operation accesses, such as an account or a key. Diagrams show its values
+   * over time. By default it is the first argument, if that is a string and there are further
+   * arguments. Otherwise it is "", which means that the service has only one object.
    *
    * @param operation the name of the client's method
-   * @param arguments what it was called with
+   * @param arguments the arguments of the call
    */
   default String object(String operation, List<Object> arguments) {
     return arguments.size() > 1 && arguments.get(0) instanceof String name ? name : "";
   }
 
   /**
-   * All objects that an operation touches: the one of {@link #object}, unless it is about several,
-   * such as a transfer between two accounts.
+   * All objects that an operation accesses. The default is that of {@link #object}; override this
+   * for an operation on several, such as a transfer between two accounts.
    */
   default List<String> objects(String operation, List<Object> arguments) {
     return List.of(object(operation, arguments));
   }
 
   /**
-   * Labs that a course must have before this one, by the names in {@code course.json}, such as
-   * {@code B}. The lab on which its servers stand needs no mention.
+   * The labs that a course must have before this one, by their names in {@code course.json}, such
+   * as {@code B}. The consensus lab that replicates its servers need not be listed.
    */
   default List<String> needs() {
     return List.of();
   }
 
   /**
-   * True if any majority of the servers must make progress without the others. A swarm test then
-   * heals only a bare majority. Servers that form groups need no mention: it holds for each group.
+   * Whether any majority of the servers must make progress without the others. A swarm test then
+   * heals only a bare majority. For servers that form groups, this always holds within each group.
    */
   default boolean needsOnlyMajority() {
     return false;
@@ -147,9 +150,9 @@ public interface Lab {
   }
 
   /**
-   * What comes after an operation.
+   * The model's next state and the result of an operation.
    *
-   * @param answer what the client gets; null if its method returns nothing
+   * @param answer the client's result; null if its method returns nothing
    */
   record After(Record state, @Nullable Object answer) {
     public static After of(Record state, @Nullable Object answer) {

@@ -28,7 +28,7 @@ import paxoslab.solution.SolutionRole;
 import paxoslab.solution.bytecode.RecordMethods;
 import paxoslab.wire.Words;
 
-/** Compiles the folder of a lab, and refuses a declaration that the engine can't play. */
+/** Compiles the folder of a lab, and rejects a declaration that the engine can't run. */
 final class LabLoader {
   /** The folders whose sources are no part of the lab itself. */
   private static final List<String> SOLUTIONS =
@@ -42,14 +42,14 @@ final class LabLoader {
   /**
    * Compiles a lab and reads its declaration.
    *
-   * @param kept the folder where its classes are kept for the next time, if it exists
+   * @param kept the folder that caches its classes, if it exists
    * @throws SolutionException if it doesn't compile, or lacks a part
    */
   static InstalledLab load(Path folder, Path kept) {
     return load(folder, kept, ConsensusChoice.NONE);
   }
 
-  /** The same in a course that offers these bases. */
+  /** Compiles a lab for a course that offers these bases. */
   static InstalledLab load(Path folder, Path kept, ConsensusChoice bases) {
     String name = folder.getFileName().toString();
     String shown = Labs.FOLDER + "/" + name;
@@ -57,12 +57,12 @@ final class LabLoader {
     Map<String, byte[]> compiled = compile(shown, origin, folder, kept);
     Loader loader = new Loader(compiled);
     Lab lab = declaration(shown, loader.all());
-    // The lessons of a lab that this one continues are not its own.
+    // The tests of a lab that this one continues don't belong to it.
     List<Class<?>> classes =
         loader.all().stream()
             .filter(type -> origin.equals(folder) || type.getName().startsWith(name + "."))
             .toList();
-    // An author may have left them out, whatever the annotations say.
+    // An author may return null despite the annotations.
     if (Stream.of(
             lab.servers(),
             lab.client(),
@@ -111,7 +111,7 @@ final class LabLoader {
         below);
   }
 
-  /** From now on the lab's messages have its labels. */
+  /** Validates the lab's message labels, and registers them for reports and diagrams. */
   static void registerLabels(String shown, Lab lab) {
     Sentences.check(shown, lab);
     lab.words()
@@ -173,7 +173,7 @@ final class LabLoader {
         .map(name -> name.isEmpty() ? Role.PAXOS : name);
   }
 
-  /** A lab whose servers can agree for those of other labs. */
+  /** Loads a consensus lab, and checks that it can replicate another lab's servers. */
   private static InstalledLab carrier(String shown, Path folder, Path kept) {
     String name = folder.getFileName().toString();
     if (!Files.isDirectory(folder.resolve(InstalledLab.API))) {

@@ -23,8 +23,8 @@ record LabOutline(Lab declaration, Model model) {
   /**
    * Compiles the class that implements {@link Lab}, and the API.
    *
-   * @param kept the folder where the classes are kept for the next time, if it exists
-   * @throws paxoslab.solution.SolutionException if these don't compile alone, or are no lab
+   * @param kept the folder that caches the classes, if it exists
+   * @throws paxoslab.solution.SolutionException if these don't compile alone, or declare no lab
    */
   static LabOutline load(Path folder, Path kept) {
     String shown = Labs.FOLDER + "/" + folder.getFileName();

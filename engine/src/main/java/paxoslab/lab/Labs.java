@@ -21,7 +21,7 @@ import paxoslab.solution.StaffPeers;
 import paxoslab.trace.Header;
 import paxoslab.trace.OutputFolder;
 
-/** The labs of a project: the folders of {@code labs}. */
+/** Finds and loads the labs of a project, which are the subfolders of {@code labs}. */
 public final class Labs {
   /** The directory of all labs, below the project's. */
   public static final String FOLDER = "labs";
@@ -29,7 +29,7 @@ public final class Labs {
   /** A lab, and the bases that its course offers. */
   private record Loaded(Path folder, ConsensusChoice bases) {}
 
-  /** What is compiled once a process. */
+  /** The loaded labs; each is compiled once per process. */
   private static final Map<Loaded, InstalledLab> LOADED = new ConcurrentHashMap<>();
 
   /** The labs that have been loaded only for showing runs, by name. */
@@ -43,8 +43,8 @@ public final class Labs {
   }
 
   /**
-   * The folders by name: the project's, and those in the directory where the lab was called. Many
-   * may share a project that they can only read, and have labs of their own.
+   * The labs' folders by name: the project's, and those in the working directory. Several users may
+   * share a read-only project, and each have their own labs.
    */
   static SortedMap<String, Path> folders(Path root) {
     SortedMap<String, Path> labs = new TreeMap<>();
@@ -91,7 +91,7 @@ public final class Labs {
    *
    * @param lab its name, as traces have it; "" for Paxos
    * @param spec as in {@link SolutionFinder#sources}
-   * @throws SolutionException if there is no such lab or solution, or it is refused
+   * @throws SolutionException if there is no such lab or solution, or it is rejected
    */
   public static Sources sources(String lab, String spec, Path root) {
     if (!lab.isEmpty()) {
@@ -102,11 +102,11 @@ public final class Labs {
   }
 
   /**
-   * True if a course has the servers of a lab run on the reference of their base, because its
-   * students write none.
+   * Whether a course runs a lab's servers on the reference of their base, because its students
+   * don't implement that protocol.
    *
    * @param lab null for part B
-   * @param course its file
+   * @param course the course's file
    */
   public static boolean runsOnStaffs(@Nullable InstalledLab lab, Path course) {
     return (lab == null || lab.kit().needsPeers())
@@ -127,7 +127,7 @@ public final class Labs {
 
   /**
    * The course's file, which need not exist. The staff's package may be read-only and serve many
-   * courses, so it takes the one in the directory where it was called.
+   * courses, so without its own file it uses the one in the working directory.
    */
   public static Path courseFile(Path root) {
     Path own = root.resolve(ConsensusChoice.FILE);
@@ -139,7 +139,9 @@ public final class Labs {
         : own;
   }
 
-  /** In the students' folder of such a course: what stands for the staff's classes there. */
+  /**
+   * The placeholder for the reference base, in the students' tree of a course that hands it out.
+   */
   static Optional<Sources> staffsBelow(@Nullable InstalledLab lab, Path root) {
     return StaffPeers.standIn(
             lab == null || lab.below() == null ? LabKit.PAXOS : lab.below().kit(), root)
@@ -151,17 +153,17 @@ public final class Labs {
     try {
       find(run, root);
     } catch (RuntimeException e) {
-      // The project may lack that base, and still have the lab's own words.
+      // The project may lack that base, and still have the lab's own labels.
       use(run.lab(), root);
     }
   }
 
-  /** Loads a lab, if it is there and can be used: its runs are told and drawn in its words then. */
+  /** Loads a lab if possible, so that reports and diagrams of its runs use its labels. */
   public static void use(String name, Path root) {
     try {
       find(name, root);
     } catch (RuntimeException e) {
-      // A run can be watched without its lab, too, whatever is wrong with that.
+      // A run can be viewed without its lab, so any failure to load it is ignored.
     }
   }
 
@@ -183,14 +185,14 @@ public final class Labs {
     }
   }
 
-  /** What a lab declares, if it has been loaded. */
+  /** A lab's declaration, if the lab has been loaded. */
   public static Optional<Lab> declaration(String name) {
     return loaded(name)
         .map(InstalledLab::declaration)
         .or(() -> outline(name).map(LabOutline::declaration));
   }
 
-  /** The service of a lab as if it ran on one machine, if the lab has been loaded. */
+  /** A lab's sequential model, if the lab has been loaded. */
   public static Optional<Model> model(String name) {
     return loaded(name).map(InstalledLab::model).or(() -> outline(name).map(LabOutline::model));
   }
@@ -216,7 +218,7 @@ public final class Labs {
     return find(name, root, ConsensusChoice.in(courseFile(root), name, root));
   }
 
-  /** The same as the course in another file than the project's has it. */
+  /** As {@link #find(String, Path)}, with the base from this course file, if that offers one. */
   public static InstalledLab find(String name, Path root, Path course) {
     ConsensusChoice bases = ConsensusChoice.in(course, name, root);
     return find(
@@ -227,7 +229,7 @@ public final class Labs {
             : bases);
   }
 
-  /** The lab of a recorded run, on the log on which its servers agreed then. */
+  /** The lab of a recorded run, on the base that the run used. */
   public static InstalledLab find(Header run, Path root) {
     String on =
         run.params()

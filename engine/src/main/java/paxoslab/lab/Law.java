@@ -20,8 +20,8 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
- * A rule over a lab's messages. The lab judges it at each message of each run. A message that
- * breaks it is reported with the student's line and with the earlier messages that forbid it.
+ * Declares an invariant over a lab's messages. The simulator checks it at each message of each run,
+ * and reports a violation with the student's line and the earlier messages that prove it.
  *
  * <pre>{@code
  * Law.of("one-vote", "A server votes for one candidate in a term.")
@@ -38,27 +38,27 @@ import paxoslab.trace.TraceEvent.Send;
  *         });
  * }</pre>
  *
- * <p>A judge gets the {@link Moment} first, then the message as the lab's own record. A law may
- * remember more in variables, because {@link Lab#laws} is called for each run.
+ * <p>A check gets the {@link Moment} first, then the message as the lab's own record. An invariant
+ * may keep more state in variables, because {@link Lab#laws} is called for each run.
  */
 public final class Law {
-  /** Judges a request. */
+  /** A check of a request. */
   @FunctionalInterface
   public interface OfRequest<Q> {
     void judge(Moment now, Q request);
   }
 
-  /** Judges an answer, with the request to which it belongs. */
+  /** A check of a reply, together with its request. */
   @FunctionalInterface
   public interface OfAnswer<Q, A> {
     void judge(Moment now, Q request, A answer);
   }
 
   /**
-   * A judge, and the kind of event and type of request at which it is asked.
+   * A check, and the kind of event and type of request that trigger it.
    *
-   * @param skipsRepeats true if it isn't asked when a node repeats a request
-   * @param ofRequest null if it is a judge of answers
+   * @param skipsRepeats true if it is skipped when a node repeats a request
+   * @param ofRequest null if it checks replies
    */
   record Clause(
       Class<? extends TraceEvent> when,
@@ -66,8 +66,8 @@ public final class Law {
       boolean skipsRepeats,
       @Nullable OfRequest<?> ofRequest,
       @Nullable OfAnswer<?, ?> ofAnswer) {
-    /** Judges a request of this clause's type; it has an answer where one is given or arrives. */
-    @SuppressWarnings("unchecked") // The lab's servers answer a Request<A> by an A.
+    /** Checks a request of this clause's type. The reply is null unless one is sent or arrives. */
+    @SuppressWarnings("unchecked") // A lab's servers reply to a Request<A> with an A.
     void judge(Moment now, Object request, @Nullable Object answer) {
       if (ofRequest != null) {
         ((OfRequest<Object>) ofRequest).judge(now, request);
@@ -85,7 +85,7 @@ public final class Law {
   final List<String> shown = new ArrayList<>();
   private RuleEntry rule;
 
-  /** The name of a lab that continues this one; "" for this one. */
+  /** The continuing lab that teaches this invariant; "" for the lab that declares it. */
   String taughtIn = "";
 
   private Law(RuleEntry rule) {
@@ -93,26 +93,30 @@ public final class Law {
   }
 
   /**
-   * Begins a law that no correct server breaks: a run that breaks it fails.
+   * Creates an invariant that no correct server violates. A run that violates it fails.
    *
-   * @param id names it in reports and in known mistakes, such as {@code one-vote}
-   * @param sentence what it demands, for the student
+   * @param id its name in reports and in seeded bugs, such as {@code one-vote}
+   * @param sentence what it requires, for the student
    */
   public static Law of(String id, String sentence) {
     return new Law(RuleEntry.ofLab(Severity.HARD, id, sentence, "the lab's rules", ""));
   }
 
-  /** Makes it advice: a run that breaks it goes on, and the report mentions it at no cost. */
+  /**
+   * Makes it a warning: a run that violates it continues, and the report mentions it at no cost.
+   */
   public Law asAdvice() {
     return with(Severity.ADVICE, rule.source(), rule.question());
   }
 
-  /** Says where the law comes from, such as "Raft, figure 2". */
+  /** Sets the invariant's source, such as "Raft, figure 2". */
   public Law from(String source) {
     return with(rule.severity(), source, rule.question());
   }
 
-  /** Adds a question that leads a student on; {@code {p}} is the node that broke the law. */
+  /**
+   * Adds a question that guides the student; {@code {p}} is the node that violated the invariant.
+   */
   public Law asks(String question) {
     return with(rule.severity(), rule.source(), question);
   }
@@ -128,7 +132,7 @@ public final class Law {
     return this;
   }
 
-  /** Judges a node that sends a request of this type. */
+  /** Adds a check for when a node sends a request of this type. */
   public <Q extends Request<?>> Law sends(Class<Q> type, OfRequest<? super Q> judge) {
     return on(Send.class, type, judge);
   }
@@ -136,46 +140,46 @@ public final class Law {
   /**
    * As {@link #sends}, but skips a request that equals the node's previous one to the same
    * receiver, unless the node has restarted since. Most heartbeats and retries do, so this is much
-   * faster for a law that learns nothing from them.
+   * faster for an invariant that learns nothing from them.
    */
   public <Q extends Request<?>> Law sendsNew(Class<Q> type, OfRequest<? super Q> judge) {
     clauses.add(new Clause(Send.class, type, true, judge, null));
     return this;
   }
 
-  /** Judges a node that receives a request of this type, before it answers. */
+  /** Adds a check for when a node receives a request of this type, before it replies. */
   public <Q extends Request<?>> Law receives(Class<Q> type, OfRequest<? super Q> judge) {
     return on(Deliver.class, type, judge);
   }
 
   /**
-   * Judges a node that answers a request of this type. An answer that a node repeats because the
-   * same request has arrived again is judged once: it may come from the node's memory.
+   * Adds a check for when a node replies to a request of this type. An equal reply to a duplicate
+   * of the request isn't checked again, because the node may have cached it.
    */
   public <A extends Record, Q extends Request<A>> Law answers(
       Class<Q> type, OfAnswer<? super Q, ? super A> judge) {
     return on(Reply.class, type, judge);
   }
 
-  /** Judges a node that receives the answer to its own request of this type. */
+  /** Adds a check for when a node receives the reply to its own request of this type. */
   public <A extends Record, Q extends Request<A>> Law receivesAnswer(
       Class<Q> type, OfAnswer<? super Q, ? super A> judge) {
     return on(DeliverReply.class, type, judge);
   }
 
   /**
-   * Judges a node that writes a record of this type to its disk, alone or in another one. A record
-   * that it writes again under the same name is judged once.
+   * Adds a check for when a node writes a record of this type to its disk, alone or nested in
+   * another. A record that it writes again under the same name is checked only once.
    */
   public <R extends Record> Law writes(Class<R> type, OfRequest<? super R> judge) {
     return on(Disk.class, type, judge);
   }
 
   /**
-   * Lets all that this law says of one type of request hold for another type, too.
+   * Applies the checks added so far for one type of request to another type, too.
    *
-   * @param request the request of the first type that one of the other stands for
-   * @param answer the same for its answer
+   * @param request converts a request of the other type to the first type
+   * @param answer converts its reply
    */
   public <A extends Record, Q extends Request<A>, B extends Record, R extends Request<B>> Law alike(
       Class<Q> type,
@@ -195,25 +199,27 @@ public final class Law {
     return this;
   }
 
-  /** Says that only a lab that continues this one teaches the law: only its students see it. */
+  /** Names the continuing lab that teaches this invariant. Only that lab's students see it. */
   public Law taughtIn(String lab) {
     taughtIn = lab;
     return this;
   }
 
-  /** Judges a server that comes back from a crash with nothing but its disk. */
+  /** Adds a check for when a server restarts from its disk after a crash. */
   public Law restarts(Consumer<Moment> judge) {
     restarts.add(judge);
     return this;
   }
 
   /**
-   * Judges a run that has failed although no law broke: an operation is not complete, or a lesson
-   * expected something in vain. The judge gets the run's last moment, and may say what a node has
-   * left undone: the first law that {@linkplain Moment#breaks breaks} here takes the place of the
-   * symptom, also if it is {@linkplain #asAdvice advice} otherwise. It can't make a run fail, but
-   * it counts as a missed bound, which allows partial credit where the failed expectation would
-   * not.
+   * Adds a check for a run that failed without violating an invariant: an operation didn't
+   * complete, or an expectation of the test failed. The check gets the run's last moment, and may
+   * report what a node has left undone. The first invariant that {@linkplain Moment#breaks reports
+   * a violation} here replaces the symptom, even if it is otherwise {@linkplain #asAdvice a
+   * warning}.
+   *
+   * <p>The check can't make a run fail. Its violation counts as a missed bound, which allows
+   * partial credit where the failed expectation would not.
    */
   public Law stalls(Consumer<Moment> judge) {
     stalls.add(judge);
@@ -221,8 +227,9 @@ public final class Law {
   }
 
   /**
-   * Adds facts to the report of an operation that servers keep rejecting, if no law explains that.
-   * The function gets the client's name when the run is over. It changes neither rule nor points.
+   * Adds facts to the report of an operation that servers keep rejecting, if no invariant explains
+   * that. The function gets the client's name when the run is over. It changes neither the violated
+   * rule nor the points.
    */
   public Law describesRejections(Function<String, Optional<RejectionContext>> context) {
     contexts.add(context);
@@ -239,7 +246,7 @@ public final class Law {
     return this;
   }
 
-  /** The rule with another question; with its own for null. */
+  /** The rule with another question, or with its own if that is null. */
   RuleEntry asking(@Nullable String question) {
     return question == null ? rule : new Law(rule).asks(question).rule;
   }

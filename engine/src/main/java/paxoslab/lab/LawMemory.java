@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The values and numbers that one law remembers of a run. */
+/** The values and numbers that one invariant remembers during a run. */
 final class LawMemory {
   private record Fixed(Object value, Moment since) {}
 
@@ -13,7 +13,7 @@ final class LawMemory {
 
   private final Map<Object, Fixed> staying = new HashMap<>();
 
-  /** Each list rises. */
+  /** Each list is in ascending order. */
   private final Map<Object, List<Known>> rising = new HashMap<>();
 
   void mustStay(Moment now, Object what, Object value, String sentence) {

@@ -15,9 +15,11 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** Builds the violation of a law from the moments that prove it. */
+/** Builds the violation of an invariant from the moments that prove it. */
 record LawViolations(Header header, RunIndex index) {
-  /** Takes what the run shows now, and leaves the costly adapter to whoever reports it. */
+  /**
+   * Captures the evidence now, but defers the costly adaptation until the violation is reported.
+   */
   Supplier<Finding> of(Law law, Moment deed, String sentence, List<Moment> others) {
     TraceEvent shows = deed.event();
     List<Integer> evidence =
@@ -33,7 +35,7 @@ record LawViolations(Header header, RunIndex index) {
             .toList();
     Finding plain =
         Finding.of(law.rule(), text).at(shows.id(), shows.peer()).by(law.asking(deed.question));
-    // A proof never lacks the deed: without words of its own, that has the sentence.
+    // A proof always includes the violating event. Without its own step, it gets the sentence.
     Finding told =
         deed.asStep().isPresent() || steps.isEmpty()
             ? plain.saying(text, steps)
@@ -63,7 +65,7 @@ record LawViolations(Header header, RunIndex index) {
         .orElse(adapted);
   }
 
-  /** A request that isn't answered yet has the line that last answered one of its kind. */
+  /** An event's source line. An unanswered request gets that of the last reply to its type. */
   private @Nullable String line(TraceEvent shows) {
     String own = index.answer(shows.id()).map(Reply::at).orElse(shows.at());
     if (own != null || !(shows instanceof Deliver)) {

@@ -14,8 +14,8 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.RecordClass;
 
 /**
- * Finds parts of a lab's messages that can't be sent, before anybody sends them. What {@link
- * Encoder} makes of a part that is declared as an interface or as {@code Object} shows only then.
+ * Finds fields of a lab's messages that can't be sent, before any run. A field declared as an
+ * interface or as {@code Object} is checked only when {@link Encoder} encodes it.
  */
 final class MessageTypes {
   private final String shown;
@@ -31,9 +31,9 @@ final class MessageTypes {
   }
 
   /**
-   * Checks a record and all that it holds.
+   * Checks a record and all records nested in it.
    *
-   * @throws SolutionException if it has a part that can't be sent
+   * @throws SolutionException if it has a field that can't be sent
    */
   void require(Class<?> message) {
     if (!seen.add(message)) {

@@ -11,16 +11,16 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * A moment of a run that a {@link Law} judges: a node sends, receives or answers a message, writes
- * to its disk, or comes back from a crash. A law may keep it, as evidence for what breaks the law
- * later.
+ * An event of a run, as a {@link Law} sees it: a node sends a request, receives a message, replies,
+ * writes to its disk, or restarts after a crash. An invariant may keep a moment as evidence for a
+ * later violation.
  *
- * <p>In sentences {@code {p}} is the node. In those of {@link #mustStay} and {@link #mustNotFall},
- * {@code {new}} is what it says now, and {@code {old}} what was said before.
+ * <p>In sentences, {@code {p}} is the node. In those of {@link #mustStay} and {@link #mustNotFall},
+ * {@code {new}} is the current value, and {@code {old}} the earlier one.
  */
 public final class Moment {
   /**
-   * What the moments of all laws share at one event.
+   * The data that all invariants' moments share at one event.
    *
    * @param other the node at the message's other end
    * @param since the arrival of the request that is answered, or the event itself
@@ -28,7 +28,7 @@ public final class Moment {
   record At(
       LawChecks checks, TraceEvent event, int id, long micros, int node, int other, int since) {}
 
-  /** Most moments never prove anything, so their words are put together only if one does. */
+  /** A lazily formatted text, because most moments never become evidence. */
   private record Text(String format, Object... values) {}
 
   private final Law law;
@@ -38,10 +38,10 @@ public final class Moment {
   private boolean blamed;
   private Finding.Clue clue = Finding.Clue.NONE;
 
-  /** Replaces the question of the law, if this moment breaks it. */
+  /** Replaces the invariant's question, if this moment violates it. */
   @Nullable String question;
 
-  /** Replaces the law's id as the key for grouping, if this moment is part of a proof. */
+  /** Replaces the invariant's id as the key for grouping, if this moment is part of a proof. */
   @Nullable String bug;
 
   /** Added to the fields that the law shows, if this moment violates it. */
@@ -56,7 +56,7 @@ public final class Moment {
     return at.event;
   }
 
-  /** The name of the node that sends, receives, answers or restarts, such as {@code s1}. */
+  /** The name of the node that sends, receives, replies or restarts, such as {@code s1}. */
   public String node() {
     return at.checks.name(at.node);
   }
@@ -66,15 +66,16 @@ public final class Moment {
     return at.checks.name(at.other);
   }
 
-  /** The moment at which the request was sent that this one is about. */
+  /** The moment at which this moment's request was sent. */
   public Moment sent() {
     TraceEvent.Send send = at.checks.request(at.event);
     return new Moment(law, at.checks.at(send, send.to(), send.id()));
   }
 
   /**
-   * This moment as a step of a proof. If it breaks the law, or helps to prove that, pictures give
-   * it a number and a box with these words: {@code earlier.step("{p} votes for %s", candidate)}.
+   * Returns this moment as a step of a proof. If it violates the invariant, or is evidence for a
+   * violation, diagrams give it a number and a box with this text: {@code earlier.step("{p} votes
+   * for %s", candidate)}.
    *
    * @param words a format without a full stop; {@code {p}} is this moment's node, and {@code
    *     {other}} is the node at the message's other end
@@ -84,18 +85,20 @@ public final class Moment {
   }
 
   /**
-   * The same for the step at which the mistake is made, if a later one only shows it. Reports then
-   * name this step's line; for an answer that arrives, that is the line of its call.
+   * As {@link #step}, for the step that contains the bug, if a later one only exposes it. Reports
+   * then name this step's line; for an arriving reply, that is the line of its call.
    *
-   * <p>A request may have several answers as possible causes. If their {@linkplain #at clue} names
-   * its wrong field, as {@code .leaderCommit()} does, a replay keeps the first answer after which
+   * <p>A request may have several replies as possible causes. If their {@linkplain #at clue} names
+   * its wrong field, as {@code .leaderCommit()} does, a replay keeps the first reply after which
    * the node sends that value.
    */
   public Moment cause(String words, Object... values) {
     return told(true, words, values);
   }
 
-  /** This step with two to five words for its sign in a picture, in the same format. */
+  /**
+   * Returns this step with a diagram label of two to five words, in the format of {@link #step}.
+   */
   public Moment label(String words, Object... values) {
     Moment labelled = copy();
     labelled.label = new Text(words, values);
@@ -103,8 +106,8 @@ public final class Moment {
   }
 
   /**
-   * This step with a clue to its line. If the step is the cause, reports name the first line that
-   * the node runs in it and that has one of these names.
+   * Returns this step with a clue to its source line. If the step is the cause, reports name the
+   * first line that the node executes in it and that contains one of these names.
    *
    * @param names {@code new Entry} for a constructor, or {@code .term()} for a method of an API or
    *     the JDK. Also parts of the student's own names, in any letter case, and {@code term=} for a
@@ -115,9 +118,9 @@ public final class Moment {
   }
 
   /**
-   * The same for a wrong decision. Only conditions count on which it depends whether an answer is a
-   * refusal, or what another step writes to the disk. If none has such a name, the last one is
-   * named.
+   * As {@link #at}, for a wrong decision. It considers only the conditions that decide whether a
+   * reply is a rejection, or what another step writes to the disk. If none contains such a name,
+   * reports name the last one.
    */
   public Moment decidedAt(String... names) {
     return clued(new Finding.Clue(List.of(names), true));
@@ -129,7 +132,7 @@ public final class Moment {
     return clued;
   }
 
-  /** This moment with a question that fits its mistake better than the law's general one. */
+  /** Returns this moment with a question that fits its bug better than the invariant's own. */
   public Moment asks(String closer) {
     Moment asking = copy();
     asking.question = closer;
@@ -137,8 +140,9 @@ public final class Moment {
   }
 
   /**
-   * This moment with a name for the bug that it shows. A report has one entry for all violations of
-   * a law; those whose proofs name the same bug get their own entry, whichever laws they violate.
+   * Returns this moment with a name for the bug that it shows. A report normally has one entry per
+   * invariant. Violations whose proofs name the same bug share a separate entry, whichever
+   * invariants they violate.
    */
   public Moment bug(String id) {
     Moment named = copy();
@@ -183,7 +187,7 @@ public final class Moment {
         .map(words -> new Finding.Step(at.id, filled(words), filled(label), blamed, clue, null));
   }
 
-  /** That request in the lab's {@linkplain Lab#words own words}, as reports have it. */
+  /** This moment's request as reports show it, with the lab's {@linkplain Lab#words labels}. */
   public String words() {
     return at.checks.words(at.event);
   }
@@ -234,26 +238,26 @@ public final class Moment {
   }
 
   /**
-   * True if the other moment was before this one; if this is an answer, before its request arrived.
-   * News that a server learns while it handles a request need not change its answer.
+   * Whether the other moment came before this one. For a reply, it must precede the request's
+   * arrival, because what a server learns while it handles a request need not change its reply.
    */
   public boolean follows(Moment earlier) {
     return earlier.at.id < at.since;
   }
 
-  /** True if the node's disk has this record, alone or in another one, such as in its log. */
+  /** Whether the node's disk has this record, alone or nested in another, such as its log. */
   public boolean hasOnDisk(Record record) {
     return at.checks.isOnDisk(at.node, record);
   }
 
-  /** All records of a type of the lab's that the node's disk has, alone or in other ones. */
+  /** All records of one of the lab's types on the node's disk, including those nested in others. */
   public <R extends Record> List<R> onDisk(Class<R> type) {
     return at.checks.onDisk(at.node, type);
   }
 
   /**
-   * The write that last changed those records; empty if there is none, or if a crash has undone any
-   * of the node's writes since.
+   * The write that last changed the records of this type; empty if there is none, or if a crash has
+   * undone any of the node's writes since.
    */
   public Optional<Moment> lastChange(Class<? extends Record> type) {
     return at.checks.lastChange(law, at.node, type);
@@ -269,7 +273,7 @@ public final class Moment {
     return at.checks.isDown(at.node);
   }
 
-  /** True if the lesson plays the node: what it does says nothing of the student's code. */
+  /** Whether the node is scripted, so that its actions say nothing about the student's code. */
   public boolean isPlayed() {
     return at.checks.isPlayed(at.node);
   }
@@ -289,58 +293,61 @@ public final class Moment {
   }
 
   /**
-   * Remembers a value that no later message may change, whoever crashes. The law is broken if it
-   * was another one.
+   * Remembers a value that must never change, even across crashes. It is a violation if another
+   * value was remembered before.
    *
-   * @param what whose value it is, such as {@code s1's vote in term 3}: any text, number or record
+   * @param what the value's key, such as {@code s1's vote in term 3}: any string, number or record
    */
   public void mustStay(Object what, Object value, String sentence) {
     at.checks.memory(law).mustStay(this, what, value, sentence);
   }
 
   /**
-   * Remembers a number that may only rise. The law is broken if a higher one was known {@linkplain
-   * #follows before}.
+   * Remembers a number that must never decrease. It is a violation if a higher one was known
+   * {@linkplain #follows before}.
    *
-   * @param what whose number it is, such as {@code s1's term}
+   * @param what the number's key, such as {@code s1's term}
    */
   public void mustNotFall(Object what, long number, String sentence) {
     at.checks.memory(law).mustNotFall(this, what, number, sentence);
   }
 
-  /** Remembers a number for {@link #mustNotFall}, without judging it. */
+  /** Remembers a number for {@link #mustNotFall}, without checking it. */
   public void learns(Object what, long number) {
     at.checks.memory(law).learns(this, what, number);
   }
 
   /**
-   * This moment breaks the law, because of earlier ones. If only a later one proves that, such as
-   * what a server says when it has lost something, call this on the moment at which it did so.
+   * Reports that this moment violates the invariant, with other moments as evidence. If only a
+   * later moment proves the violation, as when a server's message shows that it has lost data, call
+   * this on the earlier moment at which it went wrong.
    *
-   * @param sentence for the student, with names and numbers: who did what, although what
+   * @param sentence for the student, with names and numbers: who did what, and why that is wrong
    */
   public void breaks(String sentence, Moment other, Moment... more) {
     breaks(sentence, Stream.concat(Stream.of(other), Stream.of(more)).toList());
   }
 
-  /** The same with any number of other moments. */
+  /** As {@link #breaks(String, Moment, Moment...)}, with any number of other moments. */
   public void breaks(String sentence, Collection<Moment> others) {
     at.checks.broken(law, this, sentence, List.copyOf(others));
   }
 
-  /** This message breaks the law, whatever came before: nothing else proves it. */
+  /** Reports that this message violates the invariant on its own, without other evidence. */
   public void breaksByItself(String sentence) {
     at.checks.broken(law, this, sentence, List.of());
   }
 
   /**
-   * This moment breaks the law if an answer that a client got later proves wrong: if no order of
-   * the operations allows it, or if it is a refusal and the operation is never complete. For a deed
-   * that some solutions may make good. It also explains an exception about an index that escapes
-   * from a server at {@code answer}, or before it next sends something to this moment's other node.
+   * Reports this moment as a violation only if a later reply to a client proves wrong: either no
+   * order of the operations allows that reply, or it is a rejection and the operation never
+   * completes. Use this for an action that some correct solutions compensate for.
    *
-   * @param answer the moment at which a server gives that answer
-   * @param more other moments that the sentence speaks of
+   * <p>It also explains an index exception that escapes from a server at {@code answer}, or before
+   * the server next sends something to this moment's other node.
+   *
+   * @param answer the moment at which a server sends that reply
+   * @param more other moments that the sentence mentions
    */
   public void explains(Moment answer, String sentence, Moment... more) {
     at.checks.explains(answer.law, this, at.other, answer, sentence, List.of(more));

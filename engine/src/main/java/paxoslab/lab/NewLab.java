@@ -16,19 +16,19 @@ import javax.lang.model.SourceVersion;
 import paxoslab.intake.DecodedText;
 import paxoslab.solution.SolutionException;
 
-/** A lab to begin with: small, complete, and passing. */
+/** Creates a new lab from a template: a small, complete lab whose tests pass. */
 public final class NewLab {
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9]*");
 
-  /** Beside the labs, because it holds a solution, which students don't get. */
+  /** The template is in the labs' folder, because it holds a solution that students don't get. */
   static final String TEMPLATE = "new-lab.txt";
 
-  /** The letters with which no id of Paxos's lessons begins, nor one of a user's own. */
+  /** The initial letters that neither the tests of parts A and B nor a user's own tests use. */
   private static final String FREE = "HIJTUVWZ";
 
   private static final Pattern ID = Pattern.compile("@Lesson\\([^)]*\\bid\\s*=\\s*\"(\\D*)");
 
-  /** What stands above the text of each file. */
+  /** The marker that precedes each file in the template. */
   private static final String FILE = "==== ";
 
   private NewLab() {}
@@ -63,7 +63,7 @@ public final class NewLab {
     return written;
   }
 
-  /** True for the names of packages that students see anyway. */
+  /** Whether the name collides with a package that students' code already sees. */
   private static boolean isTaken(String name) {
     return List.of("java", "javax", "jdk", "paxoslab").contains(name);
   }
@@ -85,7 +85,7 @@ public final class NewLab {
     return files;
   }
 
-  /** The letters with which the lessons' ids begin: those of no other lesson. */
+  /** A prefix for the new lab's test ids that no other lab uses. */
   private static String letters(String first, Path root) throws IOException {
     Set<String> taken = new HashSet<>();
     for (String lab : Labs.names(root)) {

@@ -4,15 +4,15 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 
 /**
- * Parts of a service that one group of servers hands to another. Pictures show each as a strand
- * that flows from owner to owner.
+ * Declares the parts of a service that one group of servers hands to another, such as shards.
+ * Diagrams show each as a band that flows from owner to owner.
  *
- * @param word what one is called, such as {@code shard}
- * @param count how many there are, numbered from 0
- * @param owner the group that has all of them in the beginning, such as {@code g1}
- * @param of the number of the part that holds an object
- * @param moves for each request by which parts change their owner, their numbers and the next
- *     owner, such as {@code {shards.number} to g{to}}; they have moved once the answer is yes
+ * @param word the name of a part, such as {@code shard}
+ * @param count the number of parts, which are numbered from 0
+ * @param owner the group that initially owns all of them, such as {@code g1}
+ * @param of maps an object to the number of its part
+ * @param moves for each request that moves parts, a template with their numbers and the next owner,
+ *     such as {@code {shards.number} to g{to}}; they have moved once the reply is ok
  */
 public record Parts(
     String word,

@@ -11,7 +11,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /**
- * What a run's messages show about an operation that servers keep rejecting. It blames nobody.
+ * Facts from a run's messages about an operation that servers keep rejecting. They blame no node.
  *
  * @param text whole sentences
  * @param evidence the moments that get a row in the report
@@ -21,9 +21,9 @@ public record RejectionContext(String text, List<Moment> evidence) {
     evidence = List.copyOf(evidence);
   }
 
-  /** The finding with what the laws add, if it only counts rejections; they have seen the run. */
+  /** Adds the invariants' facts to a violation that only counts rejections, after the run. */
   static Finding addedTo(Finding finding, List<Law> laws, Header header, List<TraceEvent> run) {
-    // After a warning the run went on, so its end says nothing about that operation.
+    // After a warning the run continued, so its end says nothing about that operation.
     if (finding.severity() == Severity.ADVICE
         || finding.kind() != Finding.Kind.PROGRESS
         || !Cause.SERVER_REFUSES.id().equals(finding.cause())) {

@@ -1,25 +1,25 @@
 package paxoslab.lab;
 
 /**
- * A class that students write. Its constructor takes {@code (List<String> servers, int me, Env
- * env)}: the addresses of all servers, and its own index among the servers, or among the clients.
- * If the class is {@link #onPaxos}, its peer comes before {@code env}, as in part B.
+ * Declares a class that students write. Its constructor takes {@code (List<String> servers, int me,
+ * Env env)}: the addresses of all servers, and its own index among the servers, or among the
+ * clients. If the class is {@link #onPaxos}, its peer comes before {@code env}, as in part B.
  *
- * @param className without its package
- * @param type the interface that it implements: a server's methods handle requests, a client's are
- *     what an application calls
- * @param count how many servers of a lesson are of this kind; 0: all that the others leave
- * @param replicas how many peers of the student's own Paxos make up one server; 0: it has none
- * @param durable true if these peers survive a crash, as those of part D do
- * @param below if its constructor gets a group: the lab by whose servers that agrees, unless the
- *     course chooses another one; "" if it gets a Paxos
+ * @param className the class's name, without its package
+ * @param type the interface that it implements: a server's methods handle requests, and a client's
+ *     are called by the application
+ * @param count how many of a test's servers are of this kind; 0 for all remaining ones
+ * @param replicas how many replicas make up one server; 0 if it isn't replicated
+ * @param durable true if the replicas survive a crash, as the peers of part D do
+ * @param below if the constructor gets a group, the consensus lab that replicates it, unless the
+ *     course chooses another; "" if the constructor gets a Paxos peer
  */
 public record Role(
     String className, Class<?> type, int count, int replicas, boolean durable, String below) {
-  /** The student's Paxos of part D, where the name of a lab is wanted. */
+  /** Names the student's Paxos of part D, in place of a lab's name. */
   public static final String PAXOS = "paxos";
 
-  /** The most peers that a Paxos of the lab has. */
+  /** The largest Paxos group that a lab may use. */
   private static final int MOST_REPLICAS = 9;
 
   public Role {
@@ -46,14 +46,14 @@ public record Role(
     this(className, type, 0);
   }
 
-  /** A kind of which each lesson has one server. */
+  /** A kind of which each test has exactly one server. */
   public static Role one(String className, Class<?> type) {
     return new Role(className, type, 1);
   }
 
   /**
-   * The same kind, replicated: each server becomes a group of objects of this class, and each of
-   * them has a peer that the same student wrote in part A. A group is a Paxos of its own.
+   * Returns this kind, replicated: each server becomes a group of objects of this class, and each
+   * of them gets a peer of the student's Paxos from part A. Each group runs its own Paxos.
    *
    * @param peers how many objects and peers a group has
    */
@@ -62,12 +62,12 @@ public record Role(
   }
 
   /**
-   * The same kind, replicated: each server becomes a group of objects of this class, which agree by
-   * what the same student wrote in another lab, a {@link ConsensusProtocol}. Their constructor gets
-   * a {@link paxoslab.api.Group}. Lessons may crash and restart them. A course may choose another
-   * lab, or Paxos.
+   * Returns this kind, replicated: each server becomes a group of objects of this class, which
+   * agree through the student's solution of another lab, a {@link ConsensusProtocol}. Their
+   * constructor gets a {@link paxoslab.api.Group}. Tests may crash and restart them. A course may
+   * choose another lab, or Paxos.
    *
-   * @param lab a lab whose clients have an operation that takes a text and returns one; or {@link
+   * @param lab a lab whose clients have an operation that takes a string and returns one; or {@link
    *     #PAXOS}
    * @param servers how many objects a group has
    */
@@ -75,12 +75,12 @@ public record Role(
     return new Role(className, type, count, servers, true, lab);
   }
 
-  /** On whatever log the course has, the student's peers of part D or another lab's servers. */
+  /** Replicates this kind on the course's base: the student's peers of part D, or another lab. */
   public Role onDurableLog(int servers) {
     return onDurablePaxos(servers);
   }
 
-  /** As {@link #onPaxos}, on the student's peers of part D: lessons may crash and restart them. */
+  /** As {@link #onPaxos}, on the student's peers of part D, so tests may crash and restart them. */
   public Role onDurablePaxos(int peers) {
     return new Role(className, type, count, peers, true);
   }

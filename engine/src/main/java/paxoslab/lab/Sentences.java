@@ -15,30 +15,31 @@ import paxoslab.solution.SolutionException;
 import paxoslab.wire.Words;
 
 /**
- * The sentences in which a lab speaks of its records. Mistakes in them are told before the first
- * run, because a report or picture would say nothing, or the opposite.
+ * Defines and validates the templates with which a lab labels its records. Errors are reported
+ * before the first run, because a report or diagram would otherwise show nothing, or the opposite
+ * of what happened.
  */
 public final class Sentences {
   /**
-   * A sentence of {@link Lab#leaders}: the server (absent for the sender), its office, what is
-   * counted, and its number.
+   * A template of {@link Lab#leaders}. Its groups are the server (absent for the sender), its role,
+   * the counter's name and the counter's field.
    */
   public static final Pattern LEADER =
       Pattern.compile("(?:\\{(\\w+)} )?(?:is )?([^{}]*?(\\w+)) \\{(\\w+)}");
 
-  /** One for the request that begins an election: what is counted, and its number. */
+  /** The template of a request that begins an election: the counter's name and its field. */
   public static final Pattern CANDIDATE = Pattern.compile("asks to lead (\\w+) \\{(\\w+)}");
 
-  /** One of {@link Lab#columns}: the head, the part, and what it belongs to. */
+  /** A template of {@link Lab#columns}: the heading, the field, and its term or previous index. */
   public static final Pattern COLUMN =
       Pattern.compile("([^{}]+) \\{(\\w+)}(?: (in|after) \\{(\\w+)})?(?:, \\{(\\w+)} committed)?");
 
-  /** One for a log with holes: the head, the values, at or from, the slots, the ballot, chosen. */
+  /** The template of a log with holes: heading, values, at or from, slots, ballot, chosen. */
   public static final Pattern SLOTS =
       Pattern.compile(
           "([^{}]+) (\\{[\\w.]+}) (at|from) (\\{[\\w.]+})(?: in (\\{[\\w.]+}))?(, chosen)?");
 
-  /** One for the last slot that a leader reports as chosen, and for its ballot. */
+  /** The template of the last slot that a leader reports as chosen, and of its ballot. */
   public static final Pattern CHOSEN = Pattern.compile("chosen up to \\{(\\w+)} in \\{(\\w+)}");
 
   /** Separates several columns of one record. */
@@ -53,10 +54,10 @@ public final class Sentences {
   }
 
   /**
-   * Checks all sentences of a lab.
+   * Checks all templates of a lab.
    *
    * @param shown the lab's folder
-   * @throws SolutionException if one can't be understood
+   * @throws SolutionException if one is invalid
    */
   static void check(String shown, Lab lab) {
     Sentences its = new Sentences(shown);
@@ -108,7 +109,7 @@ public final class Sentences {
         });
   }
 
-  /** Words that leave out a boolean would say the same of yes and no. */
+  /** A label that omits a boolean would read the same for true and false. */
   private void requireBoth(Class<? extends Record> type, String sentence) {
     List<String> untold =
         parts(type)
@@ -131,7 +132,7 @@ public final class Sentences {
         .anyMatch(part -> inner.isEmpty() || has(held(part), inner.get(), Optional.empty()));
   }
 
-  /** The type of a part, or of the items if it is a list. */
+  /** The type of a field, or of its items if it is a list. */
   private static Class<?> held(RecordComponent part) {
     Type type =
         part.getGenericType() instanceof ParameterizedType list

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 
 /**
- * The servers' logs, as far as a run's messages tell them: for laws of a protocol in which a leader
- * numbers its entries, and sends them to the others together with the place of the one before.
+ * Reconstructs the servers' logs from a run's messages. It serves the invariants of a protocol like
+ * Raft, in which a leader numbers its entries, and sends them with the position of the previous
+ * one.
  *
  * <pre>{@code
  * ServerLogs<Long> logs = new ServerLogs<>(); // an operation is known by its number
@@ -24,13 +25,13 @@ import paxoslab.api.Request;
  * first = logs.operations(first, WriteArgs.class, WriteArgs::number, WriteReply::ok);
  * }</pre>
  *
- * The law that keeps this record comes first in {@link Lab#laws}, because laws are judged in their
- * order. {@code labs/raft} has laws that read it.
+ * The invariant that records the logs must come first in {@link Lab#laws}, because invariants are
+ * checked in order. {@code labs/raft} has invariants that read them.
  *
- * @param <O> what a client's operation is known by
+ * @param <O> the type that identifies a client's operation
  */
 public final class ServerLogs<O> {
-  /** An entry is known by its index, and by the term of the leader that made it. */
+  /** Identifies an entry by its index, and by the term of the leader that created it. */
   public record Place(int index, int term) {
     /** True if a log that ends here is less up-to-date than one that ends there. */
     public boolean isBehind(Place other) {
@@ -57,10 +58,10 @@ public final class ServerLogs<O> {
   /**
    * The part of a leader's log that one message holds.
    *
-   * @param leaderTerm that of the sender
-   * @param previous the entry before the others
-   * @param terms of each entry
-   * @param operations of each entry
+   * @param leaderTerm the sender's term
+   * @param previous the entry before those in the message
+   * @param terms the term of each entry
+   * @param operations the operation of each entry
    */
   public record Piece<O>(int leaderTerm, Place previous, List<Integer> terms, List<O> operations) {
     /** The entries that it shows, the previous one first. */
@@ -99,7 +100,7 @@ public final class ServerLogs<O> {
       return how.equals(ACKNOWLEDGED);
     }
 
-    /** True if the server, as a leader, counted its own copy when it answered a client. */
+    /** Whether the server, as a leader, counted its own copy when it replied to a client. */
     public boolean isCounted() {
       return how.equals(COUNTED);
     }
@@ -119,10 +120,10 @@ public final class ServerLogs<O> {
   /** By leader: the last entry for which it has counted itself. */
   private final Map<String, Held> counted = new HashMap<>();
 
-  /** By server: in how many messages it has got or sent an entry, less those that it refused. */
+  /** By server and entry: the messages in which it received or sent it, minus rejected ones. */
   private final Map<String, Map<Place, Integer>> offered = new HashMap<>();
 
-  /** By server: the last entry of any snapshot that it has got. */
+  /** By server: the last entry of any snapshot that it has received. */
   private final Map<String, Place> inSnapshots = new HashMap<>();
 
   private final Map<Place, Moment> firstSent = new HashMap<>();
@@ -130,17 +131,17 @@ public final class ServerLogs<O> {
   /** By operation: where a leader has put it, and when this was first sent. */
   private final Map<O, Map<Place, Moment>> operations = new HashMap<>();
 
-  /** When a server got an entry that it didn't refuse; it replaced any other one at its index. */
+  /** When a server received an entry without rejecting it. It replaces any other at its index. */
   private final Map<String, Map<Place, Moment>> stored = new HashMap<>();
 
-  /** The entry before another, in each log that has both. */
+  /** Each entry's predecessor, which is the same in every log that has the entry. */
   private final Map<Place, Place> before = new HashMap<>();
 
   /**
-   * Lets a law keep the record of what leaders send.
+   * Adds handlers to an invariant that record the entries which leaders send.
    *
-   * @param piece the part of the log that a request holds
-   * @param ok true for the answer that the receiver has it
+   * @param piece extracts the part of the log that a request holds
+   * @param ok whether a reply acknowledges that part
    */
   public <Q extends Request<A>, A extends Record> Law entries(
       Law law, Class<Q> type, Function<? super Q, Piece<O>> piece, Predicate<? super A> ok) {
@@ -155,7 +156,7 @@ public final class ServerLogs<O> {
                     now.node(), (node, its) -> its.how().equals(SENT) ? counted.get(node) : its));
   }
 
-  /** Lets a law keep the record of the clients' operations, too. */
+  /** Adds a handler to an invariant that records the replies to clients' operations. */
   public <Q extends Request<A>, A extends Record> Law operations(
       Law law, Class<Q> type, Function<? super Q, O> operation, Predicate<? super A> ok) {
     return law.answers(
@@ -167,7 +168,7 @@ public final class ServerLogs<O> {
         });
   }
 
-  /** Notes that a server gets a snapshot: it may have all entries up to this one from now on. */
+  /** Records that a server receives a snapshot, so it may now have all entries up to this one. */
   public void gotAllUpTo(Moment now, Place last) {
     inSnapshots.merge(now.node(), last, (old, its) -> its.index() > old.index() ? its : old);
   }
@@ -205,7 +206,7 @@ public final class ServerLogs<O> {
     for (int i = 0; i < piece.terms().size(); i++) {
       Place place = new Place(piece.previous().index() + i + 1, piece.terms().get(i));
       sees(now, place);
-      // A client may be answered before the message that brought these entries is.
+      // The server may reply to a client before it replies to the request with these entries.
       got(now.node()).putIfAbsent(place, now);
     }
   }
@@ -214,7 +215,7 @@ public final class ServerLogs<O> {
     offered.computeIfAbsent(now.node(), any -> new HashMap<>()).merge(place, 1, Integer::sum);
   }
 
-  /** Notes that a server has taken none of the entries in a message. */
+  /** Records that a server has stored none of the entries in a message. */
   public void refused(Moment now, Piece<O> piece) {
     Map<Place, Integer> its = offered.getOrDefault(now.node(), new HashMap<>());
     piece.places().stream()
@@ -249,7 +250,7 @@ public final class ServerLogs<O> {
     }
   }
 
-  /** A leader that answers a client has counted itself, unless enough others have the entry. */
+  /** A leader that replies to a client has counted itself, unless enough others have the entry. */
   private void confirmed(Moment now, O operation) {
     Held its = held.get(now.node());
     if (its != null && its.how().equals(SENT)) {
@@ -281,13 +282,13 @@ public final class ServerLogs<O> {
     return held.get(server);
   }
 
-  /** True if a server has got or sent an entry, so that it may have it. */
+  /** Whether a server has received or sent an entry, so that it may have it. */
   public boolean hasSeen(String server, Place place) {
     Place last = inSnapshots.get(server);
     return gotAsEntry(server, place) || (last != null && upTo(last).contains(place));
   }
 
-  /** The same without the entries that it has only got in a snapshot. */
+  /** As {@link #hasSeen}, without the entries that it has received only in a snapshot. */
   public boolean gotAsEntry(String server, Place place) {
     return place.index() == 0 || seen(server).contains(place);
   }
@@ -309,17 +310,19 @@ public final class ServerLogs<O> {
     return most;
   }
 
-  /** With the leader itself, one server less than a majority is enough. */
+  /** The leader counts itself, so one acknowledgement less than a majority is enough. */
   private int onMajority(Moment now, int leaderTerm) {
     return (int) acknowledged.upTo(leaderTerm, now.majority() - 1);
   }
 
-  /** How many entries are committed: up to one of its leader's own term that a majority has. */
+  /**
+   * The commit index: the last entry that a majority acknowledged to the leader that created it.
+   */
   public int committed(Moment now) {
     return lastCommitted(now).index();
   }
 
-  /** The same as far as the leader of one term can know it from its followers' answers. */
+  /** As {@link #committed}, as far as one term's leader can know it from its followers' replies. */
   public int committedIn(Moment now, int leaderTerm) {
     return ownOnMajority(now, leaderTerm).map(Place::index).orElse(0);
   }
@@ -344,12 +347,12 @@ public final class ServerLogs<O> {
     return operations.getOrDefault(operation, Map.of());
   }
 
-  /** When a server put another leader's entry in the place of this one; empty if it didn't. */
+  /** When a server replaced this entry by a later leader's; empty if it didn't. */
   public Optional<Moment> replaced(String server, Place place) {
     return replacement(server, place).map(got(server)::get);
   }
 
-  /** That other entry. */
+  /** The later leader's entry that replaced this one at a server; empty if there is none. */
   public Optional<Place> replacement(String server, Place place) {
     return got(server).keySet().stream()
         .filter(other -> other.index() == place.index() && other.term() > place.term())
@@ -358,7 +361,7 @@ public final class ServerLogs<O> {
 
   /** The entry that a leader has at an index; empty if no message has shown it. */
   public Optional<Place> at(int leaderTerm, int index) {
-    // A leader may name an entry as the previous one before it has shown the way there.
+    // A leader may name an entry as the previous one before messages have linked it to its log.
     Place place =
         shown.getOrDefault(leaderTerm, Map.of()).getOrDefault(index, ends.get(leaderTerm));
     while (place != null && place.index() > index) {

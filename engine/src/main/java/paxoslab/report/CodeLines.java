@@ -7,20 +7,20 @@ import paxoslab.diagnose.Hints;
 import paxoslab.solution.SourceLine;
 
 /**
- * The lines of a solution's sources.
+ * Looks up lines in a solution's source files, for quoting in reports.
  *
  * @param files texts by file name, such as {@code PaxosPeer.java}
  */
 public record CodeLines(Map<String, String> files) {
-  /** For reports on code that isn't at hand. */
+  /** For reports whose source code isn't available. */
   public static final CodeLines NONE = new CodeLines(Map.of());
 
-  /** The code at a finding's place, without its indentation; empty if it isn't known. */
+  /** The code at a violation's location, without indentation; empty if it is unknown. */
   String at(String where) {
     return SourceLine.withCondition(where, files).orElse("");
   }
 
-  /** A sentence with its place, unless it names the line already or the hints keep that back. */
+  /** Appends the location to a sentence, unless it is already there or the hint level hides it. */
   public static String located(String text, @Nullable String where, Hints hints) {
     if (where == null || hints == Hints.NONE) {
       return text;

@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * Names the solution that was graded, or the very file if its code isn't written yet, because a
- * student may have worked in another one.
+ * Names the graded solution in a report. For unimplemented code it names the exact file, because
+ * the student may have edited another copy.
  *
- * @param again knows where the solution lies
- * @param code the texts that were graded
+ * @param again provides the solution's location
+ * @param code the graded sources
  */
 record GradedFile(RunAgain again, CodeLines code) {
   private static final Pattern FILE = Pattern.compile("\\(([\\w$]+\\.java):\\d+\\)");
@@ -30,7 +30,7 @@ record GradedFile(RunAgain again, CodeLines code) {
   /** The interface that the class of a file implements. */
   private static final Pattern INTERFACE = Pattern.compile("\\bimplements\\s+([\\w$.]+)");
 
-  /** Folders of a project in which no student works. */
+  /** Project folders in which students don't write solutions. */
   private static final Set<String> NOT_THEIRS =
       Set.of(
           "target",
@@ -63,7 +63,7 @@ record GradedFile(RunAgain again, CodeLines code) {
   /**
    * Lines that each end with a line feed; empty if the file isn't known.
    *
-   * @param unwritten the sentence on what is missing, which names the file and a line
+   * @param unwritten the message about the unimplemented code, which names the file and a line
    */
   String remark(String unwritten) {
     Matcher named = FILE.matcher(unwritten);
@@ -121,7 +121,7 @@ record GradedFile(RunAgain again, CodeLines code) {
     try {
       return Files.readString(file);
     } catch (IOException e) {
-      return ""; // In another encoding, or gone: then it isn't named.
+      return ""; // Skip a file that is gone or has another encoding.
     }
   }
 
@@ -156,7 +156,7 @@ record GradedFile(RunAgain again, CodeLines code) {
             }
           });
     } catch (IOException e) {
-      // A remark names what could be read.
+      // Use the files found so far.
     }
     found.sort(null);
     return found;

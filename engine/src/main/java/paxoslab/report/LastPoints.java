@@ -16,22 +16,23 @@ import paxoslab.runner.LessonResult;
 import paxoslab.trace.WholeFile;
 
 /**
- * The points that each lesson earned when it was last played. A student who corrects a mistake may
- * lose points, because code that gets further meets new ones; the report then names these.
+ * Stores the points that each test earned in its latest run, and explains a drop. A student who
+ * fixes a bug may lose points, because code that gets further can reach other bugs.
  *
- * <p>{@code results.json} can't tell: it has the lessons of one grading, perhaps of a single one.
+ * <p>{@code results.json} isn't enough, because it holds only the tests of one grading, perhaps a
+ * single test.
  */
 public record LastPoints(Path file) {
   private static final Gson GSON = new Gson();
 
-  /** The points by lesson, of one solution. */
+  /** The points by test, of one solution. */
   private record Content(String solution, Map<String, Integer> earned) {}
 
   /**
-   * Notes a grading.
+   * Records a grading's points.
    *
-   * @return why it earned less than those lessons did before, as a line that ends with a line feed;
-   *     empty if it didn't, or if a lesson is new
+   * @return why its tests earned less than before, as a line that ends with a line feed; empty if
+   *     they didn't, or if a test is new
    */
   public String update(Grading grading) throws IOException {
     Map<String, Integer> earned = new TreeMap<>(read(grading.solution()));
@@ -47,11 +48,11 @@ public record LastPoints(Path file) {
       boolean same = content != null && solution.equals(content.solution);
       return same && content.earned != null ? content.earned : Map.of();
     } catch (NoSuchFileException | JsonParseException e) {
-      return Map.of(); // Without it, a report says nothing of the last one.
+      return Map.of(); // The report then omits the comparison.
     }
   }
 
-  /** Ids of lessons belong to their lab. */
+  /** Test ids are unique only within a lab. */
   private static String key(LessonResult result) {
     return result.runs().get(0).trace().header().lab() + "/" + result.lesson().id();
   }

@@ -8,23 +8,23 @@ import java.nio.file.StandardCopyOption;
 import paxoslab.trace.WholeFile;
 
 /**
- * The place of {@code results.json}. While a solution is graded, the results of the grading before
- * lie beside it: a grading that ends early must not seem to have earned their points, and one whose
- * own results can't be written, as on a full disk, must not cost them.
+ * Replaces {@code results.json} safely. During a grading, the previous results are kept under
+ * another name. So an aborted grading doesn't appear to have earned their points, and a failed
+ * write, as on a full disk, doesn't lose them.
  */
 public record LastResults(Path file) {
   private Path before() {
     return file.resolveSibling("results-before.json");
   }
 
-  /** Puts the results of the grading before aside; to rename a file takes no space. */
+  /** Moves the previous results aside; renaming needs no free disk space. */
   public void putAside() throws IOException {
     if (Files.exists(file)) {
       Files.move(file, before(), StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
-  /** Writes new results. If that fails, those of the grading before are in their place again. */
+  /** Writes new results, or restores the previous ones if that fails. */
   public void replace(String results) throws IOException {
     replace(out -> out.write(results.getBytes(StandardCharsets.UTF_8)));
   }

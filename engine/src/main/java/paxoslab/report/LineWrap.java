@@ -2,7 +2,7 @@ package paxoslab.report;
 
 import java.util.List;
 
-/** Breaks or cuts the long texts of a report. */
+/** Wraps the long texts of a report. */
 public final class LineWrap {
   /** The width of failure blocks. */
   private static final int WIDTH = 80;

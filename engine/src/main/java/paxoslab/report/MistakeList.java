@@ -8,16 +8,16 @@ import paxoslab.diagnose.Verdict;
 import paxoslab.trace.RunIndex;
 import paxoslab.wire.Brief;
 
-/** The first screen of a report: what to fix, and what each mistake costs. */
+/** Formats the first screen of a report: the bugs to fix, and the points that each costs. */
 record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
   private static final int MARGIN = 3;
 
   /**
-   * The headline and the mistakes.
+   * Formats the headline and the bugs.
    *
-   * @param full how many to tell in full
-   * @param lines how many lines each sentence may have there: a longer one is cut
-   * @param brief how many more to tell in a line each; the others are counted
+   * @param full how many bugs to show in full
+   * @param lines the most lines for each of their descriptions; a longer one is truncated
+   * @param brief how many more bugs to show in one line each; the others are only counted
    */
   String text(Grading grading, int full, int lines, int brief) {
     List<Mistake> mistakes = grading.mistakes();
@@ -40,7 +40,7 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
     return out.toString();
   }
 
-  /** Every mistake in full, with the tests that it fails. */
+  /** Every bug in full, with the tests that it fails. */
   String all(Grading grading) {
     List<Mistake> mistakes = grading.mistakes();
     if (mistakes.isEmpty()) {
@@ -60,7 +60,7 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
     return new StringBuilder(palette.strong(lines)).append('\n');
   }
 
-  /** A mistake in one line: what it is, and what it costs. */
+  /** Formats a bug and its cost in one line. */
   private String line(int number, Mistake mistake) {
     String cost = PricedMistake.counted(mistake.lost(), "point");
     int room = Report.WIDTH - MARGIN - cost.length() - 2;
@@ -80,7 +80,7 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
     return hints.permitted(mistake.finding().rule(), Verdict.of(mistake.finding(), mistake.told()));
   }
 
-  /** Its sentence if there is room, else the verdict with the line: others may have the same. */
+  /** The bug's description if it fits; else its verdict, with the line to distinguish it. */
   private String inShort(Mistake mistake, int room) {
     String sentence = hints.permitted(mistake.finding());
     if (sentence.length() <= room) {
@@ -126,7 +126,7 @@ record MistakeList(Palette palette, RunAgain again, Hints hints, CodeLines code)
         : List.of(place, Brief.fitWords("  " + code.at(line), Report.WIDTH - MARGIN));
   }
 
-  /** The beginning of a sentence: up to the end of a clause where one is near, else with dots. */
+  /** Truncates a description at a nearby sentence end, or else with an ellipsis. */
   private static List<String> cut(List<String> sentence, int lines) {
     if (lines >= sentence.size()) {
       return sentence;

@@ -19,33 +19,33 @@ import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 
 /**
- * A mistake and the points that it costs. The report of {@code ./lab test} and the pages of a
- * course list mistakes in the same order and count them in the same words.
+ * A bug in a solution, with the points that it costs. The report of {@code ./lab test} and a
+ * course's pages share this interface, so they order and count bugs alike.
  */
 public interface PricedMistake {
-  /** The lessons to name in a line; the others are counted. */
+  /** The most tests to name in a line; the others are counted. */
   int MOST_NAMED = 10;
 
-  /** The lessons of the first topic that can't pass before the path's second step. */
+  /** The tests of the first topic that can't pass before the second topic is implemented. */
   Set<String> NEED_THE_SECOND_STEP = Set.of("A03", "A08");
 
-  /** The broken rule, with the student's line and the cause where they are known. */
+  /** The violated rule, with the student's line and the cause where they are known. */
   Finding finding();
 
   /** The points that it costs. */
   int lost();
 
-  /** The lessons that failed by it, each once, in order. */
+  /** The ids of the tests that this bug fails, in order and without duplicates. */
   List<String> lessonIds();
 
-  /** True if the student has not written this code yet: no mistake in the strict sense. */
+  /** True if this entry is an unimplemented stub rather than a bug. */
   default boolean isUnwritten() {
     return finding().rule().equals(HostRules.NOT_IMPLEMENTED.id());
   }
 
   /**
-   * The student's line, such as {@code PaxosPeer.java:41}; empty if none is known, the hints keep
-   * it back, or the sentence tells it.
+   * The student's line, such as {@code PaxosPeer.java:41}; empty if it is unknown, the hint level
+   * hides it, or the description already names it.
    */
   default String line(Hints hints) {
     String where = finding().line();
@@ -55,8 +55,8 @@ public interface PricedMistake {
   }
 
   /**
-   * The first step of the path that it fails. Code that isn't written yet is begun with the first
-   * lesson that needs it.
+   * The earliest implementation step that this bug fails. For unimplemented code, it is the step of
+   * the first test that needs the code.
    */
   private int step(Map<String, Integer> steps) {
     Stream<String> needed =
@@ -65,9 +65,9 @@ public interface PricedMistake {
   }
 
   /**
-   * The step of the path to which each lesson belongs.
+   * Maps each test to the implementation step that it belongs to.
    *
-   * @param topics each lesson's topic, by the lesson's id; topics are steps, in their order
+   * @param topics each test's topic, by test id; the topics, in order, are the steps
    */
   static Map<String, Integer> steps(Map<String, String> topics) {
     List<String> path = topics.values().stream().distinct().toList();
@@ -80,7 +80,7 @@ public interface PricedMistake {
     return steps;
   }
 
-  /** Such as {@code 95 points, 16 lessons}. */
+  /** Such as {@code 95 points, 16 tests}. */
   default String cost() {
     return counted(lost(), "point") + ", " + counted(lessonIds().size(), "test");
   }
@@ -89,18 +89,18 @@ public interface PricedMistake {
     return lessonIds().contains(lesson);
   }
 
-  /** True if the student's code ended there, so that later lines may hold other mistakes. */
+  /** True if the student's code stopped there, so that later lines may hide other bugs. */
   private boolean stopsCode() {
     return isUnwritten() || finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id());
   }
 
   /**
-   * The mistakes in the order in which to fix them: code that is not written yet comes last, unless
-   * the first lesson needs it; later steps of the path build on earlier ones; and of one step, an
-   * exception comes first, then those that cost most.
+   * Merges duplicates, and sorts bugs in the order in which to fix them. Unimplemented code comes
+   * last, unless the first test needs it. Earlier steps come first, because later ones build on
+   * them. Within a step, exceptions come first, then the bugs that cost most.
    *
-   * @param steps the step of each lesson, as {@link #steps} tells it
-   * @param join makes one mistake of two that a student fixes at once
+   * @param steps the step of each test, as {@link #steps} returns it
+   * @param join merges two entries that have the same fix
    */
   static <M extends PricedMistake> List<M> toMend(
       List<M> mistakes, Map<String, Integer> steps, BinaryOperator<M> join) {
@@ -128,7 +128,7 @@ public interface PricedMistake {
     return joined;
   }
 
-  /** Such as {@code 3 mistakes cost 190 of 760 points in 27 lessons.}; empty if there are none. */
+  /** Such as {@code 3 problems cost 190 of 760 points in 27 tests.}; empty if there are none. */
   static String headline(List<? extends PricedMistake> all, int points) {
     List<? extends PricedMistake> unwritten =
         all.stream().filter(PricedMistake::isUnwritten).toList();
@@ -153,13 +153,13 @@ public interface PricedMistake {
     return mistakes.stream().mapToInt(PricedMistake::lost).sum();
   }
 
-  /** A lesson counts once, even if its visible and its secret part failed by different mistakes. */
+  /** A test counts once, even if different bugs fail its visible and its secret part. */
   private static String lessons(List<? extends PricedMistake> mistakes) {
     long lessons = mistakes.stream().flatMap(m -> m.lessonIds().stream()).distinct().count();
     return counted(lessons, "test");
   }
 
-  /** The first lessons by id, such as {@code A01 B05 and 3 more}. */
+  /** The first tests by id, such as {@code A01 B05 and 3 more}. */
   static String named(Collection<String> lessons) {
     String first = lessons.stream().limit(MOST_NAMED).collect(Collectors.joining(" "));
     int more = lessons.size() - MOST_NAMED;

@@ -10,25 +10,24 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
-import paxoslab.runner.Shortener;
 import paxoslab.trace.Finding;
 
 /**
- * The reasons why two findings are one mistake: the student corrects both at once, so a report
- * tells them as one and adds up their points. Any of them is enough.
+ * Heuristics for deciding that two violations come from the same bug. If any of them matches, the
+ * report shows one entry and adds up the points.
  */
 enum SameMistake {
-  /** One mistake by {@link Shortener#mistake}: mostly one rule and one cause. */
+  /** The same bug key, which usually means the same rule and cause. */
   SAME_KEY((a, b) -> a.cause() != null && BugKey.of(a).equals(BugKey.of(b))),
 
-  /** One cause makes several things late: a decision in one lesson, min() in another. */
+  /** One cause leads to several timeouts: of a decision in one test, of min() in another. */
   LATE((a, b) -> isLate(a) && isLate(b) && haveOneCause(a, b)),
 
-  /** A state that expires is missing in many places, and a wrong majority shows in both phases. */
+  /** Expired state shows up in many places, and a wrong majority in both phases. */
   EVERYWHERE(
       (a, b) -> haveOneCause(a, b) && (is(a, Cause.STATE_EXPIRED) || is(a, Cause.HALF_COUNTED))),
 
-  /** One line breaks several rules for one cause, or one rule in several ways. */
+  /** One line violates several rules for one cause, or one rule in several ways. */
   SAME_LINE((a, b) -> haveOneLine(a, b) && (haveOneCause(a, b) || a.rule().equals(b.rule()))),
 
   /** One loop reaches one limit or another, depending on the nodes that run and answer it. */
@@ -38,10 +37,10 @@ enum SameMistake {
               && (a.rule().equals(HostRules.BUSY_LOOP.id()) || is(a, Cause.TOO_MANY_WAIT))
               && b.rule().equals(HostRules.RUN_LIMITS.id())),
 
-  /** One invariant of a lab, wherever its violation showed. */
+  /** The same invariant of a lab, wherever it was violated. */
   SAME_LAW((a, b) -> isOfLaw(a) && isOfLaw(b) && a.facts().key().equals(b.facts().key())),
 
-  /** A wrong answer costs one lesson itself, and lets another wait for what never comes. */
+  /** A wrong reply fails one test directly, and makes another test time out. */
   CAUSE_AND_EFFECT((a, b) -> a.rule().equals(b.cause())),
 
   /** An instance is forgotten by one method and not by another. */
@@ -51,12 +50,12 @@ enum SameMistake {
               && a.rule().equals(Rules.STABLE.id())
               && b.rule().equals(Rules.FORGOTTEN_STAYS.id())),
 
-  /** Of a long run only the rule is known, or what a server lacks; a shorter one proves why. */
+  /** A long run shows only the rule, or a server's lost write; a shorter run proves the cause. */
   PROVEN(
       (a, b) ->
           (b.cause() == null || is(b, Cause.WRITE_LOST)) && breakOneRule(a, b) && isProven(a)),
 
-  /** The same for a proposer: a shorter run shows the condition that led it astray. */
+  /** The same for a proposer: a shorter run identifies its wrong condition. */
   MISCOUNTS(
       (a, b) ->
           is(a, Cause.NO_COUNTED)
@@ -66,15 +65,15 @@ enum SameMistake {
                   || is(b, Cause.MISCOUNTED)
                   || is(b, Cause.NO_COUNTED))),
 
-  /** The same for a comparison: that of a long run is told by the answer or request after it. */
+  /** The same for a wrong comparison, which a long run shows only by the next reply or request. */
   COMPARES(
       (a, b) ->
           a.cause() == null && b.cause() == null && a.rule().equals(b.rule()) && isComparison(a)),
 
-  /** News of done that is never sent has no line, but shows in several ways. */
+  /** A done value that is never sent has no source line, but has several symptoms. */
   UNSENT((a, b) -> a.rule().equals(b.rule()) && a.where() == null && isUnsent(a) && isUnsent(b)),
 
-  /** A breach without a line is taken for another one of the same rule, if nothing tells more. */
+  /** Without other evidence, a violation that has no line joins another one of the same rule. */
   NO_LINE(
       (a, b) ->
           a.rule().equals(b.rule())
@@ -82,7 +81,7 @@ enum SameMistake {
               && a.where() == null
               && (a.cause() == null || b.where() == null));
 
-  /** The fate of a peer's or a server's state, as playing it again shows. */
+  /** Causes in a peer's or server's state that a replay has confirmed. */
   private static final List<Cause> PROVEN_CAUSES =
       List.of(
           Cause.STATE_LOST,
@@ -95,7 +94,7 @@ enum SameMistake {
   private static final Set<String> DONE_UNSENT =
       Set.of(Cause.DONE_UNSENT.id(), Cause.DONE_BLOCKED.id(), Cause.DONE_LOST.id());
 
-  /** The rules that a peer breaks by what it compares, if it has lost nothing. */
+  /** The rules that a peer violates by a wrong comparison, even if it has lost no state. */
   private static final Set<String> COMPARISONS =
       Set.of(
           Rules.PROMISE_KEPT.id(),
@@ -113,7 +112,7 @@ enum SameMistake {
     this.fits = fits;
   }
 
-  /** True if any of the reasons fits, whichever finding comes first. */
+  /** True if any heuristic matches the two violations, in either order. */
   static boolean of(Finding a, Finding b) {
     return Stream.of(values()).anyMatch(why -> why.fits.test(a, b) || why.fits.test(b, a));
   }
@@ -130,7 +129,7 @@ enum SameMistake {
     return a.cause() != null && a.cause().equals(b.cause());
   }
 
-  /** Many expectations may judge the replies of one line. */
+  /** Excludes expectations, because many different ones may check the replies of one line. */
   private static boolean haveOneLine(Finding a, Finding b) {
     return a.kind() != Finding.Kind.EXPECTATION && a.where() != null && a.where().equals(b.where());
   }

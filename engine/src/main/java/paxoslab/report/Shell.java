@@ -47,12 +47,12 @@ public enum Shell {
         : "'" + word.replace("'", "'\\''") + "'";
   }
 
-  /** What starts the launcher in the current directory. */
+  /** The command that starts the launcher in the current directory. */
   public String launcher() {
     return this == WINDOWS ? ".\\lab" : "./lab";
   }
 
-  /** What starts the launcher in {@code root} for a user who is in {@code directory}. */
+  /** The command that starts the launcher in {@code root} from {@code directory}. */
   public String launcher(Path root, Path directory) {
     Path lab = root.toAbsolutePath().normalize().resolve("lab");
     if (lab.equals(directory.toAbsolutePath().normalize().resolve("lab"))) {

@@ -20,8 +20,8 @@ import paxoslab.runner.LessonResult;
 import paxoslab.trace.WholeFile;
 
 /**
- * The report of the last grading beyond its first screen, for {@code ./lab why}. It lies beside the
- * grading's traces and is written again by each grading, so its format may change.
+ * Stores the detailed report of the last grading, for {@code ./lab why}. The file is next to the
+ * grading's traces, and each grading rewrites it, so its format may change.
  */
 public record WhyFile(Path file) {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
@@ -29,12 +29,13 @@ public record WhyFile(Path file) {
       "\nThat line has changed since this run. ./lab test runs the new code.\n";
 
   /**
-   * A report.
+   * The JSON content of the file.
    *
    * @param mistakes in the order of the report
-   * @param lessons the failed lessons, each with its own run
-   * @param notice why that is not all; null if it is
-   * @param ids of the failed lessons, by each of their names; null in a file of an earlier version
+   * @param lessons the failed tests, each with its own run
+   * @param notice why only some tests ran; null if all did
+   * @param ids the ids of the failed tests, by each of their names; null in a file of an earlier
+   *     version
    * @param listed the traces whose failing step is shown, by {@link Told#lessons}; null in a file
    *     of an earlier version
    * @param proved the same for the traces in which a line is proved faulty
@@ -59,10 +60,10 @@ public record WhyFile(Path file) {
   }
 
   /**
-   * The explanation of a mistake, or of one lesson's failure.
+   * The explanation of a bug, or of one test's failure.
    *
-   * @param lessons the ids of the lessons that fail by it, separated by blanks
-   * @param afterEdit null also in a file of an earlier version
+   * @param lessons the ids of the tests that it fails, separated by spaces
+   * @param afterEdit as in {@link Steps}; also null in a file of an earlier version
    * @param shown how many steps the student has seen
    */
   private record Told(
@@ -81,9 +82,10 @@ public record WhyFile(Path file) {
   }
 
   /**
-   * An explanation as texts that each tell more.
+   * An explanation as a series of increasingly detailed hints.
    *
-   * @param afterEdit the same once its proved line has changed; null if no line is proved
+   * @param afterEdit the hints to show once the confirmed line has changed; null if no line is
+   *     confirmed
    */
   public record Steps(List<String> texts, @Nullable List<String> afterEdit) {}
 
@@ -91,7 +93,7 @@ public record WhyFile(Path file) {
     return new WhyFile(folder.resolve("why.json"));
   }
 
-  /** Notes that a grading has begun: this is what is left if it ends without a report. */
+  /** Clears the file when a grading begins, in case the grading ends without a report. */
   public void begin() throws IOException {
     write(Content.NOTHING);
   }
@@ -99,8 +101,8 @@ public record WhyFile(Path file) {
   /**
    * Writes the report.
    *
-   * @param lessons the steps in which {@code report} tells of each lesson that failed, by id
-   * @param notice why it played only some of its lessons; null if it played all
+   * @param lessons the hints for each failed test, by id
+   * @param notice why only some tests ran; null if all did
    */
   public void write(
       Report report, Grading grading, Map<String, Steps> lessons, @Nullable String notice)
@@ -149,16 +151,16 @@ public record WhyFile(Path file) {
     WholeFile.write(file, GSON.toJson(content));
   }
 
-  /** The long report: without text if the grading never wrote one; empty if none has begun. */
+  /** The long report: an empty string if the grading never wrote one; absent if none has begun. */
   public Optional<String> everything() throws IOException {
     return read().map(Content::everything);
   }
 
   /**
-   * The explanation of a mistake so far: the steps that were shown, and one more.
+   * Returns the hints already shown for a bug, and one more.
    *
-   * @param which its number, or the id or method of a lesson, whose own run is told then
-   * @return empty if there is no such mistake
+   * @param which the bug's number; or a test's id or method name, to explain that test's own run
+   * @return empty if there is no such bug
    */
   public Optional<String> next(String which) throws IOException {
     return next(which, trace -> "", trace -> false);
@@ -208,12 +210,12 @@ public record WhyFile(Path file) {
     return steps + "\nFor the next hint, run this command again.\n";
   }
 
-  /** True if the last grading found a mistake. */
+  /** True if the last grading found a bug. */
   public boolean hasMistakes() throws IOException {
     return !read().orElse(Content.NOTHING).mistakes.isEmpty();
   }
 
-  /** The reason why the last grading played only some of its lessons; empty if it played all. */
+  /** Why the last grading ran only some of its tests; empty if it ran all. */
   public Optional<String> notice() throws IOException {
     return read().map(Content::notice);
   }

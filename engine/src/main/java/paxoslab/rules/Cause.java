@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a rule was broken, where a run shows more than that it was. A report asks the rule's
- * question, because a question about the cause would assume a particular bug. Only a cause that is
- * itself a requirement has its own.
+ * The cause of a violation, where a run shows one. A report asks the rule's question, because a
+ * question about the cause would assume a particular bug. Only a cause that is itself a requirement
+ * has its own question.
  */
 public enum Cause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
@@ -27,7 +27,7 @@ public enum Cause {
   // Why an acceptor promises too much; rule promise-rises.
   EQUAL_BALLOT,
 
-  // Why an answer lacks what the peer knew; rules of the acceptor and of the learner.
+  // Why a reply lacks what the peer knew; rules of the acceptor and of the learner.
   STATE_LOST,
   STATE_UNSTORED,
   VOTE_SWAYED,
@@ -70,7 +70,7 @@ public enum Cause {
   DONE_OVERWRITTEN,
   DONE_UNUSED,
 
-  // Why a client's answer is wrong; rule kv-linearizable.
+  // Why a client's result is wrong; rule kv-linearizable.
   ANSWERED_EARLY,
   ANSWERS_ANOTHER,
   REPEATED_READ,
@@ -145,7 +145,7 @@ public enum Cause {
     this.question = question;
   }
 
-  /** Its id in traces, such as {@code no-reply}: a constant that is renamed loses it. */
+  /** Its id in traces, such as {@code no-reply}. Renaming a constant changes its id. */
   public String id() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -156,9 +156,9 @@ public enum Cause {
   }
 
   /**
-   * The question about a finding; empty for a rule that is not in the catalogue.
+   * The question to ask about a violation; empty for a rule that is not in the catalogue.
    *
-   * @param cause the id of a cause, or of another rule whose breach is the cause; the rule's own
+   * @param cause the id of a cause, or of another rule whose violation is the cause; the rule's own
    *     question is asked if it is null, unknown or has none
    */
   public static String question(Optional<RuleEntry> rule, @Nullable String cause) {

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Rules of labs other than Paxos, about what clients see. They follow from the lab's model, and no
- * handout of Paxos tells of them.
+ * The rules that all labs other than Paxos share, mostly on their clients' results. They follow
+ * from the lab's model, and the Paxos handout doesn't list them.
  */
 public final class LabRules {
   public static final RuleEntry ONCE =
@@ -39,7 +39,7 @@ public final class LabRules {
           .asks(
               "Which server does the client ask, what happens to its requests, and what does it do with a reply?");
 
-  /** Not the student's fault, and no pass either. */
+  /** The checker gave up. That isn't the student's bug, but the test doesn't pass either. */
   public static final RuleEntry UNDECIDED =
       rule(HARD, "", "undecided", "The history can be checked")
           .says(
@@ -94,12 +94,16 @@ public final class LabRules {
         .anyMatch(rule -> rule.id().equals(id));
   }
 
-  /** True if a lab's own law can't have this id. Existing labs may use the ids of opt-in checks. */
+  /**
+   * Whether a lab's invariant can't have this id. Existing labs may use the ids of opt-in checks.
+   */
   public static boolean isReserved(String id) {
     return !isOptIn(id) && ofEachLab().stream().anyMatch(rule -> rule.id().equals(id));
   }
 
-  /** The rules that each lab has, whatever its protocol: these first, then those of a program. */
+  /**
+   * The rules of every lab, whatever its protocol: this class's first, then the API requirements.
+   */
   public static List<RuleEntry> ofEachLab() {
     return Stream.of(ALL, List.of(Rules.LESSON), HostRules.ALL).flatMap(List::stream).toList();
   }

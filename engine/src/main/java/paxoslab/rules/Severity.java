@@ -1,11 +1,11 @@
 package paxoslab.rules;
 
-/** The price of breaking a rule. */
+/** The consequence of violating a rule. */
 public enum Severity {
-  /** No correct peer breaks it: the lesson fails. */
+  /** No correct peer violates it, so the test fails. */
   HARD,
-  /** A configurable limit: the lesson fails. */
+  /** A configurable limit; exceeding it fails the test. */
   BOUND,
-  /** Legal but slow or fragile: printed, points unchanged. */
+  /** A warning about legal but slow or fragile code. It is printed, and costs no points. */
   ADVICE
 }

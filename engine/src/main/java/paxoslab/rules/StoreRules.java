@@ -6,7 +6,7 @@ import static paxoslab.rules.Severity.HARD;
 
 import java.util.List;
 
-/** Rules about part B's store: what its clients may see. */
+/** The rules of part B's store, on the results that its clients may see. */
 public final class StoreRules {
   private static final String HANDOUT = "§13";
 
@@ -45,7 +45,7 @@ public final class StoreRules {
 
   private StoreRules() {}
 
-  /** A rule as it is told of a store. */
+  /** A rule of part A, reworded for the store where necessary. */
   static RuleEntry inPartB(RuleEntry rule) {
     if (rule.equals(Rules.VALUES_RELEASED)) {
       return reworded(

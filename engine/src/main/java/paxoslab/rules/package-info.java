@@ -1,9 +1,8 @@
 /**
- * The catalogue of rules: for each its id, what it demands, its severity, source and section of the
+ * The catalogue of rules. Each has an id, a statement, a severity, a source and a section of the
  * handout.
  *
- * <p>Whoever finds a mistake names the rule by its constant: a check over a trace, the host of a
- * peer, or a lesson.
+ * <p>Checks over a trace, the hosts of peers and tests all name a violated rule by its constant.
  *
  * <p>Imports no other package.
  *

@@ -11,7 +11,7 @@ import paxoslab.scenario.Bounds;
 import paxoslab.trace.TraceEvent;
 
 /**
- * The tests that each lab has without writing them, for {@code ./lab explore}: a {@link
+ * Generates the randomized tests that {@code ./lab explore} runs for any lab: a {@link
  * paxoslab.junit.Swarm} with crashes and one without.
  */
 public final class AnyOperations {
@@ -50,10 +50,10 @@ public final class AnyOperations {
   }
 
   /**
-   * The kinds of server that some lesson of a lab crashes and restarts. All others may forget what
-   * they know: a search must not crash them.
+   * The kinds of server that some test of a lab crashes and restarts. Other servers need not
+   * persist their state, so a search must not crash them.
    *
-   * @param runner plays the lessons, with a solution that gets as far as the crash
+   * @param runner runs the tests, with a solution that gets as far as the crash
    */
   public static Set<String> crashing(InstalledLab lab, LessonRunner runner) {
     Set<String> kinds = new HashSet<>(lab.durable());
@@ -70,7 +70,7 @@ public final class AnyOperations {
     return kinds;
   }
 
-  /** It has the sizes of the lab's first test that varies them, or else those of its largest. */
+  /** Uses the cluster sizes of the lab's first test that varies them, or else the largest size. */
   private static LessonMethod swarm(InstalledLab lab, boolean crashes) {
     List<LessonMethod> lessons = LessonMethod.of(lab);
     List<Integer> sizes =

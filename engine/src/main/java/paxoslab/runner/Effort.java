@@ -4,11 +4,12 @@ import paxoslab.explore.Shrinker;
 import paxoslab.rules.HostRules;
 
 /**
- * The work that one solution's failures have caused. It is counted in events of Paxos and not in
- * seconds, so that a report is the same on every machine. The lessons of a lab cost about 800,000.
+ * Measures the work that one solution's failures have caused, so that the runner can limit it. The
+ * unit is a Paxos event rather than a second, so a report is the same on every machine. A lab's
+ * tests cost about 800,000 units.
  */
 final class Effort {
-  /** An event of another lab costs about this many. */
+  /** The approximate cost of one event in a lab other than Paxos. */
   private static final int LAB_EVENT = 6;
 
   /** The cost of constructing a run's nodes. */
@@ -17,13 +18,13 @@ final class Effort {
   /** The cost of a loop that runs until its turn's limit. */
   private static final int BUSY_LOOP = 50_000;
 
-  /** Allowed for runs that fail, and again for runs that only explain a failure. */
+  /** The budget for failing runs, and separately for replays that explain a failure. */
   private static final int ALLOWANCE = 150_000;
 
   private long failing;
   private long explaining;
 
-  /** The cost of a run with so many events, or turns. */
+  /** The cost of a run with this number of events, or turns. */
   static long of(LessonMethod lesson, long events) {
     return (START + events) * ofEvent(lesson);
   }
@@ -50,12 +51,12 @@ final class Effort {
     return failing > 0;
   }
 
-  /** True once failures should cost no more than their verdicts need. */
+  /** True once failing runs have used their budget, and should do only what grading needs. */
   boolean hasFailedMuch() {
     return failing > ALLOWANCE;
   }
 
-  /** True once only those failures should be explained that a report shows in full. */
+  /** True once replays have used their budget, and should explain only failures shown in full. */
   boolean hasExplainedMuch() {
     return explaining > ALLOWANCE;
   }

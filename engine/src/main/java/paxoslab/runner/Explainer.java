@@ -12,19 +12,19 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** Replays runs that are over, to give their findings a cause or a line. */
+/** Replays finished runs to find the cause or the source line of each violation. */
 final class Explainer {
-  /** The events of a run in which a lost state is looked for: it is played some twenty times. */
+  /** The most events in a run that is searched for lost state, which takes about twenty replays. */
   private static final int LONGEST_SEARCHED = 30_000;
 
-  /** The same for a run that no report may show: each lesson that fails has one. */
+  /** The same limit for a run that the report may only list; each failed test has one. */
   private static final int LONGEST_OF_MANY = 2_000;
 
   private final LessonRuns runs;
   private final Effort effort;
   private final FaultLocalizer localizer;
 
-  /** A run that can't be shortened comes to its explanation twice. */
+  /** Avoids repeated work: a run that can't be shortened is submitted for explanation twice. */
   private final Set<Finding> explained = new HashSet<>();
 
   Explainer(LessonRuns runs, Effort effort) {
@@ -33,12 +33,12 @@ final class Explainer {
     this.localizer = new FaultLocalizer(runs.solution());
   }
 
-  /** The run of a lesson that a report may only list: explained if that is cheap. */
+  /** Explains a run that the report may only list, if that is cheap. */
   SeedRun briefly(LessonMethod lesson, SeedRun run) {
     return run.with(explained(lesson, run.trace(), LONGEST_OF_MANY));
   }
 
-  /** The trace, whose findings keep the text of their lines, so that later edits can be noticed. */
+  /** Attaches the text of each violation's source line, so that later edits can be detected. */
   static Trace withSources(Trace trace, Solution solution) {
     List<Finding> findings =
         trace.findings().stream().map(finding -> withSource(finding, solution)).toList();
@@ -52,7 +52,7 @@ final class Explainer {
         .orElse(finding);
   }
 
-  /** The run, whose failure has its cause, or the line that led to it. */
+  /** Adds the cause, or the line that led to it, to the failure of a run within the limit. */
   private Trace explained(LessonMethod lesson, Trace trace, int mostEvents) {
     return trace
         .failure()
@@ -78,7 +78,7 @@ final class Explainer {
     return new Trace(trace.header(), trace.choices(), trace.events(), findings);
   }
 
-  /** A run that somebody will read: explained, and with the line of the step that a law blames. */
+  /** Explains a run that the report shows in full, including the line that an invariant blames. */
   Trace inFull(LessonMethod lesson, Trace run) {
     Trace trace = explained(lesson, run, LONGEST_SEARCHED);
     Finding failure = trace.failure().filter(one -> one.blamed().isPresent()).orElse(null);

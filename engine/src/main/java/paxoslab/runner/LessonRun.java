@@ -54,7 +54,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
 
-/** One run of a lesson: its peers are made, play, and are let go. */
+/** Executes one run of a test: creates the nodes, runs the test method, and releases the nodes. */
 final class LessonRun implements ReplayableRun {
   private final Solution solution;
   private final CarrierPool pool;
@@ -77,7 +77,7 @@ final class LessonRun implements ReplayableRun {
   private LongConsumer meter = cost -> {};
 
   /**
-   * A run to be played.
+   * Prepares a run.
    *
    * @param mostEvents the run is abandoned when it has more
    * @param copy the classes that the peers get
@@ -131,7 +131,7 @@ final class LessonRun implements ReplayableRun {
     return longestStall;
   }
 
-  /** The same run, which reports the {@link Effort} of each time that it is played. */
+  /** Makes this run report the {@link Effort} of each execution to the consumer. */
   LessonRun counted(LongConsumer to) {
     meter = to;
     return this;
@@ -144,13 +144,13 @@ final class LessonRun implements ReplayableRun {
     return heard;
   }
 
-  /** Plays the run; the listener gets each stimulus, with the id of the next event. */
+  /** Executes the run; the listener gets each stimulus, with the id of the next event. */
   SeedRun play(ObjIntConsumer<RecordedStimulus> to) {
     listener = to;
     return play();
   }
 
-  /** Plays the run with peers that take one step of their code otherwise. */
+  /** Executes the run with one step of the peers' code mutated. */
   SeedRun playChanged(int step) {
     changes.add(new Stimulus.Change(step));
     return play();
@@ -181,7 +181,7 @@ final class LessonRun implements ReplayableRun {
     return factory.hosts(stage, cast, seeds, classes);
   }
 
-  /** The run that is not played, for this reason. */
+  /** The result of a run that is skipped for this reason. */
   SeedRun without(Finding reason) {
     return new SeedRun(new Trace(header, List.of(), List.of(), List.of(reason)), 0, 0);
   }
@@ -233,7 +233,7 @@ final class LessonRun implements ReplayableRun {
       if (lesson.lab() != null) {
         findings = lesson.lab().explained(findings, header, supervisor.events());
       }
-      // Only now, so that the evidence has no influence on which law explains a failure.
+      // Add the evidence last, so that it can't affect which invariant explains a failure.
       findings = findings.stream().map(one -> supervisor.lastRead().addedTo(one, world)).toList();
       if (supervisor.hasReachedALowerLimit()) {
         choices.take(Shortcut.EARLY_STOP);
@@ -306,13 +306,13 @@ final class LessonRun implements ReplayableRun {
           ? null
           : supervisor.expectationFailed(failed(e, "it failed"));
     } catch (RuntimeException | Error e) {
-      // The lesson may expect an effect of a step that was left out.
+      // The test may expect an effect of a step that was left out.
       if (choices.isPartial() && e instanceof NoSuchElementException) {
         return null;
       } else if (!isWrittenByUser()) {
         throw e;
       }
-      // A model or a class that can't be used says itself what is wrong with it.
+      // The exception for an unusable model or class already describes the problem.
       return supervisor.expectationFailed(
           e instanceof SolutionException
               ? String.valueOf(e.getMessage())
@@ -320,7 +320,7 @@ final class LessonRun implements ReplayableRun {
     }
   }
 
-  /** The name of the lab that a lesson is about, as a {@link Header} has it. */
+  /** The name of the test's lab, as a {@link Header} stores it. */
   private static String labOf(LessonMethod lesson) {
     return lesson.lab() == null ? "" : lesson.lab().name();
   }
@@ -329,7 +329,7 @@ final class LessonRun implements ReplayableRun {
     return lesson.isOwn() || lesson.lab() != null;
   }
 
-  /** The lesson's words for its failure; for the user's own lesson also the line. */
+  /** The test's failure message; for a test that the user wrote, also the line. */
   private String failed(Throwable thrown, String otherwise) {
     Throwable cause = thrown.getCause();
     Throwable e = thrown instanceof UndeclaredThrowableException && cause != null ? cause : thrown;

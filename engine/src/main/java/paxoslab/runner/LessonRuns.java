@@ -11,14 +11,14 @@ import paxoslab.sim.Choices;
 import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 
-/** Makes the runs of one solution. */
+/** Creates the test runs of one solution. */
 record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
-  /** A whole run that draws its choices, and may take these shortcuts. */
+  /** A complete run with random choices, which may take these shortcuts. */
   LessonRun seeded(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts, ClassCopy copy) {
     return of(lesson, seed, Choices.seeded(seed, shortcuts), Integer.MAX_VALUE, copy);
   }
 
-  /** A run with these choices, which is abandoned when it has more events. */
+  /** A run with these choices, which is abandoned after {@code mostEvents} events. */
   LessonRun recorded(LessonMethod lesson, long seed, Map<String, Long> values, int mostEvents) {
     return of(lesson, seed, Choices.recorded(values), mostEvents, ClassCopy.ANY);
   }
@@ -43,7 +43,7 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
     };
   }
 
-  /** Plays a run that repeats another one, whose peers have printed the same lines already. */
+  /** Executes a replay without showing the peers' output, which the first run has printed. */
   <T> T quietly(Supplier<T> played) {
     boolean before = pool.isQuiet();
     pool.quiet(true);

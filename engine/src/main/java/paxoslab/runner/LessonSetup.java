@@ -10,20 +10,20 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 
 /**
- * The nodes that a lesson plays with, according to its method's parameter.
+ * The numbers of nodes in a test, read from the annotation on its method's parameter.
  *
  * @param sizes the numbers of peers, or servers
  * @param clients the number of clients; 0 if there is no store
  */
 record LessonSetup(List<Integer> sizes, int clients) {
-  /** A cluster, a store or a service; empty if the parameter is neither, or isn't annotated. */
+  /** Reads a cluster, store or service parameter; empty for other types, or without annotation. */
   static Optional<LessonSetup> by(Parameter parameter) {
     Peers peers = parameter.getAnnotation(Peers.class);
     Servers servers = parameter.getAnnotation(Servers.class);
     if (parameter.getType() == Cluster.class && peers != null) {
       return of(peers.value(), peers.or(), 1, 0);
     }
-    // A lab of its own says how many servers it needs.
+    // A lab other than Paxos declares how many servers it needs.
     int fewest = parameter.getType() == Service.class ? 0 : 1;
     if (Service.class.isAssignableFrom(parameter.getType())
         && servers != null

@@ -18,9 +18,8 @@ import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 
 /**
- * The lessons that students and instructors write for themselves, in {@code lessons/src}, on Paxos
- * or on any lab. They are compiled when somebody asks for one, so a mistake in them stops nothing
- * else.
+ * Compiles and loads the tests that students and instructors write in {@code lessons/src}, for any
+ * lab. They are compiled on demand, so an error in them doesn't block other tests.
  */
 public final class OwnLessons {
   /** The directory of their sources, below the project's. */
@@ -29,7 +28,7 @@ public final class OwnLessons {
   private OwnLessons() {}
 
   /**
-   * The lessons, by stage and id.
+   * The tests, by stage and id.
    *
    * @param root the project's directory
    * @throws SolutionException if they don't compile, or two have the same id
@@ -59,7 +58,7 @@ public final class OwnLessons {
     }
   }
 
-  /** The labs whose messages the sources name, by the beginning of these classes' names. */
+  /** The labs whose API the sources import, by the API's package prefix. */
   private static Map<String, InstalledLab> labs(List<Path> sources, Path root) {
     Map<String, InstalledLab> labs = new TreeMap<>();
     for (String name : Labs.names(root)) {
@@ -79,7 +78,9 @@ public final class OwnLessons {
     }
   }
 
-  /** A lesson with a {@code Service<Adder>} is about the lab that has this client. */
+  /**
+   * Assigns a test with a {@code Service<Adder>} parameter to the lab that has this client type.
+   */
   private static LessonMethod inItsLab(LessonMethod lesson, Map<String, InstalledLab> labs) {
     Type played = lesson.method().getGenericParameterTypes()[0];
     if (lesson.method().getParameterTypes()[0] != Service.class) {
@@ -99,7 +100,7 @@ public final class OwnLessons {
                     lesson.id() + ": no lab has the client " + client + " of its Service"));
   }
 
-  /** Takes the messages of labs from where their servers and clients have them. */
+  /** Loads a lab's message classes from the loader that its servers and clients use. */
   private static final class OwnLoader extends Loader {
     private final Map<String, InstalledLab> labs;
 

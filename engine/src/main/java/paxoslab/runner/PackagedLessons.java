@@ -14,7 +14,7 @@ final class PackagedLessons extends URLClassLoader {
   /** In a student's tree, one jar holds the engine and the graded tests. */
   private static final URL HARNESS = location(PackagedLessons.class);
 
-  /** One for each suite, so that its tests are equal whenever they are asked for. */
+  /** One loader for each suite, so that repeated lookups return equal tests. */
   private static final Map<Class<?>, PackagedLessons> LOADERS = new ConcurrentHashMap<>();
 
   private final String prefix;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Output;
 
 /**
- * What to show of the nodes' output after some tests. The lines of many runs would bury the report,
- * so they are only counted, unless the user ran a single test and it passed.
+ * Decides how much of the nodes' output to show after tests. The lines of many runs would bury the
+ * report, so they are only counted, unless the user ran a single test and it passed.
  */
 public final class PeerOutput {
   private static final int MOST_LINES = 5_000;

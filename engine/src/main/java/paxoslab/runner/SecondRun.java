@@ -23,7 +23,7 @@ import paxoslab.trace.TraceEvent;
 /** Compares two runs under one seed, and decides whether a second run is worthwhile. */
 final class SecondRun {
   /**
-   * A passed run of no more events is played twice. On the reference that applies to two lessons in
+   * The most events in a passing run that is repeated. On the reference, that covers two tests in
    * three, and takes a thirtieth of the suite's time.
    */
   private static final int CHEAP_EVENTS = 1_000;
@@ -31,7 +31,7 @@ final class SecondRun {
   /** A failed run may be longer: only a second run shows whether it can be reproduced. */
   private static final int BEARABLE_EVENTS = 20_000;
 
-  /** Values as long as these take long to copy. */
+  /** The most characters of values in a repeated run, because long values are slow to copy. */
   private static final int CHEAP_LETTERS = 100_000;
 
   /** Rules whose failure a second run can't change, or could only take as long to reach. */
@@ -65,7 +65,7 @@ final class SecondRun {
         && Shrinker.letters(run.trace()) <= CHEAP_LETTERS;
   }
 
-  /** The breach of the rule "deterministic"; empty if both runs are the same. */
+  /** The violation of the rule "deterministic"; empty if both runs are the same. */
   static Optional<Finding> finding(Trace first, Trace second, List<Suspect> suspects) {
     return TraceDiff.first(first, second).map(d -> finding(d, first, second, suspects));
   }

@@ -8,7 +8,7 @@ import paxoslab.sim.Choices;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** A test under one seed, for fault localisation. */
+/** Adapts a test and one seed to {@link ReplayableTest}, for locating the line of a bug. */
 record SeededLesson(LessonRuns runs, Effort effort, LessonMethod lesson, long seed)
     implements ReplayableTest {
   @Override

@@ -15,35 +15,35 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
 /**
- * Shortens the failures that a report tells in full: the first of each mistake, and no more
- * mistakes than a student reads at once. To shrink all of eighty would take minutes.
+ * Shrinks the failing runs that a report shows in full: the first run of each bug, for as many bugs
+ * as a student reads at a time. Shrinking all eighty failures would take minutes.
  */
 public final class Shortener {
-  /** A report's first screen has three mistakes; they may not be the first that lessons find. */
+  /** The most bugs to shrink. A report's first screen shows three, not always the first found. */
   public static final int MOST = 5;
 
-  /** Another lesson is tried as well if its run has so many times fewer events. */
+  /** Another test's run of the same bug is also shrunk if it is shorter by this factor. */
   private static final int CLEARER = 10;
 
-  /** For all failures of a grading: to play so many takes about as long as its lessons. */
+  /** The budget in events for all failures of a grading; it takes about as long as the tests. */
   private static final long MOST_EVENTS = 1_000_000;
 
   /**
-   * In a lab of its own an event costs several times as much as in Paxos, and most of the
-   * shortening comes early: each event of the failing run earns so many.
+   * The shrinking budget per event of the failing run, in labs other than Paxos. Their events cost
+   * several times as much, and most of the reduction comes early.
    */
   private static final int EVENTS_OF_LAB = 40;
 
   /** The same if a randomized test missed a bound, which can lose only its earlier parts. */
   private static final int EVENTS_OF_LATE_SWARM = 6;
 
-  /** The most for one failure there. */
+  /** The largest budget for one failure in those labs. */
   private static final int MOST_OF_LAB = 100_000;
 
-  /** For the nearest passing run of one failure. */
+  /** The budget for finding the passing run nearest to one failure. */
   private static final int MOST_TO_PART = 60_000;
 
-  /** A run that misses a bound gets hardly shorter, so a longer one is left as it is. */
+  /** A run that times out hardly shrinks, so one with more events is left unchanged. */
   private static final int LONGEST_LATE = 30_000;
 
   private static final Set<String> NOTHING_TO_TELL =
@@ -55,12 +55,12 @@ public final class Shortener {
           HostRules.PEER_PROCESS.id(),
           HostRules.SOLO_REPLAY.id());
 
-  /** By mistake, the number of events of the run that tells it. */
+  /** By bug: the number of events in the run that the report shows. */
   private final Map<List<String>, Integer> done = new HashMap<>();
 
   private long left = MOST_EVENTS;
 
-  /** The same result, with its shortest failure where a report will tell it. */
+  /** Adds a shrunk run to the result if the report will show its failure in full. */
   public LessonResult shorten(LessonRunner runner, LessonResult result) {
     SeedRun failing = result.firstFailure().orElse(null);
     if (failing == null) {
@@ -82,7 +82,7 @@ public final class Shortener {
     try {
       told = runner.quietly(() -> withShortest(runner, result, failing));
     } catch (OutOfMemoryError e) {
-      told = result; // The run itself is known, and tells the mistake as well.
+      told = result; // The original run shows the bug too.
     }
     done.put(mistake, told.told().orElseThrow().length());
     return told;
@@ -93,7 +93,7 @@ public final class Shortener {
     long share = share(runner, result.lesson(), failing, found);
     if (failing.events()
         > (found.severity() == Severity.HARD ? share : Math.min(share, LONGEST_LATE))) {
-      return result; // A few tries would take it all.
+      return result; // A few attempts would use up the budget.
     }
     Budget budget = new Budget(share);
     ShrinkResult shortest = runner.shrink(result.lesson(), failing, budget);
@@ -111,8 +111,8 @@ public final class Shortener {
   }
 
   /**
-   * The events that may be played to shorten a run. Something is left for the mistakes that follow,
-   * and a missed bound gets hardly shorter.
+   * The budget in events for shrinking one run. It leaves a reserve for later bugs, and is smaller
+   * for a timeout, which hardly shrinks.
    */
   private long share(LessonRunner runner, LessonMethod lesson, SeedRun failing, Finding found) {
     boolean isHard = found.severity() == Severity.HARD;

@@ -19,7 +19,7 @@ final class SoloRun {
 
   private SoloRun() {}
 
-  /** The breach of the rule "solo-replay". */
+  /** The violation of the rule "solo-replay". */
   static Finding finding(Trace trace, SoloDifference difference) {
     TraceIndex index = new TraceIndex(trace);
     EventText words = new EventText(index);

@@ -20,10 +20,10 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 
 /**
- * Lets a lesson's world run until something holds, and fails the lesson if that takes too long.
+ * Runs the simulation until a condition holds, and fails the test if that takes too long.
  *
- * @param partial true if steps of the lesson are left out, so that nothing need hold
- * @param untried true if the lesson itself may be to blame for what its peers can't do
+ * @param partial true if steps of the test are omitted, so the condition need not hold
+ * @param untried true if a timeout may be caused by a bug in the test itself
  * @param lossy the channel, if it is {@linkplain paxoslab.junit.LessonNetwork#lossyChannel lossy};
  *     else null
  */
@@ -71,7 +71,7 @@ record BoundedWait(
     }
   }
 
-  /** Runs until the wait is over, or its oldest open part has taken a bound from now. */
+  /** Runs until the wait is over, or its oldest pending part has exceeded the bound. */
   private void run(WaitCondition awaited, BooleanSupplier over, Duration bound) {
     long began = world.now();
     long from = began;

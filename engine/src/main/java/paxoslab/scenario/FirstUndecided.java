@@ -7,8 +7,8 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /**
- * The first instance of a range that is decided at too few peers; holds once there is none. Never
- * looks back, so waiting for many instances stays cheap.
+ * Waits until every instance of a range is decided at enough peers, by tracking the first one that
+ * isn't. Earlier instances are never rechecked, so waiting for many instances stays cheap.
  */
 public final class FirstUndecided implements WaitCondition {
   private final World world;

@@ -12,8 +12,8 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Reply;
 
 /**
- * The event that a test looked at last, which is the evidence if its next expectation fails. A test
- * passes only a boolean to {@code expect}, so the methods that show it the run record this.
+ * Remembers the event that a test read last, as the evidence if its next expectation fails. A test
+ * passes only a boolean to {@code expect}, so the methods that read the run record the event here.
  */
 public final class LastRead {
   /** A test waits for a scripted request until its timeout, and then perhaps a little longer. */
@@ -36,14 +36,14 @@ public final class LastRead {
     this.index = new RunIndex(events);
   }
 
-  /** The test has read the latest event that matches. */
+  /** Records that the test has read the latest matching event. */
   public void is(Predicate<TraceEvent> matches) {
     read = matches;
     readAt = events.size();
     exchange = TraceEvent.NONE;
   }
 
-  /** The test has looked at something that is no event, or has found nothing. */
+  /** Records that the test has read something other than an event, or has found nothing. */
   public void isNothing() {
     is(any -> false);
   }
@@ -54,7 +54,7 @@ public final class LastRead {
     exchange = events.size();
   }
 
-  /** The failed expectation with that event and its line, if the student's code caused it. */
+  /** Adds the event last read and its line to a failed expectation, if student code caused it. */
   public Finding addedTo(Finding failed, World world) {
     if (failed.kind() != Finding.Kind.EXPECTATION || !failed.evidence().isEmpty()) {
       return failed;

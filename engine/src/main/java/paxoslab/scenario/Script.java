@@ -11,8 +11,8 @@ import paxoslab.scenario.ScriptPlayer.Part;
 import paxoslab.sim.Choices;
 
 /**
- * The steps of a lesson: the actions of the application and the network, in order. Each is a
- * choice, done or left out, so that a failing run can be played with fewer of them.
+ * Numbers a test's steps (the actions of the application and the network) and decides which to
+ * execute. Omitting a step is a choice, so a failing run can be replayed with fewer steps.
  */
 final class Script {
   private final Choices choices;
@@ -76,7 +76,7 @@ final class Script {
         .toList();
   }
 
-  /** True if something is left out: then the lesson expects nothing but that no rule breaks. */
+  /** True if steps are omitted: then the test expects only that no rule is violated. */
   boolean isPartial() {
     return choices.isPartial();
   }

@@ -8,9 +8,11 @@ import paxoslab.sim.World;
 import paxoslab.wire.Encoder;
 
 /**
- * Plays the steps of a lesson that its script takes. Calls of {@code start} wait for the next step,
- * so that many in a row share one run of the stage; nobody can tell, because all that asks or
- * changes something catches up first.
+ * Executes the steps of a test that its {@link Script} doesn't omit.
+ *
+ * <p>Calls of {@code start} are deferred until the next step, so that consecutive calls share one
+ * run of the stage. Tests can't observe this, because every query or change executes the deferred
+ * calls first.
  */
 public final class ScriptPlayer {
   /** The kinds of part that a shrunk run may skip as a whole, the largest first. */
@@ -28,10 +30,10 @@ public final class ScriptPlayer {
   private final Bounds bounds;
   private final boolean untried;
 
-  /** True if the world has yet to hear of calls of {@code start}. */
+  /** True if there are deferred calls of {@code start}. */
   private boolean behind;
 
-  /** True if a rule of the lesson's own may tell the lesson what a call of {@code start} sends. */
+  /** True if the test's own network rules can observe the messages that {@code start} sends. */
   private boolean overheard;
 
   private boolean randomized;
@@ -40,9 +42,9 @@ public final class ScriptPlayer {
   private @Nullable Channel lossy;
 
   /**
-   * A player for one run.
+   * Creates the executor for one run.
    *
-   * @param untried true if the test itself may be to blame for what its peers can't do
+   * @param untried true if a timeout may be caused by a bug in the test itself
    */
   public ScriptPlayer(World world, Supervisor supervisor, Bounds bounds, boolean untried) {
     this.world = world;
@@ -126,7 +128,7 @@ public final class ScriptPlayer {
   }
 
   public void start(int peer, int seq, Object value) {
-    // A played peer goes on to propose its value, whatever a shorter run leaves out.
+    // A scripted peer proposes its value regardless of the steps that shrinking omits.
     if (world.isPlayed(peer) || script.takes("start/" + peer + '/' + seq)) {
       world.planStart(peer, seq, Encoder.proposal(value));
       behind = true;
@@ -136,7 +138,7 @@ public final class ScriptPlayer {
     }
   }
 
-  /** From now on each call of {@code start} is played at once. */
+  /** From now on, executes each call of {@code start} immediately. */
   public void overhear() {
     overheard = true;
   }
@@ -148,7 +150,7 @@ public final class ScriptPlayer {
     }
   }
 
-  /** Runs an action that only asks, and changes nothing; no run leaves it out. */
+  /** Runs a read-only action, which shrinking never omits. */
   public void always(Runnable action) {
     catchUp();
     action.run();

@@ -5,9 +5,9 @@ import paxoslab.sim.Shortcut;
 import paxoslab.sim.World;
 
 /**
- * Watches the waits of one run for stalls: times in which nodes are busy, and the awaited thing
- * gets no nearer. With {@link Shortcut#EARLY_STOP} a long stall ends its wait. A time in which the
- * network makes random choices is no stall, because luck may end it.
+ * Detects stalls during a run's waits: periods in which nodes are busy but make no progress towards
+ * the awaited condition. With {@link Shortcut#EARLY_STOP} a long stall ends its wait. A period in
+ * which the network makes random choices is not a stall, because chance may end it.
  */
 final class Stalls {
   /** Within a second a lost message is noticed and sent again. */
@@ -38,7 +38,7 @@ final class Stalls {
     restart();
   }
 
-  /** True if the wait should end early; ask after each turn. */
+  /** True if the wait should end early; call it after each turn. */
   boolean end(WaitCondition awaited) {
     if (!over && world.length() >= nextLook) {
       nextLook = world.length() + EVENTS_PER_LOOK;
@@ -55,7 +55,7 @@ final class Stalls {
     return over;
   }
 
-  /** The awaited thing has happened, or has come nearer. */
+  /** Records that the awaited condition holds, or that there was progress towards it. */
   void recovered() {
     longest = Math.max(longest, events());
     restart();

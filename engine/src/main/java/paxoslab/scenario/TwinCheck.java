@@ -60,8 +60,8 @@ public record TwinCheck(World world, Supervisor supervisor) {
   }
 
   /**
-   * The failure to report. A server that has restored a faulty snapshot goes wrong much later, in
-   * code that is correct. So if its twins differ, that violation replaces the run's own.
+   * Chooses the failure to report. A server that has restored a faulty snapshot fails much later,
+   * in correct code. So if its twins differ, that violation replaces the run's own.
    */
   public Finding causeOf(Finding failure) {
     if (supervisor.header().groups().isEmpty() || world.fault() != null || !mayFollow(failure)) {

@@ -3,9 +3,9 @@ package paxoslab.scenario;
 import java.util.function.BooleanSupplier;
 import paxoslab.trace.TraceEvent;
 
-/** Something that a lesson waits for, and what to say if it does not happen. */
+/** A condition that a test waits for, with the message to report on a timeout. */
 public interface WaitCondition extends BooleanSupplier {
-  /** The missing thing, as a clause such as {@code no peer has reported instance 3 as CHOSEN}. */
+  /** Describes the unmet condition, such as {@code no peer has reported instance 3 as CHOSEN}. */
   String missing();
 
   /**
@@ -16,7 +16,7 @@ public interface WaitCondition extends BooleanSupplier {
     return 0;
   }
 
-  /** The instance that it is about, or NONE. */
+  /** The instance that the condition concerns, or NONE. */
   default int instance() {
     return TraceEvent.NONE;
   }

@@ -10,7 +10,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.TraceEvent;
 
-/** The operations that a store's clients were asked to run, and their results. */
+/** Tracks each client's pending operation, and records its call and result in the trace. */
 final class Clients {
   private final Journal journal;
   private final Map<Integer, Stimulus.Invoke> open = new HashMap<>();
@@ -25,7 +25,7 @@ final class Clients {
     listener = next;
   }
 
-  /** Asks a client to run an operation; returns the event's id. */
+  /** Records that a client begins an operation; returns the event's id. */
   int asked(int client, Stimulus.Invoke what) {
     Stimulus.Invoke before = open.put(client, what);
     if (before != null) {

@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
 /**
- * A client's operation is complete.
+ * The result of a client's completed operation.
  *
- * @param call numbers its operations from 0
- * @param value its answer; null if it has none
+ * @param call the operation's index among the client's operations, from 0
+ * @param value the result; null if the operation has none
  */
 public record Completion(int client, int call, @Nullable Value value) {}

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
-/** What one peer's disk would still hold after a crash, and the writes that it might lose. */
+/** Models one peer's disk: the durable content, and the unsynced writes that a crash may lose. */
 public final class DiskImage {
   /** A write, or with a null value a deletion; {@code event} is its id. */
   public record Write(int event, String name, @Nullable Value value) {}
@@ -21,7 +21,7 @@ public final class DiskImage {
     written++;
   }
 
-  /** The number of writes so far: what a sync that begins now will cover. */
+  /** The number of writes so far, which a sync that begins now will cover. */
   public long written() {
     return written;
   }
@@ -30,7 +30,7 @@ public final class DiskImage {
     return open.size();
   }
 
-  /** The first writes of the run, so many of them, are safe now. */
+  /** Makes the run's first {@code upTo} writes durable. */
   public void synced(long upTo) {
     keep((int) Math.max(0, upTo - (written - open.size())));
   }
@@ -47,9 +47,7 @@ public final class DiskImage {
     kept.clear();
   }
 
-  /**
-   * The peer crashes: the first so many of the writes at risk are kept, and the others returned.
-   */
+  /** Simulates a crash: keeps the first {@code kept} unsynced writes, and returns the lost ones. */
   List<Write> crash(int kept) {
     keep(kept);
     List<Write> lost = List.copyOf(open);

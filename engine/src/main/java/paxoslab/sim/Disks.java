@@ -13,9 +13,9 @@ import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
-/** The nodes' disks. Knows no protocol. */
+/** Simulates the nodes' disks for any protocol: writes, syncs, and data loss in crashes. */
 final class Disks {
-  /** As long as a message takes on a fast link, so that both orders occur. */
+  /** Similar to a message's latency on a fast link, so that either can finish first. */
   private static final long SYNC_MICROS = 2_000;
 
   private final World world;
@@ -62,7 +62,7 @@ final class Disks {
     mostDownMicros = withinMicros;
   }
 
-  /** Before, during or after the sync that makes a write safe. */
+  /** Randomly schedules a crash before, during or after the sync that makes a write durable. */
   private void mayCrash(int node) {
     String write = "-write/" + node + '/' + writes[node]++;
     double share = crashProbability;
@@ -108,7 +108,7 @@ final class Disks {
     return disks.get(node).atRisk() > 0;
   }
 
-  /** A sync ends; null if its peer has crashed meanwhile. */
+  /** Completes a sync and returns its stimulus; null if the peer has crashed meanwhile. */
   @Nullable PendingStimulus synced(Agenda.DiskSynced s) {
     if (world.dead[s.peer()] || world.lifetimes.isOfEarlierLife(s.peer(), s.sync())) {
       return null;
@@ -118,17 +118,17 @@ final class Disks {
     return new PendingStimulus(s.peer(), new Stimulus.TimerFired(s.timer()), event.id());
   }
 
-  /** The number of writes that a crash at this moment leaves by chance; by default none. */
+  /** Randomly chooses how many unsynced writes survive a crash now; by default none. */
   int luck(int node) {
     int atRisk = disks.get(node).atRisk();
     String key = "disk/" + node + '/' + crashes[node]++;
-    // Every other crash loses all that it may: this shows most mistakes.
+    // Half of the crashes lose all unsynced writes, because that exposes most bugs.
     return atRisk == 0
         ? 0
         : (int) world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (atRisk + 1)));
   }
 
-  /** Loses the writes at risk, except for the first so many. */
+  /** Drops the unsynced writes, except for the first {@code kept}. */
   void crash(int node, int kept) {
     DiskImage disk = disks.get(node);
     busyUntil[node] = 0;
@@ -137,7 +137,7 @@ final class Disks {
     }
   }
 
-  /** What the disk would hold after a crash. */
+  /** The durable content of a node's disk. */
   Map<String, Value> content(int node) {
     return disks.get(node).content();
   }

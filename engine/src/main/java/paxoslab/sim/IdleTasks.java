@@ -9,33 +9,33 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 
 /**
- * Lets tasks sleep longer that wake again and again, and do nothing but go back to sleep. Each wake
- * is a thread switch, and a lesson may last a virtual hour.
+ * Speeds up a run by lengthening the sleeps of tasks that repeatedly wake and do nothing. Each
+ * wake-up costs a thread switch, and a test may last a virtual hour.
  *
- * <p>A task that only looks at its peer's fields can't tell, because it wakes on time again as soon
- * as anything else happens at its peer. One that counts its wakes, or reads the clock, can tell. So
- * only a run that has the choice {@link Choices#IDLE} is played like this, and nobody may be blamed
- * for such a run.
+ * <p>A task that only polls its peer's fields can't notice, because it wakes on time again as soon
+ * as anything else happens at its peer. A task that counts its wake-ups or reads the clock can
+ * notice. So this applies only to runs with the choice {@link Choices#IDLE}, and such a run alone
+ * must not fail a solution.
  */
 final class IdleTasks {
-  /** So many idle wakes of a run cost too little to save any. */
+  /** Idle wake-ups in a run before sleeps are lengthened; fewer cost too little to matter. */
   private static final int WAKES_OF_A_RUN = 300;
 
-  /** So many times in a row a task wakes on time. */
+  /** Consecutive idle wake-ups of a task before its sleeps are lengthened. */
   private static final int WAKES_OF_A_TASK = 10;
 
-  /** A loop with shorter pauses is a mistake of its own, which the limit on events names. */
+  /** A loop with shorter pauses is a bug in itself, which the limit on events reports. */
   private static final long SHORTEST_MICROS = 1_000;
 
-  /** A task that counts its wakes still gets to its end in the lessons that wait for minutes. */
+  /** Short enough that a task that counts its wake-ups still ends in tests that wait minutes. */
   private static final long LONGEST_MICROS = 500_000;
 
-  /** A sleep that ends later than its task has asked for. */
+  /** A sleep that ends later than its task requested. */
   private record LongSleep(Agenda.TimerRings ring, long since, long asked) {}
 
   private final World world;
 
-  /** By peer and timer: how often in a row its task has woken for nothing. */
+  /** By peer and timer: the number of consecutive idle wake-ups of its task. */
   private final List<Map<Integer, Integer>> wakes = new ArrayList<>();
 
   /** By peer and timer. */
@@ -53,15 +53,15 @@ final class IdleTasks {
     }
   }
 
-  /** True if a task did something after a longer sleep, which it may have meant to do earlier. */
+  /** True if a task acted after a lengthened sleep, so the delay may have changed the run. */
   boolean wasNoticed() {
     return noticed;
   }
 
   /**
-   * Looks at a turn that has ended.
+   * Inspects a finished turn, and lengthens the task's next sleep if it was idle.
    *
-   * @return true if its only effect is a timer, and this has set it
+   * @return true if the turn's only effect is a timer, and this method has scheduled it
    */
   boolean setsTimer(int peer, Stimulus stimulus, List<Effect> effects, int cause) {
     if (stimulus instanceof Stimulus.TimerFired fired) {
@@ -95,7 +95,7 @@ final class IdleTasks {
     return true;
   }
 
-  /** Each task of the peer wakes when it would next have woken without the longer sleep. */
+  /** Reschedules the peer's lengthened sleeps to each task's next regular wake-up. */
   private void wakeOnTime(int peer) {
     Map<Integer, LongSleep> its = sleeps.get(peer);
     if (its.isEmpty()) {

@@ -4,14 +4,14 @@ import java.util.Arrays;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.TraceEvent;
 
-/** Ends the nodes' lives, and begins new ones, which only a disk connects with the old. */
+/** Kills, crashes and restarts nodes. Only a node's disk survives a restart. */
 final class Lifetimes {
   private final World world;
 
-  /** By node: the event with which its present life began. */
+  /** By node: the event of its latest restart, or NONE. */
   private final int[] born;
 
-  /** By node: the event of the crash from which it will come back by itself, or NONE. */
+  /** By node: the crash event after which it will restart automatically, or NONE. */
   private final int[] latestCrash;
 
   Lifetimes(World world) {
@@ -48,7 +48,7 @@ final class Lifetimes {
   /** See {@link World#restart}. */
   void restart(int peer) {
     if (world.dead[peer]) {
-      world.disks.crash(peer, 0); // Of a peer that was killed.
+      world.disks.crash(peer, 0); // A killed peer also loses unsynced writes.
       TraceEvent birth = world.journal.write((id, t) -> new TraceEvent.Restart(id, t, peer, false));
       world.dead[peer] = false;
       born[peer] = birth.id();
@@ -58,7 +58,7 @@ final class Lifetimes {
     }
   }
 
-  /** Crashes a peer for a time. By chance its disk keeps some of what was not synced. */
+  /** Crashes a peer and schedules its restart. Some unsynced writes may randomly survive. */
   void crashFor(int peer, long downMicros) {
     if (!world.dead[peer] && peer < world.peers) {
       int crash = world.journal.next();
@@ -75,17 +75,17 @@ final class Lifetimes {
     }
   }
 
-  /** If a node is down for a time, it no longer comes back by itself. */
+  /** Cancels the node's automatic restart, if one is pending. */
   private void staysDown(int node) {
     latestCrash[node] = TraceEvent.NONE;
   }
 
-  /** The event with which a node's present life began, or NONE. */
+  /** The event of the node's latest restart, or NONE. */
   int born(int node) {
     return born[node];
   }
 
-  /** True if a crash of the node has ended what this event began. */
+  /** True if the event precedes the node's latest restart. */
   boolean isOfEarlierLife(int node, int event) {
     return event < born[node];
   }

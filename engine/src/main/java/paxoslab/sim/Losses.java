@@ -8,22 +8,22 @@ import paxoslab.trace.Choice;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
-/** The choices that would have lost the messages of a run, one by one. */
+/** Lists, for each message of a run, the choice that would drop it. */
 public final class Losses {
   private Losses() {}
 
   /**
-   * A message that a run could do without.
+   * A message that a replay could drop.
    *
-   * @param key the choice that loses it
+   * @param key the choice that drops it
    */
   public record Loss(int event, String key, int from) {
-    /** The choice that says how long the same message travels. */
+    /** The key of the choice that sets this message's latency. */
     public String timeKey() {
       return Choices.TAKES + key.substring(Choices.LOST.length());
     }
 
-    /** The choice by which the same message, if it is a request, arrives twice. */
+    /** The key of the choice that duplicates this message, if it is a request. */
     public String twiceKey() {
       return Choices.TWICE + key.substring(Choices.LOST.length());
     }

@@ -9,20 +9,20 @@ package paxoslab.sim;
  * @param twice true if it then arrives twice
  */
 record MessageOverride(long lostAfter, long takes, boolean twice) {
-  /** The network decides. */
+  /** No override: the network decides. */
   static final MessageOverride NOTHING = new MessageOverride(-1, 0, false);
 
-  /** True if it is lost where it is sent. */
+  /** True if the message is dropped when it is sent. */
   boolean losesAtOnce() {
     return lostAfter == 0;
   }
 
-  /** True if it is lost on its way. */
+  /** True if the message is dropped in flight. */
   boolean losesLater() {
     return lostAfter > 0;
   }
 
-  /** True if it arrives at a time of its own. */
+  /** True if the override sets the message's arrival time. */
   boolean times() {
     return takes > 0;
   }

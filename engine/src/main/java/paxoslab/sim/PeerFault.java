@@ -6,9 +6,9 @@ import paxoslab.rules.HostRules;
 import paxoslab.trace.TraceEvent;
 
 /**
- * A fault of a peer's code, which ends the run.
+ * An error in a peer's code that ends the run, such as an exception or an endless loop.
  *
- * @param peer its index
+ * @param peer the peer's index
  * @param at the id of the event at or after which it happened, or -1
  */
 public record PeerFault(int peer, Effect.Fault fault, int at) {
@@ -21,7 +21,7 @@ public record PeerFault(int peer, Effect.Fault fault, int at) {
     return new PeerFault(peer, fault, thrown && began != TraceEvent.NONE ? began : latest);
   }
 
-  /** A peer keeps running, and no virtual time passes. */
+  /** The error for a peer that keeps running while no virtual time passes. */
   static PeerFault timeStandsStill(int peer, int at) {
     String text =
         "virtual time doesn't advance: the peer keeps waiting for something that takes no time;"

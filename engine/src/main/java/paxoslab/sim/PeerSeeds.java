@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 
-/** The seeds of the peers' own random numbers. */
+/** Derives the seed of each peer's random number generator from the run's seed. */
 public final class PeerSeeds {
   private PeerSeeds() {}
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The messages that wait to be picked. */
+/** Holds messages in flight until a {@link Picker} selects them for delivery. */
 final class PendingMessages {
   private record Waiting(long since, Agenda.Arrival arrival) {}
 
@@ -32,8 +32,8 @@ final class PendingMessages {
   }
 
   /**
-   * The message that arrives next, a microsecond from now, or null. Its travelling time is recorded
-   * as a choice, so that the same run can be played without a picker.
+   * The message that arrives next, a microsecond from now, or null. Its latency is recorded as a
+   * choice, so that the same run can be replayed without a picker.
    */
   Agenda.@Nullable Item next(long now) {
     if (waiting.isEmpty()) {
@@ -57,7 +57,7 @@ final class PendingMessages {
   }
 
   private void record(Waiting message, long micros) {
-    // A search of all schedules picks millions of messages, and wants no keys.
+    // An exhaustive search picks millions of messages, and doesn't need their keys.
     if (!choices.isUnheard()) {
       choices.record(Choices.key(Latency.KEY, message.arrival().message()), micros);
     }

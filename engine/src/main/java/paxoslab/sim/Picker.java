@@ -4,16 +4,16 @@ import java.util.List;
 import paxoslab.api.Request;
 
 /**
- * Decides which message arrives next, instead of time: a search for schedules is one example. A
- * message that a peer sends to itself is no choice; it arrives at once.
+ * Chooses the next message to deliver, in place of simulated latencies, for example in a search of
+ * schedules. A peer's message to itself is delivered immediately, without a choice.
  */
 @FunctionalInterface
 public interface Picker {
-  /** Nothing arrives: time passes to the next timer or timeout, or the world's run ends. */
+  /** Delivers no message: time advances to the next timer or timeout, or the run ends. */
   int NOTHING = -1;
 
   /**
-   * A message under way between two peers.
+   * A message in flight between two peers.
    *
    * @param request the request; for a reply, the request that it answers
    * @param sent the id of its Send or Reply
@@ -21,9 +21,9 @@ public interface Picker {
   record UnderWay(boolean reply, int from, int to, Request<?> request, int sent) {}
 
   /**
-   * Picks a message.
+   * Picks the next message to deliver.
    *
-   * @return an index into it, or {@link #NOTHING}
+   * @return an index into the list, or {@link #NOTHING}
    */
   int pick(List<UnderWay> underWay);
 }

@@ -15,11 +15,11 @@ import paxoslab.host.Task;
 import paxoslab.host.WaitingTask;
 import paxoslab.trace.TraceEvent;
 
-/** A node that the scenario plays itself: it has no code of a student's, no tasks and no timers. */
+/** Hosts a node that the test scripts. It runs no student code, tasks or timers. */
 final class PlayedHost implements Host {
   private final List<Effect> effects = new ArrayList<>();
 
-  /** By call: who hears the answer. */
+  /** By call number: the listener for the reply. */
   private final Map<Integer, Consumer<Record>> listeners = new HashMap<>();
 
   private Function<Request<?>, @Nullable Record> answers;
@@ -33,7 +33,7 @@ final class PlayedHost implements Host {
     answers = others;
   }
 
-  /** The request as an effect; the listener hears its answer, if one comes. */
+  /** Creates the effect that sends a request; the listener receives the reply, if one arrives. */
   Effect.SendRequest call(int to, Request<?> request, Consumer<Record> listener) {
     int call = calls++;
     listeners.put(call, listener);
@@ -86,6 +86,6 @@ final class PlayedHost implements Host {
 
   @Override
   public void release() {
-    // It has loaded nothing.
+    // A scripted node loads no classes.
   }
 }

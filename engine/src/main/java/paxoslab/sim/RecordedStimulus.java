@@ -3,8 +3,8 @@ package paxoslab.sim;
 import paxoslab.host.Stimulus;
 
 /**
- * A stimulus that a node got in a run.
+ * A stimulus that a node received in a run.
  *
- * @param event the id of the event that it was, or NONE if the lab itself asked
+ * @param event the id of the corresponding event, or NONE for a query by the simulator
  */
 public record RecordedStimulus(int node, long nowMicros, Stimulus stimulus, int event) {}

@@ -10,7 +10,7 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
- * Notices a node that repeats a request as soon as it has the reply, and always gets the same one.
+ * Detects a node that repeats a request as soon as it has the reply, and always gets the same one.
  * Such a loop causes thousands of events in each virtual second, and a test may last an hour.
  *
  * <p>With {@link Shortcut#SLOW_LOOPS} the network delays each repeated reply by a tenth of the time
@@ -18,13 +18,13 @@ import paxoslab.trace.TraceEvent.Send;
  * fit into a delay are counted, so that the run reaches the same limits.
  */
 public final class RequestLoops {
-  /** Shorter runs cost too little to watch them. */
+  /** Events before loop detection begins; shorter runs cost too little to matter. */
   private static final int EVENTS_OF_A_RUN = 3_000;
 
-  /** So many times in a row a reply is on time. */
+  /** Consecutive repetitions before replies are delayed. */
   private static final int REPEATS = 100;
 
-  /** A caller that pauses for longer is no burden. */
+  /** A caller that pauses for longer causes too few events to matter. */
   private static final long LONGEST_PAUSE_MICROS = 10_000;
 
   /** A call with a delayed reply takes at most this long, so it doesn't time out. */
@@ -57,7 +57,7 @@ public final class RequestLoops {
     long period(Agenda.Rpc call) {
       chained |= call.period > 0;
       long pause = call.sent.t() - answered;
-      // A request that didn't wait for the last reply comes no later if that is delayed.
+      // A request that didn't wait for the last reply isn't slowed by delaying that reply.
       return chained || last == null || pause <= 0 || pause > LONGEST_PAUSE_MICROS
           ? call.period
           : call.sent.t() - last.sent.t() - last.delay;
@@ -107,13 +107,13 @@ public final class RequestLoops {
         .filter(send -> world.now() - send.t() < Header.RPC_TIMEOUT_MICROS);
   }
 
-  /** Looks at a call whose reply reaches the caller in this event. */
+  /** Records that a call's reply reaches the caller in this event. */
   void answered(Agenda.Rpc call, int event) {
     answered = call;
     answeredAt = event;
   }
 
-  /** Looks at a new call: it may repeat the one whose reply has just arrived. */
+  /** Checks whether a new call repeats the one whose reply has just arrived. */
   void sent(Agenda.Rpc call) {
     Send send = call.sent;
     Agenda.Rpc before = answered;
@@ -126,7 +126,7 @@ public final class RequestLoops {
     }
   }
 
-  /** Looks at a reply to another node; returns its additional delay in microseconds. */
+  /** Records a reply to another node; returns its additional delay in microseconds. */
   long delay(Agenda.Rpc call, Reply reply) {
     if (world.journal.withoutOutput(reply.id()) < EVENTS_OF_A_RUN) {
       return 0;

@@ -15,11 +15,12 @@ import paxoslab.host.TurnBreakpoint;
 import paxoslab.sim.Traffic.PendingStimulus;
 import paxoslab.trace.TraceEvent;
 
-/** Runs one event after another, and tells each to the host that it concerns. */
+/**
+ * The simulator's event loop: delivers each event to its host, and applies the resulting effects.
+ */
 final class RunLoop implements Conductor {
   /**
-   * The longest chain of events at one moment, each caused by the one before: after more, time
-   * stands still.
+   * The longest allowed causal chain of events at one virtual time; a longer one is a busy loop.
    */
   private static final int LONGEST_CHAIN = 100_000;
 
@@ -29,14 +30,14 @@ final class RunLoop implements Conductor {
 
   private @Nullable Runnable then;
 
-  /** The scenario's requests that the stage has not played yet. */
+  /** The test's actions that have not run yet. */
   private final ArrayDeque<Runnable> planned = new ArrayDeque<>();
 
   private long limit;
   private BooleanSupplier until = () -> false;
 
   private Stimulus.Scope scope = Stimulus.Scope.STEP;
-  private boolean asks; // at the end of the present step
+  private boolean asks; // query the peers when this step ends
   private boolean reached; // the step ended because its condition held
 
   private boolean busy;
@@ -53,7 +54,7 @@ final class RunLoop implements Conductor {
     this.longestChain = early ? LONGEST_CHAIN / Limits.LOWERED : LONGEST_CHAIN;
   }
 
-  /** Sets how much is asked at the end of each step from now on. */
+  /** Sets how much of the peers' state is queried at the end of each step from now on. */
   void asks(Stimulus.Scope next) {
     scope = next;
   }
@@ -72,7 +73,7 @@ final class RunLoop implements Conductor {
     return immediate.isEmpty();
   }
 
-  /** True while a node has its turn, or the next event is looked for. */
+  /** True during a node's turn, or while the loop searches for the next event. */
   boolean isBusy() {
     return busy;
   }
@@ -87,12 +88,12 @@ final class RunLoop implements Conductor {
     tellNow();
   }
 
-  /** Plans an action for when nobody has anything left to hear now. */
+  /** Queues an action to run once no immediate stimulus is pending. */
   void plan(Runnable action) {
     planned.add(action);
   }
 
-  /** Gives a node a stimulus as part of a planned action, and then does what follows from it. */
+  /** Queues a stimulus as part of a planned action, and runs {@code next} after its delivery. */
   void tellPlanned(int node, Stimulus stimulus, int causedBy, Runnable next) {
     immediate.add(new PendingStimulus(node, stimulus, causedBy));
     then = next;
@@ -113,7 +114,7 @@ final class RunLoop implements Conductor {
     }
   }
 
-  /** Runs the stage, unless it runs, until nobody has anything left to hear now. */
+  /** Delivers all immediate stimuli, unless the loop is already running. */
   void tellNow() {
     if (!busy) {
       BooleanSupplier outer = until;
@@ -176,7 +177,7 @@ final class RunLoop implements Conductor {
     }
   }
 
-  /** Ends the step: learns the peers' present answers, in the same run of the stage. */
+  /** Ends the step by querying the peers' current state, in the same run of the stage. */
   private void askAtEnd(boolean enough) {
     asks = false;
     reached = enough;

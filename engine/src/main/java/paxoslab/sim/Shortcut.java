@@ -8,15 +8,15 @@ import java.util.stream.Stream;
  * can be replayed. A shortcut may change the run, so a failure needs a run without it as proof.
  */
 public enum Shortcut {
-  /** Tasks that wake again and again for nothing sleep longer; see {@link IdleTasks}. */
+  /** Lengthens the sleeps of tasks that repeatedly wake and do nothing; see {@link IdleTasks}. */
   LONG_SLEEPS(Choices.IDLE),
 
-  /** Replies that only make their caller ask again arrive later; see {@link RequestLoops}. */
+  /** Delays replies that only make their caller retry; see {@link RequestLoops}. */
   SLOW_LOOPS("loops/all"),
 
   /**
-   * A run ends early that seems to make no progress. The value is the number of events after which
-   * a wait ends.
+   * Stops a run that seems to make no progress. The choice's value is the number of events after
+   * which a wait ends.
    */
   EARLY_STOP("stop/all");
 

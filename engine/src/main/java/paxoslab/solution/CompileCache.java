@@ -19,8 +19,8 @@ import paxoslab.intake.Digest;
 import paxoslab.trace.WholeFile;
 
 /**
- * The classes that sources were last compiled to. Starting javac takes longer than playing a
- * lesson, and a student who looks into a failure plays the same code again and again.
+ * Caches the classes that sources were last compiled to. Starting javac takes longer than running a
+ * test, and a student who investigates a failure runs the same code repeatedly.
  */
 public final class CompileCache {
   /**
@@ -77,7 +77,7 @@ public final class CompileCache {
   /**
    * Compiles sources, unless that was done before.
    *
-   * @param folder where the lab writes; if it doesn't exist, nothing is kept
+   * @param folder the output folder; if it doesn't exist, nothing is kept
    * @return as {@link SolutionCompiler#classes}
    */
   static Map<String, byte[]> classes(Sources sources, Path folder) {
@@ -89,7 +89,7 @@ public final class CompileCache {
    * Compiles, unless that was done before.
    *
    * @param file where the classes are kept; if its folder doesn't exist, nothing is
-   * @param key differs wherever other classes would come of it
+   * @param key must change whenever the compiled classes would
    */
   public static Map<String, byte[]> classes(
       Path file, String key, Supplier<Map<String, byte[]>> compile) {
@@ -104,7 +104,7 @@ public final class CompileCache {
     return classes;
   }
 
-  /** Tells apart what javac would compile to other classes. */
+  /** The cache key, which covers everything that affects javac's output. */
   private static String key(Sources sources) {
     ClassLoader loader = Env.class.getClassLoader();
     return String.join(
@@ -138,7 +138,7 @@ public final class CompileCache {
       }
       return classes;
     } catch (IOException damaged) {
-      // The sources are there to be compiled again.
+      // Treat a damaged cache as a miss.
       return null;
     }
   }

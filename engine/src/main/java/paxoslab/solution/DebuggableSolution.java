@@ -6,7 +6,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import paxoslab.guard.Guard;
 
-/** Makes the form of a solution for an editor's debugger. */
+/** Instruments a solution for an editor's debugger. */
 public final class DebuggableSolution {
   private DebuggableSolution() {}
 

@@ -19,7 +19,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 
 /**
- * What the compilations of one process share: javac's options, and its index of the libraries.
+ * Shares javac's options and its index of the libraries among the compilations of one process.
  * Indexing the JDK and the jars takes longer than compiling a few files.
  */
 public final class Javac {
@@ -95,7 +95,7 @@ public final class Javac {
       return known != null ? known : super.inferBinaryName(location, file);
     }
 
-    /** Javac would search every jar for plugins in each compilation. The lab uses none. */
+    /** Javac would search every jar for plugins in each compilation. None is used here. */
     @Override
     public ClassLoader getClassLoader(Location location) {
       return ClassLoader.getPlatformClassLoader();

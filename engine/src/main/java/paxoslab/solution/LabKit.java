@@ -10,14 +10,14 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * What a lab other than Paxos gives its students, and the classes that it wants from them.
+ * Describes the API that a lab other than Paxos provides, and the classes that students must write.
  *
  * @param lab its name, such as {@code counter}; "" for Paxos
  * @param servers the kinds of server, in the order of a run's nodes
  * @param clients the client; a list of one, empty for Paxos
  * @param api its messages and interfaces: class bytes by binary name
- * @param below the server and the client of the other lab by which these servers agree; empty for
- *     Paxos
+ * @param below the server and the client of the consensus lab that replicates these servers; empty
+ *     for Paxos
  */
 public record LabKit(
     String lab,
@@ -35,13 +35,13 @@ public record LabKit(
     below = List.copyOf(below);
   }
 
-  /** A lab that stands on no other one. */
+  /** A lab that builds on no other lab. */
   public LabKit(
       String lab, List<SolutionRole> servers, List<SolutionRole> clients, Map<String, byte[]> api) {
     this(lab, servers, clients, api, List.of());
   }
 
-  /** The same lab on the servers of another one, whose messages its own servers see, too. */
+  /** The same lab built on another lab's servers, with that lab's API added to its own. */
   public LabKit on(LabKit other) {
     Map<String, byte[]> both = new LinkedHashMap<>(api);
     both.putAll(other.api);
@@ -72,15 +72,15 @@ public record LabKit(
     return all;
   }
 
-  /** True if some servers stand on peers that their student wrote in part A. */
+  /** True if some servers are replicated by the student's consensus peers. */
   public boolean needsPeers() {
     return servers.stream().anyMatch(SolutionRole::hasPeers);
   }
 
   /**
-   * The nodes of some servers, each of which is a group of nodes if its kind stands on Paxos.
+   * The number of nodes for {@code count} servers; a replicated server is a group of nodes.
    *
-   * @throws IllegalArgumentException if a lesson of this lab can't have so many
+   * @throws IllegalArgumentException if a test of this lab can't have that many servers
    */
   public int nodes(int count) {
     int counted = servers.stream().mapToInt(SolutionRole::count).sum();
@@ -117,7 +117,7 @@ public record LabKit(
 
   /**
    * The addresses of some servers' nodes: s0 and up, or, where there are several kinds, each kind
-   * by its first letter, or two where that is c, as clients are c0 and up. Where lessons have any
+   * by its first letter, or two where that is c, as clients are c0 and up. Where tests have any
    * number of groups, these are g1, g2 and so on, and the nodes of the first one g1a, g1b and g1c.
    */
   public List<String> names(int of) {
@@ -140,7 +140,7 @@ public record LabKit(
     return names;
   }
 
-  /** The files of these classes. */
+  /** The source files of the classes that students write. */
   public List<String> files() {
     return roles().stream().map(role -> role.simpleName() + ".java").toList();
   }

@@ -16,8 +16,8 @@ import org.objectweb.asm.Type;
 import paxoslab.guard.Guard;
 
 /**
- * The fields, methods and types that each line of a solution names. They come from its classes, so
- * comments and texts don't count, and the sources need not be at hand.
+ * Indexes the fields, methods and types that each line of a solution mentions. It reads class
+ * files, so it ignores comments and strings, and needs no sources.
  */
 public final class LineNames {
   /** By line, such as {@code Server.java:12}; in lower case. */
@@ -27,7 +27,7 @@ public final class LineNames {
 
   public LineNames(Solution solution) {
     this.classes = solution.classes().keySet();
-    // The servers may stand on the staff's log, whose lines are never to blame.
+    // The servers may build on the reference log, whose lines are never to blame.
     String own = solution.serverClass().replaceFirst("[^.]*$", "");
     solution
         .classes()

@@ -3,7 +3,7 @@ package paxoslab.solution;
 import paxoslab.solution.bytecode.CompiledClasses;
 
 /**
- * A class of the student's of which the lab makes objects.
+ * Describes a class that the student must write and the simulator instantiates.
  *
  * @param simpleName its name without the package
  * @param type the internal name of the interface that it implements
@@ -70,7 +70,7 @@ public record SolutionRole(
     return replicas > 0;
   }
 
-  /** How many nodes some servers of this kind are. */
+  /** The number of nodes for this many servers of this kind. */
   int nodes(int servers) {
     return servers * Math.max(1, replicas);
   }
@@ -83,7 +83,7 @@ public record SolutionRole(
   /**
    * Checks a class.
    *
-   * @throws SolutionException if it can't play this role
+   * @throws SolutionException if it can't fill this role
    */
   void require(String solution, String className, CompiledClasses student) {
     String name = solution + ": " + className;

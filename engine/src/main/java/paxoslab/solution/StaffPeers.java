@@ -20,8 +20,8 @@ import org.objectweb.asm.ClassWriter;
 import paxoslab.intake.Digest;
 
 /**
- * The reference of a lab's base in a student's folder, if the course hands it out: classes without
- * sources, lines and the names of variables.
+ * Packs and loads the precompiled reference of a lab's consensus layer, which a course may give to
+ * students. Its classes have no sources, line numbers or variable names.
  */
 public final class StaffPeers {
   /** The jar, below the student's folder. */
@@ -42,7 +42,7 @@ public final class StaffPeers {
   }
 
   /**
-   * The classes of the staff's peer, and those that it needs: nothing of part B.
+   * The classes of the reference peer, and those that it needs: nothing of part B.
    *
    * @param durable true for the peer of part D
    */
@@ -64,7 +64,7 @@ public final class StaffPeers {
     return needed;
   }
 
-  /** The classes of the staff's solution of a lab. */
+  /** The classes of the reference solution of a lab. */
   public static Map<String, byte[]> classes(Sources staffs) {
     Map<String, byte[]> all = new TreeMap<>(SolutionCompiler.classes(staffs));
     all.replaceAll((name, compiled) -> bare(compiled));
@@ -83,7 +83,7 @@ public final class StaffPeers {
   }
 
   /**
-   * Sources without files, which {@link SolutionFinder#compile} turns into the staff's classes of
+   * Sources without files, which {@link SolutionFinder#compile} turns into the reference classes of
    * this lab; empty if the folder doesn't have these.
    */
   public static Optional<Sources> standIn(LabKit kit, Path root) {
@@ -107,7 +107,7 @@ public final class StaffPeers {
   }
 
   /**
-   * The staff's solution of the lab on which others stand.
+   * The reference solution of a lab that others build on.
    *
    * @throws SolutionException if the course doesn't hand it out
    */

@@ -4,7 +4,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.MethodTooLargeException;
 
-/** The form of a solution whose peers can stop before any line: made when it is first needed. */
+/** Lazily creates the variant of a solution whose peers can stop before any line. */
 final class SteppableSolution {
   private final UnaryOperator<Solution> maker;
   private @Nullable Solution made;

@@ -11,7 +11,9 @@ import paxoslab.api.GetArgs;
 import paxoslab.api.PutArgs;
 import paxoslab.solution.bytecode.CompiledClasses;
 
-/** The servers of one solution, of part B or of a lab, on the peers of another one. */
+/**
+ * Combines the servers of one solution (of part B or a lab) with the consensus peers of another.
+ */
 final class StoreOnOtherPeers {
   private StoreOnOtherPeers() {}
 
@@ -25,8 +27,8 @@ final class StoreOnOtherPeers {
   }
 
   /**
-   * Both were written by one student, who sees the lines of their peers, too. What is refused there
-   * counts.
+   * Combines two solutions of one student, so the peers' lines stay visible, and their forbidden
+   * code counts.
    */
   static Solution ofOneStudent(Solution store, Solution peers) {
     return of(store, peers, store.name(), true);

@@ -16,7 +16,7 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.Value;
 
-/** The records on the disks of a run's nodes, synced or not, while its events come one by one. */
+/** Tracks the records on each node's disk, synced or not, as a run's events arrive. */
 public final class DiskRecords {
   private final List<TraceEvent> run;
 
@@ -28,19 +28,19 @@ public final class DiskRecords {
 
   private int read;
 
-  /** The disks at the end of a run, which may still grow. */
+  /** Follows a run's event list, which may still grow. */
   public DiskRecords(List<TraceEvent> run) {
     this.run = run;
   }
 
-  /** The records of a type that a node's disk has, alone or in other ones. */
+  /** The records of a type on a node's disk, including nested ones. */
   public List<Value.Struct> of(int node, Class<?> type) {
     List<Value.Struct> found = new ArrayList<>();
     values(node).forEach(value -> collect(value, type, found));
     return found;
   }
 
-  /** What a node's disk has under each of its names. */
+  /** The current value of each name on a node's disk. */
   public List<Value> values(int node) {
     List<Value> values = new ArrayList<>();
     for (Deque<Disk> name : disk(node).values()) {
@@ -128,7 +128,7 @@ public final class DiskRecords {
     }
   }
 
-  /** A trace's file names types without their package, and a student's may have the same name. */
+  /** Also compares fields, because trace files omit packages and a student may reuse a name. */
   private static boolean isNamedAndMadeLike(Value.Struct record, Class<?> type) {
     return record.type().equals(type.getSimpleName())
         && record.fields().stream()

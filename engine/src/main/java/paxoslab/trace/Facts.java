@@ -3,11 +3,11 @@ package paxoslab.trace;
 import java.util.List;
 
 /**
- * What a {@link Finding} is about, for the code that groups and draws it.
+ * Structured data about a violation ({@link Finding}), for the code that groups and draws it.
  *
  * @param key equal for violations that are one bug although their lines differ; "" if the rule, the
  *     line and the cause decide alone
- * @param nodes the nodes that it names, rising; may lack those of its events
+ * @param nodes the nodes that it names, in ascending order; may omit the nodes of its events
  * @param values the strings and log entries that it names, its subject first
  * @param expected results that a correct service could have returned, as reports print them
  * @param fields the names of the message fields that the proof depends on

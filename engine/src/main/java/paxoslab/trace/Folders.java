@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Lists, closes and deletes folders. */
+/** Lists, protects and deletes folders. */
 public final class Folders {
   private Folders() {}
 
@@ -61,7 +61,7 @@ public final class Folders {
     return files;
   }
 
-  /** Closes a folder to everybody but its owner, if the file system knows owners. */
+  /** Restricts a folder to its owner, if the file system has POSIX permissions. */
   public static void closeToOthers(Path folder) throws IOException {
     PosixFileAttributeView view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
     if (view != null) {

@@ -19,9 +19,8 @@ import java.util.Optional;
 import java.util.function.LongConsumer;
 
 /**
- * Reads a file of JSON Lines, such as a trace: one object a line. It names the file, line and
- * column of the first thing wrong. A file is opened once, so it may be a pipe. Not for use by
- * several threads.
+ * Reads a file of JSON Lines, such as a trace: one object a line. Errors name the file, line and
+ * column. A file is opened once, so it may be a pipe. Not thread-safe.
  *
  * <pre>{@code
  * try (JsonLines lines = JsonLines.open(file)) {
@@ -52,7 +51,7 @@ public final class JsonLines implements Closeable {
     return open(file, bytes -> {});
   }
 
-  /** The same, and tells from time to time how many bytes of the file have been read. */
+  /** The same, and periodically reports how many bytes of the file have been read. */
   static JsonLines open(Path file, LongConsumer listener) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(file + " is a directory; name a file in it");
@@ -90,7 +89,7 @@ public final class JsonLines implements Closeable {
 
   /**
    * The format that the file names: the string {@code format} of its first line, which {@link
-   * #next} goes to afterwards.
+   * #next} then yields again.
    *
    * @return empty if the first line is an object without that string
    */
@@ -111,7 +110,7 @@ public final class JsonLines implements Closeable {
   /**
    * Goes to the next line that isn't blank.
    *
-   * @throws TraceFormatException if the line is no whole object, or the file is cut short
+   * @throws TraceFormatException if the line is not a complete object, or the file is truncated
    */
   public boolean next() throws IOException {
     if (again) {
@@ -149,7 +148,7 @@ public final class JsonLines implements Closeable {
     throw text.error(text.column(0), "expected an object, found " + JsonValue.words(value.type()));
   }
 
-  /** Reads a line again to see how far a parser gets: the last character it took is wrong. */
+  /** Parses a line again, one character at a time, to find the column of the error. */
   private TraceFormatException malformed(TextLine text) throws IOException {
     OneByOne characters = new OneByOne(text.text());
     String problem = "";
@@ -170,7 +169,7 @@ public final class JsonLines implements Closeable {
     return text.error(characters.count, "expected JSON, found " + found + problem);
   }
 
-  /** The parser's own words, without where that is and without its advice to programmers. */
+  /** The parser's message, without its location and its advice to programmers. */
   private static String problem(String message) {
     int end = message.indexOf(" at line ");
     return end < 0 || message.startsWith("Use ") ? "" : " (" + message.substring(0, end) + ')';
@@ -211,7 +210,9 @@ public final class JsonLines implements Closeable {
     return line;
   }
 
-  /** True if {@link #next} failed because the file ends too soon; all before that was whole. */
+  /**
+   * True if {@link #next} failed because the file is truncated; all earlier lines were complete.
+   */
   boolean isCutShort() {
     return cut;
   }

@@ -14,9 +14,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
 /**
- * A JSON value that knows where it stands, so that whoever can't use it can say so. An object may
- * have unknown fields; of those with one name the last counts, and one that is null counts as
- * absent.
+ * A JSON value with its position in the file, for error messages. An object may have unknown
+ * fields. If a name repeats, the last field counts, and a null field counts as absent.
  *
  * @param name the field that holds it; empty for the whole line
  * @param offset how many characters were read before it
@@ -112,7 +111,7 @@ public record JsonValue(
   }
 
   /**
-   * A value of a type: a text, whole number or boolean as JSON has it, any other as in a trace.
+   * A value of a type: a string, whole number or boolean as JSON has it, any other as in a trace.
    *
    * @param wanted {@code int}, {@code String} and so on
    */
@@ -165,7 +164,7 @@ public record JsonValue(
     return (String) content(JsonToken.STRING);
   }
 
-  /** A string, or a number as it stands there. */
+  /** A string, or a number exactly as it is written. */
   String digitsOrString() throws TraceFormatException {
     return type == JsonToken.NUMBER ? (String) content(JsonToken.NUMBER) : string();
   }
@@ -205,7 +204,7 @@ public record JsonValue(
     throw noneOf(Stream.of(constants).map(JsonValue::key).toList());
   }
 
-  /** A constant as it stands in a file. */
+  /** The spelling of an enum constant in a file. */
   static String key(Enum<?> constant) {
     return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -221,7 +220,7 @@ public record JsonValue(
     return content;
   }
 
-  /** Something is wrong with a field; where it isn't there, with the object. */
+  /** Creates an error located at a field, or at this object if the field is missing. */
   public TraceFormatException error(String field, String problem) {
     JsonValue found = find(field);
     return (found == null ? this : found).error(problem);

@@ -29,7 +29,7 @@ final class LineDecoder {
     isOfLab = !header.lab().isEmpty();
   }
 
-  /** The header; another format or version is reported before any other mistake. */
+  /** The header; another format or version is reported before any other error. */
   static Header header(JsonValue line) throws TraceFormatException {
     if (!line.isString("format") || !line.string("format").equals(LineEncoder.FORMAT)) {
       throw line.error(
@@ -304,7 +304,7 @@ final class LineDecoder {
     return earlier;
   }
 
-  /** The student's line, or null; each is kept once, as most events have one of a few. */
+  /** The student's line, or null; interned, because most events share a few lines. */
   private static @Nullable String at(JsonValue line) throws TraceFormatException {
     String at = line.stringOrNull("at");
     return at == null ? null : at.intern();

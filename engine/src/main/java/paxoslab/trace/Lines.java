@@ -16,8 +16,8 @@ import java.util.zip.ZipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lines of a text file as people save it: compressed with gzip or not, in UTF-8 or UTF-16, with
- * or without a byte-order mark. The content tells which, not the name.
+ * Reads the lines of a text file, gzipped or not, in UTF-8 or UTF-16, with or without a byte-order
+ * mark. It detects the format from the content, not from the file name.
  */
 final class Lines {
   /** Far above ten values of 1 MB; a file without line ends must not fill the memory. */
@@ -63,8 +63,8 @@ final class Lines {
   }
 
   /**
-   * Ends where the compressed data was cut off. An exception there would cost what a buffer above
-   * had just read, which is all of a small file.
+   * Treats truncated compressed data as the end of the stream. An exception would discard the
+   * buffered data, which is the whole of a small file.
    */
   private final class Unpacked extends FilterInputStream {
     Unpacked(InputStream in) {
@@ -174,7 +174,7 @@ final class Lines {
   private void requireUtf8() throws TraceFormatException {
     ByteBuffer read = ByteBuffer.wrap(bytes.toByteArray());
     CharBuffer text = CharBuffer.allocate(read.remaining());
-    // A character that the file's end cuts in two is no wrong byte.
+    // A character that the end of the file cuts in two isn't an encoding error.
     if (StandardCharsets.UTF_8.newDecoder().decode(read, text, !ended).isError()) {
       String found = Integer.toHexString(read.get() & 0xff);
       throw error(

@@ -3,7 +3,7 @@ package paxoslab.trace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the line of a {@link Finding} was found.
+ * Describes how the source line of a violation ({@link Finding}) was found.
  *
  * @param proved true if a replay with that line's step changed or cut off gave the right result;
  *     otherwise the violation was only detected there

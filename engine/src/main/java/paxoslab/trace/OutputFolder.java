@@ -3,9 +3,8 @@ package paxoslab.trace;
 import java.nio.file.Path;
 
 /**
- * The folder for what the lab writes without being told where. It is in the project, unless the
- * property {@code lab.output} names another one: many people may share a project that they can only
- * read.
+ * Locates the default folder for output files. It is in the project, unless the property {@code
+ * lab.output} names another one, because many people may share a read-only project.
  */
 public final class OutputFolder {
   public static final String PROPERTY = "lab.output";

@@ -28,7 +28,7 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
   /** The kinds of events by name. */
   static final Map<String, RecordType> EVENTS = byName(TraceEvent.class.getPermittedSubclasses());
 
-  /** Those of Paxos and its store; other labs' messages are written as values are. */
+  /** The requests of Paxos and its store; other labs' messages are written as values. */
   private static final List<Class<? extends Request<?>>> MESSAGES =
       List.of(
           PrepareArgs.class,

@@ -16,11 +16,11 @@ import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
- * The one account of what a run's messages came to: which request an event is about, where it
- * arrived, what was answered to it, and who heard the answer. Checks, laws, explanations and
- * pictures read it.
+ * Links a run's message events: which request an event belongs to, where it arrived, what the reply
+ * was, and who received it. Invariants, explanations and diagrams all use this index, so they
+ * agree.
  *
- * <p>It reads the run's own list, in which ids rise, so it also serves a run that goes on.
+ * <p>It reads the run's own list, in which ids ascend, so it also works while the run continues.
  *
  * <pre>{@code
  * RunIndex run = new RunIndex(trace.events());
@@ -31,18 +31,18 @@ import paxoslab.trace.TraceEvent.Send;
 public class RunIndex {
   private final List<TraceEvent> events;
 
-  /** By the id of a Send: the later events about its request, as far as they were asked for. */
+  /** By the id of a Send: the later events about its request, indexed lazily. */
   private final Map<Integer, List<TraceEvent>> followers = new HashMap<>();
 
   /** The number of events that {@link #followers} knows. */
   private int followed;
 
-  /** Looks into these events, to which later ones may be added. */
+  /** Indexes these events; more may be appended later. */
   public RunIndex(List<TraceEvent> events) {
     this.events = events;
   }
 
-  /** The place of the last event whose id is not above this one; -1 if there is none. */
+  /** The position of the last event whose id is not above this one; -1 if there is none. */
   public final int atOrBefore(int id) {
     if (id < 0) {
       return -1;
@@ -50,7 +50,7 @@ public class RunIndex {
     int low = 0;
     int high = events.size() - 1;
     while (low <= high) {
-      // In a trace that the lab wrote itself it is found at once.
+      // In a trace from the simulator, ids equal positions, so the first probe succeeds.
       int middle = low <= id && id <= high ? id : (low + high) >>> 1;
       int there = events.get(middle).id();
       if (there == id) {
@@ -108,13 +108,13 @@ public class RunIndex {
     return earlier.isEmpty() ? Optional.empty() : request(earlier.get());
   }
 
-  /** The reply that an event brings or loses; empty if it is about a request. */
+  /** The reply that an event sends, delivers or drops; empty if it is about a request. */
   public final Optional<Reply> reply(TraceEvent event) {
     TraceEvent sent = event instanceof Reply ? event : event(event.send()).orElse(null);
     return sent instanceof Reply reply ? Optional.of(reply) : Optional.empty();
   }
 
-  /** What became of a request so far: its later events of one type, in order. */
+  /** A request's later events of one type so far, in order. */
   public final <T extends TraceEvent> Stream<T> about(Send request, Class<T> type) {
     for (; followed < events.size(); followed++) {
       TraceEvent event = events.get(followed);
@@ -131,7 +131,7 @@ public class RunIndex {
     return all(events.subList(0, atOrBefore(id - 1) + 1), type);
   }
 
-  /** The answer to a request that arrived at this event; empty if it has none yet. */
+  /** The reply to a request that arrived at this event; empty if it has none yet. */
   public final Optional<Reply> answer(int arrival) {
     return event(arrival).flatMap(this::request).stream()
         .flatMap(send -> about(send, Reply.class))

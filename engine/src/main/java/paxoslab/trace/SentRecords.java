@@ -10,7 +10,7 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** A run's requests or replies of one of a lab's types, while its events come one by one. */
+/** Decodes a run's requests or replies of one lab message type, as the run's events arrive. */
 public final class SentRecords<M extends Record> {
   private final List<TraceEvent> run;
   private final Class<M> type;
@@ -29,7 +29,7 @@ public final class SentRecords<M extends Record> {
     this.decoder = new Decoder(type.getClassLoader());
   }
 
-  /** The latest one that passes a test. */
+  /** The latest message that matches the predicate. */
   public Optional<M> latest(Predicate<M> test) {
     for (; read < run.size(); read++) {
       Value.Struct body = body(run.get(read));

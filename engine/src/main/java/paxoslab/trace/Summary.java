@@ -5,14 +5,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The parts of a {@link Finding}'s text that are also shown alone. Whoever writes the text supplies
- * them, so nobody has to cut it.
+ * The parts of a {@link Finding}'s text that are also shown alone. The code that writes the text
+ * supplies them, so that nothing has to parse it.
  *
  * @param headline what is wrong, without reasons and full stop; "" if the rule or cause says that
  * @param brief the same in at most {@link #BRIEF} characters, or ""
  * @param symptom the text before a cause was added to it; "" if none was
  * @param asides the parts of the text that only a terminal needs, such as {@code " (event 12)"}
- * @param captions the clauses of the text, by event, if it tells its marks one by one
+ * @param captions the clauses of the text, by event, if it describes its marked events one by one
  */
 public record Summary(
     String headline,
@@ -20,7 +20,7 @@ public record Summary(
     String symptom,
     List<String> asides,
     List<Finding.Step> captions) {
-  /** The most characters that the last row of a class reads at a glance. */
+  /** The most characters that the back row of a classroom can read at a glance. */
   public static final int BRIEF = 60;
 
   public static final Summary NONE = new Summary("", "", "", List.of(), List.of());

@@ -1,15 +1,15 @@
 package paxoslab.trace;
 
-/** A line of a file: its text, and what an error must name. */
+/** A line of a file, with its file name and number for error messages. */
 record TextLine(String file, int number, String text) {
   private static final String BETWEEN = " \t\r,:";
 
-  /** Something is wrong at a column, counted from 1. */
+  /** Creates an error at a column, counted from 1. */
   TraceFormatException error(int column, String problem) {
     return new TraceFormatException(file, number, column, problem);
   }
 
-  /** The column of the value that comes next after so many characters. */
+  /** The column of the first value at or after this offset. */
   int column(int offset) {
     int i = offset;
     while (i < text.length() && BETWEEN.indexOf(text.charAt(i)) >= 0) {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps all lines that it is told. */
+/** Collects the header, choices, events and violations that it receives into a {@link Trace}. */
 public class TraceCollector implements TraceSink {
   private @Nullable Header header;
   private final List<Choice> choices = new ArrayList<>();
@@ -32,7 +32,7 @@ public class TraceCollector implements TraceSink {
     findings.add(finding);
   }
 
-  /** True if there is anything to make a trace of. */
+  /** True once the header has arrived, which {@link #trace} requires. */
   public boolean hasHeader() {
     return header != null;
   }

@@ -13,8 +13,8 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * The part of a run that is kept if the whole would fill memory or disk: because the run reached a
- * limit, or because its file would. The choices are always kept, so the whole run can be replayed.
+ * Truncates a trace that would fill the memory or the disk, because its run reached a limit or its
+ * file would. The choices are always kept, so the whole run can be replayed.
  */
 public final class TruncatedTrace {
   private static final int MOST_EVENTS = 10_000;
@@ -198,7 +198,9 @@ public final class TruncatedTrace {
     return event instanceof TraceEvent.Reply reply ? Messages.letters(reply.msg()) : 0;
   }
 
-  /** A finding beyond the stored events moves to the last of those that are most like its own. */
+  /**
+   * Moves a violation beyond the stored events to the last stored event most similar to its own.
+   */
   private static Finding within(List<TraceEvent> stored, RunIndex whole, Finding finding) {
     int last = stored.isEmpty() ? TraceEvent.NONE : stored.get(stored.size() - 1).id();
     int at =

@@ -8,7 +8,7 @@ public final class VirtualTime {
   private static final int MILLI_DIGITS = 3;
   private static final int SECOND_DIGITS = 6;
 
-  /** A shorter time would round to no tenth of a millisecond, or to one. */
+  /** Shorter times are shown in microseconds, since they would round to 0 or 0.1 ms. */
   private static final int SHOWN_IN_MICROS = 100;
 
   private VirtualTime() {}
@@ -28,7 +28,7 @@ public final class VirtualTime {
     return number(micros, SECOND_DIGITS, SECOND_DIGITS).toPlainString() + " s";
   }
 
-  /** True if every call of that time has ended by now: nothing will come of it any more. */
+  /** True if every call made at that time has ended by now, and can have no further effect. */
   public static boolean isLongAgo(long micros, long now) {
     return now - micros >= 2 * Header.RPC_TIMEOUT_MICROS;
   }

@@ -12,9 +12,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.UUID;
 
-/** Writes files that are either complete or, if writing fails, what they were before. */
+/** Writes files atomically: if writing fails, the file keeps its previous content. */
 public final class WholeFile {
-  /** Tells the unfinished files of this process from those of others, even on another machine. */
+  /** Distinguishes this process's temporary files from those of others, even on other machines. */
   private static final String PROCESS = UUID.randomUUID().toString().substring(0, 8);
 
   private WholeFile() {}
@@ -34,7 +34,7 @@ public final class WholeFile {
   }
 
   /**
-   * Writes a file that even a power cut leaves complete. This takes the disk a moment, so a file
+   * Writes a file durably, so that even a power cut leaves it complete. Syncing is slow, so a file
    * that already has this content is left alone.
    */
   public static void writeSafely(Path file, byte[] content) throws IOException {
@@ -54,8 +54,8 @@ public final class WholeFile {
     // Several processes and threads may write the same file.
     String writer = PROCESS + "-" + Thread.currentThread().getId();
     Path partial = target.resolveSibling("." + target.getFileName() + "." + writer + ".partial");
-    // If somebody ends the program meanwhile, nothing is left. The JDK keeps each name until then,
-    // so a file that is written again and again has the same one.
+    // Clean up if the program is interrupted. The JDK keeps each name until it exits, so repeated
+    // writes of a file reuse one temporary name.
     partial.toFile().deleteOnExit();
     try {
       try (OutputStream out = Files.newOutputStream(partial)) {

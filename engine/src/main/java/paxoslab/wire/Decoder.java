@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes objects of neutral values, with the records and enums of one class loader. Each object is
- * fresh, so that two peers never hold the same one, not even the same string.
+ * Rebuilds Java objects from {@link Value}s, with the records and enums of one class loader. Each
+ * object is new, so two peers never share one, not even a string.
  */
 public final class Decoder {
   private static final List<@Nullable Object> NONE = Stream.<@Nullable Object>empty().toList();
@@ -17,7 +17,7 @@ public final class Decoder {
   private final ClassLoader loader;
   private final String usual;
 
-  /** By name: to ask the loader each time costs more than to make the record. */
+  /** Cached by name, because asking the loader costs more than creating the record. */
   private final Map<String, RecordClass> records = new ConcurrentHashMap<>();
 
   private final Map<String, Object[]> enums = new ConcurrentHashMap<>();

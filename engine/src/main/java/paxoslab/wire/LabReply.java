@@ -19,7 +19,7 @@ public record LabReply(Value.Struct body, boolean own) {
     return new LabReply(other, own);
   }
 
-  /** True if its part {@code ok} is false. */
+  /** True if its field {@code ok} is false. */
   public boolean isRefusal() {
     return body.fields().contains(REFUSED);
   }

@@ -3,7 +3,7 @@ package paxoslab.wire;
 import java.util.List;
 import java.util.Locale;
 
-/** Formats what a node logs or prints, for terminals. */
+/** Formats a node's log and print output for terminals. */
 public final class OutputLine {
   private OutputLine() {}
 

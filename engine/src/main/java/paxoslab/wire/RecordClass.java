@@ -74,7 +74,7 @@ public final class RecordClass {
     return true;
   }
 
-  /** True for texts, numbers and the like. */
+  /** True for immutable types: strings, enums, primitives and their wrappers. */
   public static boolean isFixed(Class<?> type) {
     return type == String.class
         || type.isPrimitive()

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Values as texts of one line, for protocols that agree on texts. People read them in pictures, so
- * they look like what a student would write: {@code Operation(2, 1, Operation$Kind.GET, "a", "")}.
+ * Encodes values as one-line strings and back, for consensus protocols whose commands are strings.
+ * The strings appear in diagrams, so they resemble Java code: {@code Operation(2, 1,
+ * Operation$Kind.GET, "a", "")}.
  */
 public final class ValueText {
-  /** What ends a name or number. */
+  /** The characters that end a name or number. */
   private static final String ENDS = "(), ]";
 
   private static final Pattern RECORD = Pattern.compile("[\\w.$]+\\(.*\\)");
@@ -30,9 +31,9 @@ public final class ValueText {
   }
 
   /**
-   * The text of a value.
+   * Encodes a value.
    *
-   * @param usual the package whose types need no package
+   * @param usual the package whose types are written without their package name
    */
   public static String of(Value value, String usual) {
     StringBuilder out = new StringBuilder();
@@ -40,7 +41,7 @@ public final class ValueText {
     return out.toString();
   }
 
-  /** The value of a text that {@link #of} has made, without the names of records' parts. */
+  /** Decodes a string that {@link #of} has made; the names of record fields are lost. */
   public static Value read(String text, String usual) {
     return new ValueText(text, usual + ".").next();
   }
@@ -100,7 +101,7 @@ public final class ValueText {
         .replace("\r", "\\r");
   }
 
-  /** As in Java, where that has one. */
+  /** The suffix that identifies a scalar's type, as in Java literals where they have one. */
   private static String suffix(Object boxed) {
     return boxed instanceof Character
         ? "'"

@@ -12,25 +12,27 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A lab's own words for some of its records: {@code g2 hands shard 8 to g3}. A lab adds its
- * sentences when it is loaded; a run is told in the usual words where its lab isn't.
+ * The registry of label templates that labs define for their records, such as {@code g2 hands shard
+ * 8 to g3}. A lab registers them when it is loaded; without the lab, a run is shown with generic
+ * labels.
  */
 public final class Words {
   private static final Map<String, String> SENTENCES = new ConcurrentHashMap<>();
   private static final Map<String, String> IN_REPORTS = new ConcurrentHashMap<>();
 
-  /** A part of the record, or a part of each record in a list of it. */
+  /** A placeholder for a record's field, or for a field of each record in a list field. */
   public static final Pattern PART = Pattern.compile("(\\w+ )?\\{(\\w+)(?:\\.(\\w+))?}");
 
   private Words() {}
 
   /**
-   * Adds a sentence for a record.
+   * Registers a label template for a record.
    *
    * @param type its class name without the package
    * @param sentence such as {@code g{from} hands shard {shards.number} to g{to}}; a word before
-   *     several numbers gets an s. After {@code " | "} it says what to say if the record's only
-   *     boolean is false; without one, if a list or text in the sentence is empty, or a number 0.
+   *     several numbers gets an s. The text after {@code " | "} applies if the record's only
+   *     boolean is false or, without one, if a list or string in the template is empty, or a number
+   *     is 0.
    */
   public static void add(String type, String sentence) {
     SENTENCES.put(type, sentence);
@@ -81,7 +83,7 @@ public final class Words {
         : lists.stream().allMatch(list -> isEmpty(list, record));
   }
 
-  /** True if the words for a record name who does something, rather than a thing. */
+  /** True if a record's label is a sentence with an actor, rather than a noun phrase. */
   public static boolean areSentence(Value.Struct record) {
     String words = find(SENTENCES, record).orElse("");
     return words.matches("\\w*\\{[\\w.]+} .*");
@@ -99,7 +101,7 @@ public final class Words {
         .map(forms -> forms.length > 1 && isOther(forms[0], record) ? forms[1] : forms[0]);
   }
 
-  /** True if the lab has words for a reply whose part {@code ok} is false: {@code yes | no}. */
+  /** True if the lab has a label for a reply whose field {@code ok} is false: {@code yes | no}. */
   public static boolean tellRefusal(Value.Struct reply) {
     return find(SENTENCES, reply).orElse("").contains(" | ") && booleans(reply).size() == 1;
   }
@@ -147,7 +149,7 @@ public final class Words {
         .toList();
   }
 
-  /** A sentence with the parts of a record in its braces. */
+  /** Fills a template's placeholders with the record's fields. */
   public static String fill(String sentence, Value.Struct record) {
     return fill(sentence, record, false);
   }

@@ -1,10 +1,9 @@
 package paxoslab.api;
 
 /**
- * One server of a replicated key-value store: part B of the lab. Each server has a peer of a Paxos
- * group beside it, and all servers apply the same operations in the same order: that of the
- * instances (Schneider, Implementing Fault-Tolerant Services Using the State Machine Approach,
- * 1990).
+ * One server of a replicated key-value store: part B of the lab. Each server has its own Paxos
+ * peer, and all servers apply the same operations in the same order: that of the instances
+ * (Schneider, Implementing Fault-Tolerant Services Using the State Machine Approach, 1990).
  *
  * <p>Clients call the first three methods through {@link Env#call}, each in its own task; they may
  * wait. A server whose peer can't reach a majority never replies DONE, because other servers may

@@ -21,29 +21,29 @@ import paxoslab.api.PutReply;
 import paxoslab.api.Status;
 
 /**
- * The staff's server. Handlers leave their operations, and wait; one task proposes them, one after
- * the other, each in the first instance that this server hasn't applied. If another server's
- * operation wins there, it is applied, and the own one is proposed in the next.
+ * The reference server. Handlers queue their operations and wait. One task proposes them in turn,
+ * each in the first instance that this server hasn't applied. If another server's operation wins
+ * that instance, the task applies it and proposes its own again in the next one.
  *
- * <p>A get is agreed on like any other operation: its place among the instances is the moment at
- * which it reads.
+ * <p>A get goes through Paxos like any other operation, and reads the state at its position in the
+ * log.
  */
 public final class KvServer implements KvService {
   private static final Duration FIRST_LOOK = Duration.ofMillis(5);
   private static final Duration LAST_LOOK = Duration.ofMillis(80);
   private static final Duration IDLE_LOOK = Duration.ofMillis(200);
 
-  /** Less than a call lasts: who waits longer is not heard any more. */
+  /** Shorter than a call's timeout, because the client would not receive a later reply. */
   private static final long PATIENCE_MILLIS = 400;
 
   private final Paxos paxos;
   private final Env env;
   private final StateMachine state = new StateMachine();
 
-  /** By client, what it waits for: a client does one thing at a time. */
+  /** The pending operation of each client. A client runs one operation at a time. */
   private final Map<String, Waiting> waiting = new LinkedHashMap<>();
 
-  /** Complete while the proposing task has something to do. */
+  /** Completed to wake the proposing task when an operation is queued. */
   private CompletableFuture<Void> work = new CompletableFuture<>();
 
   /** The first instance that isn't applied. */
@@ -52,12 +52,12 @@ public final class KvServer implements KvService {
   private record Waiting(Op op, CompletableFuture<Boolean> applied) {}
 
   /**
-   * Makes a server of an empty store.
+   * Creates a server with an empty store.
    *
-   * @param all who there is; nobody here asks another server
-   * @param place its own among them
-   * @param peer whom it asks to agree
-   * @param env time, tasks and chance
+   * @param all the addresses of all servers; unused, because only the peers talk to each other
+   * @param place this server's index among them
+   * @param peer this server's Paxos peer
+   * @param env time, tasks and randomness
    */
   public KvServer(List<String> all, int place, Paxos peer, Env env) {
     this.paxos = peer;
@@ -89,7 +89,7 @@ public final class KvServer implements KvService {
     return answer.isPresent() ? KvResult.DONE : KvResult.RETRY;
   }
 
-  /** Nothing to do: the world ends this server's tasks. */
+  /** Empty, because the simulator ends this server's tasks. */
   @Override
   public void kill() {}
 
@@ -108,7 +108,7 @@ public final class KvServer implements KvService {
     return state.answer(op);
   }
 
-  /** Proposes what waits, for ever. */
+  /** Proposes the pending operations one at a time, forever. */
   private void propose() {
     while (true) {
       env.await(work);
@@ -121,7 +121,7 @@ public final class KvServer implements KvService {
     }
   }
 
-  /** Looks for the decision of an instance, less and less often. */
+  /** Polls with exponential backoff until the instance is decided and applied. */
   private void awaitApplied(int seq) {
     Duration pause = FIRST_LOOK;
     applyDecided();
@@ -132,19 +132,19 @@ public final class KvServer implements KvService {
     }
   }
 
-  /** A server that nobody asks applies what the others decide, or nobody could forget it. */
+  /** Applies decisions while this server is idle, because otherwise no peer could forget them. */
   private void follow() {
     while (true) {
       env.sleep(IDLE_LOOK);
       applyDecided();
       if (waiting.isEmpty() && next < paxos.max()) {
-        // A hole: something was decided there that this peer wasn't told, or nothing yet.
+        // A hole: this peer missed the decision, or the instance is still undecided.
         paxos.start(next, new Op(Op.Kind.GET, "", "", "", 0));
       }
     }
   }
 
-  /** Applies the instances in order, up to the first that isn't decided, as far as is known. */
+  /** Applies instances in order, up to the first whose decision this peer doesn't know. */
   private void applyDecided() {
     int first = next;
     for (Status status = paxos.status(next);

@@ -14,8 +14,8 @@ import paxoslab.api.PutArgs;
 import paxoslab.api.Request;
 
 /**
- * The staff's client. It asks one server after the other, beginning with that which answered last,
- * and never changes an operation's number while it asks: that is how servers know it again.
+ * The reference client. It tries the servers in turn, starting with the one that replied last. A
+ * retry keeps the operation's number, so that servers can detect duplicates.
  */
 public final class KvStoreClient implements KvClient {
   private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(50);
@@ -27,11 +27,11 @@ public final class KvStoreClient implements KvClient {
   private long operations;
 
   /**
-   * Makes a client that has asked for nothing yet.
+   * Creates a client that has sent no request yet.
    *
-   * @param all whom to ask
-   * @param id whose operations they are
-   * @param env time and calls
+   * @param all the addresses of the servers
+   * @param id this client's unique name
+   * @param env time and the network
    */
   public KvStoreClient(List<String> all, String id, Env env) {
     this.env = env;
@@ -57,7 +57,7 @@ public final class KvStoreClient implements KvClient {
     ask(new AppendArgs(key, value, clientId, opId), reply -> reply.result());
   }
 
-  /** Asks until a server says that it is done. */
+  /** Retries the request until a server replies DONE. */
   private <R> R ask(Request<R> request, Function<R, KvResult> result) {
     for (int tries = 1; ; tries++) {
       Optional<R> reply = env.call(servers.get(preferred), request).await();

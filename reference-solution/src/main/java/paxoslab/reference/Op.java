@@ -1,16 +1,16 @@
 package paxoslab.reference;
 
 /**
- * What the servers agree on in one instance: an operation of a client.
+ * A client's operation: the value that the servers agree on in one instance.
  *
- * @param kind what is done
- * @param key to which key
- * @param value what is put or appended; "" for a get
- * @param clientId whose operation it is
- * @param opId which of that client's; rises
+ * @param kind get, put or append
+ * @param key the key to read or write
+ * @param value the string to put or append; "" for a get
+ * @param clientId the client's name
+ * @param opId the operation's number, which increases with each new operation of that client
  */
 record Op(Kind kind, String key, String value, String clientId, long opId) {
-  /** What an operation does. */
+  /** The type of an operation. */
   enum Kind {
     GET,
     PUT,

@@ -5,22 +5,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The store itself, as all servers come to hold it: each applies the same operations in the same
+ * The key-value state machine. Each server has one, and applies the same operations in the same
  * order.
  *
- * <p>It remembers each client's last operation and what it answered. A client does one thing at a
- * time, so an operation with the same number is that one, asked for again, and one with a lower
- * number is a late copy that nobody waits for.
+ * <p>It records each client's last operation and its result. A client runs one operation at a time,
+ * so an operation with the same number is a retry, and one with a lower number is a late duplicate
+ * that nobody waits for.
  */
 final class StateMachine {
   private record Answer(long opId, String value) {}
 
   private final Map<String, String> values = new HashMap<>();
 
-  /** By client. Part of the state: an operation may come again at any server. */
+  /** The duplicate table, by client. It is replicated, because a retry may reach any server. */
   private final Map<String, Answer> answers = new HashMap<>();
 
-  /** Lets an operation take effect, unless it has. */
+  /** Executes an operation, unless it is a duplicate. */
   void apply(Op op) {
     if (!isNew(op)) {
       return;
@@ -40,7 +40,7 @@ final class StateMachine {
     return last == null || last.opId() < op.opId();
   }
 
-  /** What was answered to an operation, if it was its client's last. */
+  /** The result of an operation, if it is the last one that its client had executed. */
   Optional<String> answer(Op op) {
     Answer last = answers.get(op.clientId());
     return last != null && last.opId() == op.opId() ? Optional.of(last.value()) : Optional.empty();

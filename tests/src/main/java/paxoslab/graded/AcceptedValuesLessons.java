@@ -12,11 +12,11 @@ import paxoslab.junit.Peers;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
-/** Peers have accepted different values: which one counts, who reports it, and who goes on. */
+/** Tests which value is proposed and chosen after peers have accepted different values. */
 class AcceptedValuesLessons {
   @Lesson(id = "B23")
   void whoOutbidIsDead(@Peers(3) Cluster cluster) {
-    // p1 comes between p0's promises and its accepts, and dies before it asks for votes.
+    // p1 prepares between p0's two phases, and is killed before any of its accepts arrives.
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).late(millis(40)));
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(1).lost());
     cluster.peer(0).start(0, "outbid");
@@ -30,8 +30,8 @@ class AcceptedValuesLessons {
   @Lesson(id = "B24")
   void ownVoteIsOlder(@Peers(5) Cluster cluster) {
     acceptAnOlderAndANewer(cluster, 0);
-    // p2 must propose the newer one, and the others must vote for it. By then p2 has promised more
-    // to p4, and keeps the older one itself.
+    // p2 must propose the newer value, and the others must accept it. By then p2 has promised p4 a
+    // higher ballot, so its own acceptor keeps the older value.
     heardBy(cluster, PrepareArgs.class, 2, 1, 3);
     heardBy(cluster, PrepareArgs.class, 4, 2);
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).to(2).late(millis(20)));
@@ -40,7 +40,7 @@ class AcceptedValuesLessons {
     cluster.peer(4).start(0, "far too late");
     cluster.run(millis(50));
     decide(cluster, 0);
-    // p4 has accepted neither, and hears of the older one last.
+    // p4 has accepted neither value, and the promise with the older one arrives last.
     acceptAnOlderAndANewer(cluster, 1);
     heardBy(cluster, PrepareArgs.class, 4, 0, 1);
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(0).to(4).late(millis(20)));
@@ -55,7 +55,7 @@ class AcceptedValuesLessons {
     heardBy(cluster, PrepareArgs.class, 4, 0);
     cluster.peer(4).start(0, "too late");
     cluster.run(millis(10));
-    // p2 learns the newer value from p1's promise. Then p0, which has the older one, refuses.
+    // p2 learns the newer value from p1's promise. Then p0, which has the older one, rejects it.
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(0).late(millis(10)));
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(3).late(millis(20)));
     cluster.peer(2).start(0, "far too late");
@@ -63,7 +63,7 @@ class AcceptedValuesLessons {
     decide(cluster, 0);
   }
 
-  /** p0 and p2 accept a value; then p1, which knows nothing of it, accepts another one. */
+  /** p0 and p2 accept a value. Then p1, which hasn't seen that value, accepts another one. */
   private static void acceptAnOlderAndANewer(Cluster cluster, int seq) {
     heardBy(cluster, PrepareArgs.class, 0, 2, 3, 4);
     heardBy(cluster, AcceptArgs.class, 0, 2);
@@ -122,7 +122,7 @@ class AcceptedValuesLessons {
     cluster.awaitDecided(seq, 5);
   }
 
-  /** Of all other peers only these receive requests of this type from this peer. */
+  /** Drops a peer's requests of this type to all other peers except the listeners. */
   private static void heardBy(Cluster cluster, Class<?> requests, int from, int... listeners) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       int listener = peer;
@@ -135,14 +135,14 @@ class AcceptedValuesLessons {
   @Lesson(id = "B26")
   void ballotsFarApart(@Peers(5) Cluster cluster) {
     int instances = 5;
-    // p2 accepts the value of p0, which dies.
+    // p2 accepts p0's value, and p0 is killed.
     heardBy(cluster, AcceptArgs.class, 0, 2);
     for (int seq = 0; seq < instances; seq++) {
       cluster.peer(0).start(seq, "early" + seq);
     }
     cluster.run(millis(10));
     cluster.peer(0).kill();
-    // p3 accepts the value of p1, which has tried in vain for a minute, and dies as well.
+    // p3 accepts p1's value after p1 has retried for a minute. Then p1 is killed too.
     cluster.partition("1 | 2 3 4");
     for (int seq = 0; seq < instances; seq++) {
       cluster.peer(1).start(seq, "late" + seq);
@@ -155,7 +155,7 @@ class AcceptedValuesLessons {
     cluster.peer(1).kill();
     cluster.clearRules();
     cluster.heal();
-    // Only a majority is left, and it knows both.
+    // Only a bare majority is left, and it holds both values.
     for (int seq = 0; seq < instances; seq++) {
       cluster.peer(4).start(seq, "last" + seq);
     }

@@ -13,7 +13,7 @@ import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 
-/** Messages that arrive for a forgotten instance: requests, replies, another start. */
+/** Tests requests, replies and calls of {@code start} that arrive for a forgotten instance. */
 class ForgottenInstancesLessons {
   @Lesson(id = "F08")
   @Attested
@@ -41,7 +41,7 @@ class ForgottenInstancesLessons {
 
   @Lesson(id = "F16")
   void forgottenVotesStayForgotten(@Peers(3) Cluster cluster) {
-    // p2 learns of done last: until then it tries instance 0 with peers that have forgotten it.
+    // p2 receives the done values last, so it proposes in instance 0 after the others forgot it.
     cluster.rule(MessageFilter.requests(PrepareArgs.class).from(0).to(2).lost());
     cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).to(2).lost());
     cluster.rule(MessageFilter.requests(ChooseArgs.class).from(0).to(2).lost());
@@ -69,13 +69,13 @@ class ForgottenInstancesLessons {
     PeerGroup.forgetBelow(cluster, instances);
     cluster.clearRules();
     cluster.settle(Duration.ofMinutes(1));
-    cluster.expectNoTaskLeak(before, instances + 1); // forgetBelow has decided one more.
+    cluster.expectNoTaskLeak(before, instances + 1); // forgetBelow decided one extra instance.
     cluster.expectValuesReleased();
   }
 
   @Lesson(id = "F20")
   void promisesForTheForgotten(@Peers(3) Cluster cluster) {
-    // They arrive before their calls time out, at proposers whose instance is forgotten by then.
+    // The promises arrive before the calls time out, but after the proposers forgot the instance.
     int instances = 6;
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).below(instances).late(millis(400)));
     PeerGroup.startInTurns(cluster, instances, "never");
@@ -87,7 +87,7 @@ class ForgottenInstancesLessons {
   @Lesson(id = "F22")
   @Attested
   void acceptancesForTheForgotten(@Peers(3) Cluster cluster) {
-    // With these votes a value would be chosen that no peer may keep any more.
+    // The late acceptances would choose a value in an instance that every peer has forgotten.
     int instances = 6;
     cluster.followValues();
     cluster.rule(MessageFilter.repliesTo(AcceptArgs.class).below(instances).late(millis(400)));
@@ -108,7 +108,7 @@ class ForgottenInstancesLessons {
     cluster.awaitDecided(5, 2);
     PeerGroup.doneEverywhere(cluster, 7);
     cluster.run(seconds(15));
-    // A peer that reports done with the next agreement has forgotten nothing yet.
+    // A peer that piggybacks done on the next agreement has forgotten nothing yet.
     if (cluster.peer(2).min() > 5) {
       cluster.run(seconds(30));
       PeerGroup.expectMax(cluster, 2, -1);

@@ -26,13 +26,14 @@ import paxoslab.junit.HonestServer;
 import paxoslab.sim.Channel;
 
 /**
- * The peers that a storm plays beside the student's. They keep the rules of Paxos, but ask only
- * some acceptors, leave rounds half done, and say old things again.
+ * Scripted peers that run beside the student's peer in a randomized test. They follow Paxos, but
+ * contact only some acceptors, abandon rounds halfway, and resend old requests.
  */
 public final class HonestPeers {
   /**
-   * A peer may read a ballot's proposer from its remainder or its last bits. This step keeps both
-   * for five peers, and for ballots that have room for 8, 10, 16, 20, 32 or 100.
+   * The step between a scripted peer's ballots. A solution may derive a ballot's proposer from its
+   * remainder or its low bits. This step preserves both for five peers, and for ballots that have
+   * room for 8, 10, 16, 20, 32 or 100.
    */
   private static final int BETWEEN_BALLOTS = 800;
 
@@ -42,25 +43,28 @@ public final class HonestPeers {
   private final Cluster cluster;
 
   /**
-   * By instance and ballot: true if a played peer has used it first. The student's peer may number
-   * its ballots in any way, so the others have to keep clear of them, and refuse it theirs.
+   * By instance and ballot: true if a scripted peer used the ballot first. The student's peer may
+   * number its ballots in any way, so scripted peers avoid its ballots, and reject its prepares for
+   * theirs.
    */
   private final Map<List<Integer>, Boolean> ballots = new HashMap<>();
 
-  /** The requests that played peers have made: an equal one may be the student's. */
+  /**
+   * The scripted peers' prepares, by identity, because the student's peer may send an equal one.
+   */
   private final Set<Record> said = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final List<Peer> peers = new ArrayList<>();
 
-  /** The latest instance for which the student's peer has asked. */
+  /** The highest instance in which the student's peer has sent a prepare. */
   private int latest;
 
-  /** Peers for one run. */
+  /** Creates the scripted peers of one run. */
   public HonestPeers(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  /** The one with this index. */
+  /** Creates the scripted peer with this index. */
   public HonestServer peer(int index) {
     Peer peer = new Peer(index);
     peers.add(peer);
@@ -122,7 +126,7 @@ public final class HonestPeers {
     private @Nullable Object value;
   }
 
-  /** One ballot of a played proposer. */
+  /** One ballot of a scripted proposer. */
   private static final class Round {
     private final PrepareArgs prepare;
     private final Set<Integer> promises = new HashSet<>();
@@ -131,7 +135,7 @@ public final class HonestPeers {
     private Object value;
     private boolean proposed;
 
-    /** Its proposer asks either itself or others to accept: the checks know these two habits. */
+    /** True if only the proposer itself accepts, false if it asks others. The checks allow both. */
     private boolean alone;
 
     Round(PrepareArgs prepare, Object value) {
@@ -145,7 +149,7 @@ public final class HonestPeers {
     private final Map<Integer, Votes> votes = new HashMap<>();
     private final List<Round> rounds = new ArrayList<>();
 
-    /** By instance: the highest ballot of which a refusal has told. */
+    /** By instance: the highest ballot that a rejection has reported. */
     private final Map<Integer, Integer> outbid = new HashMap<>();
 
     Peer(int me) {
@@ -185,14 +189,14 @@ public final class HonestPeers {
       return !ballots.computeIfAbsent(List.of(prepare.seq(), prepare.n()), any -> false);
     }
 
-    /** A rival takes a step as well, so that acceptors come to hold different values. */
+    /** Also advances a random peer, so that acceptors end up with different values. */
     @Override
     public void act(Random random) {
       step(random);
       peers.get(random.nextInt(peers.size())).step(random);
     }
 
-    /** Begins a round, or takes the next step of its latest or of any earlier one. */
+    /** Begins a round, or takes the next step of the latest round or of an earlier one. */
     private void step(Random random) {
       if (rounds.isEmpty() || random.nextInt(rounds.get(rounds.size() - 1).proposed ? 2 : 4) == 0) {
         begin(random);
@@ -208,7 +212,7 @@ public final class HonestPeers {
       }
     }
 
-    /** A student's learner may take an accept for its sender's vote. */
+    // A student's learner may count an accept request as its sender's vote.
     private boolean acceptsOwn(Round round) {
       if (!round.proposed) {
         round.proposed = true;
@@ -232,7 +236,8 @@ public final class HonestPeers {
     }
 
     /**
-     * A bare majority hears a prepare, and often nobody else an accept: so votes come to differ.
+     * Picks the receivers. A prepare reaches a bare majority, and an accept often no other peer, so
+     * that the votes diverge.
      */
     private List<Integer> listeners(Round round, int step, Random random) {
       if (step == 1 && round.alone) {
@@ -245,7 +250,7 @@ public final class HonestPeers {
           0, step == 0 ? cluster.majority() - 1 : 1 + random.nextInt(others.size()));
     }
 
-    /** The instance is one that the student's peer works on, or will. */
+    /** Begins a round in an instance that the student's peer is working on, or soon will. */
     private void begin(Random random) {
       int seq = Math.max(0, latest + (random.nextBoolean() ? 1 : random.nextInt(3) - 1));
       Round round = newRound(seq, outbid.getOrDefault(seq, -1));
@@ -267,7 +272,7 @@ public final class HonestPeers {
       return round;
     }
 
-    /** 0 for prepare, 1 for accept, 2 for choose: the latest that the round has earned. */
+    /** The furthest step that the replies allow: 0 for prepare, 1 for accept, 2 for choose. */
     private int earned(Round round) {
       int majority = cluster.majority();
       return round.accepts.size() >= majority ? 2 : round.promises.size() >= majority ? 1 : 0;

@@ -14,7 +14,7 @@ import paxoslab.sim.Channel;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
-/** Crashes that the seed chooses, after any message. */
+/** Tests recovery from random crashes, which can follow any message. */
 @Topic(value = "At any moment", title = "Random crashes", stage = 4)
 class AnyMomentLessons {
   private static final long SOON_MICROS = 100_000;
@@ -101,7 +101,7 @@ class AnyMomentLessons {
     askAgainAndAgain(cluster, 0, instances, rounds);
   }
 
-  /** Applications ask again, as they can't know whether their peer has forgotten them. */
+  /** Starts the instances repeatedly, because a peer that crashes may lose the proposal. */
   private static void askAgainAndAgain(Cluster cluster, int from, int to, int rounds) {
     for (int round = 0; round < rounds; round++) {
       for (int seq = from; seq < to; seq++) {
@@ -111,7 +111,7 @@ class AnyMomentLessons {
     }
   }
 
-  /** The crashes end, everybody is back and asks once more: then all agree. */
+  /** Stops the faults, starts each instance once more everywhere, and waits until all decide. */
   private static void settle(Cluster cluster, int from, int to) {
     cluster.clearRules();
     cluster.channel(Channel.reliable());

@@ -2,11 +2,11 @@ package paxoslab.restart;
 
 import paxoslab.junit.Cluster;
 
-/** Actions of many lessons on several peers. */
+/** Steps on several peers that the crash tests share. */
 final class CrashGroup {
   private CrashGroup() {}
 
-  /** These peers are down at the same time, and come back with their disks alone. */
+  /** Crashes these peers at the same time, and restarts them from their disks. */
   static void crash(Cluster cluster, int... peers) {
     for (int peer : peers) {
       cluster.peer(peer).crash();
@@ -16,7 +16,7 @@ final class CrashGroup {
     }
   }
 
-  /** Every application asks for an instance: one whose peer came back has to ask again. */
+  /** Starts an instance at every peer, because a restarted peer may have lost its proposal. */
   static void startEverywhere(Cluster cluster, int seq, String value) {
     for (int peer = 0; peer < cluster.size(); peer++) {
       cluster.peer(peer).start(seq, value + peer);

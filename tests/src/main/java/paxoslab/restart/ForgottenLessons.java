@@ -12,7 +12,7 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
 
-/** What all have forgotten stays forgotten, and leaves the disk. */
+/** Tests that forgotten instances stay forgotten after a crash, and are removed from the disk. */
 @Topic(value = "Forgetting on disk", title = "Forgetting across crashes", stage = 2)
 class ForgottenLessons {
   @Lesson(id = "Q01")
@@ -23,11 +23,11 @@ class ForgottenLessons {
     cluster.awaitMin(1);
     cluster.run(millis(500));
     CrashGroup.crash(cluster, 1, 2);
-    cluster.peer(2).start(0, "b"); // an application that has lost its memory, too
+    cluster.peer(2).start(0, "b"); // the application lost its state too
     cluster.run(seconds(3));
     cluster.peer(1).start(1, "c");
     cluster.awaitDecided(1, 3);
-    CrashGroup.crash(cluster, 0, 1, 2); // no peer is left that could tell the others
+    CrashGroup.crash(cluster, 0, 1, 2); // no peer keeps its memory
     cluster.peer(0).start(0, "d");
     cluster.run(seconds(3));
     cluster.peer(2).start(2, "e");
@@ -40,7 +40,7 @@ class ForgottenLessons {
     cluster.awaitDecided(0, 3);
     cluster.peer(0).done(0);
     cluster.peer(2).done(0);
-    cluster.run(seconds(1)); // both have told p1
+    cluster.run(seconds(1)); // both have sent done to p1
     CrashGroup.crash(cluster, 1);
     cluster.peer(1).done(0);
     cluster.peer(1).start(1, "b");
@@ -76,7 +76,7 @@ class ForgottenLessons {
     for (int wait = 0; wait < 1_000 && cluster.peer(1).min() < 4; wait++) {
       cluster.run(millis(1));
     }
-    // They have just forgotten, and the disks keep some of what they wrote about it.
+    // The peers have just forgotten the instances, and only some of their writes survive.
     cluster.peer(0).crash(cluster.random().nextInt(6));
     cluster.peer(1).crash(cluster.random().nextInt(6));
     cluster.peer(0).restart();
@@ -94,7 +94,7 @@ class ForgottenLessons {
   @Lesson(id = "Q05")
   void crashAfterOwnDone(@Peers(3) Cluster cluster) {
     for (int seq = 0; seq < 4; seq++) {
-      // p2 doesn't know the decision, and needs it no more.
+      // p2 misses the decision, and no longer needs it.
       cluster.rule(requests(AcceptArgs.class).to(2).lost());
       cluster.rule(requests(ChooseArgs.class).to(2).lost());
       cluster.peer(0).start(seq, "v" + seq);
@@ -102,8 +102,8 @@ class ForgottenLessons {
       cluster.peer(1).done(seq);
       cluster.peer(2).done(seq);
       cluster.run(seconds(1));
-      // p0 is the last, so it forgets. It crashes before anybody hears of it, and in each round its
-      // disk keeps one more of the writes.
+      // p0 calls done last, so it forgets the instance. It crashes before the others learn that,
+      // and in each round one more of its writes survives.
       cluster.rule(requests(SeqArgs.class).from(0).lost());
       cluster.peer(0).done(seq);
       cluster.run(millis(1));
@@ -111,7 +111,7 @@ class ForgottenLessons {
       cluster.peer(0).restart();
       cluster.clearRules();
       cluster.partition("0 2 | 1");
-      cluster.peer(2).start(seq, "w" + seq); // an application that has lost its memory
+      cluster.peer(2).start(seq, "w" + seq); // the application lost its state
       cluster.run(seconds(1));
       cluster.heal();
     }
@@ -128,7 +128,7 @@ class ForgottenLessons {
       cluster.peer(seq % 3).start(seq, seq + large);
       cluster.awaitDecided(seq, 3);
     }
-    CrashGroup.crash(cluster, 1); // From now on nobody asks it for any of them.
+    CrashGroup.crash(cluster, 1); // No message mentions these instances to p1 from now on.
     CrashGroup.doneEverywhere(cluster, 19);
     cluster.awaitMin(20);
     cluster.peer(0).start(20, "small");

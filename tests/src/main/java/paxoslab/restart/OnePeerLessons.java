@@ -16,7 +16,7 @@ import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
-/** What a peer has told others binds it in its next life, too. */
+/** Tests that a restarted peer honours the promises, votes and ballots that it sent before. */
 @Topic(value = "One peer comes back", title = "Acceptor and proposer recovery", stage = 1)
 class OnePeerLessons {
   /** More instances than a cache or ring of a usual size holds. */
@@ -26,7 +26,7 @@ class OnePeerLessons {
   void acceptance(@Peers(3) Cluster cluster) {
     cluster.partition("0 1 | 2");
     cluster.peer(0).start(0, "a");
-    cluster.awaitAccepted(0, 2); // "a" is chosen, whoever knows it
+    cluster.awaitAccepted(0, 2); // "a" is chosen, even if no peer knows it
     CrashGroup.crash(cluster, 1);
     cluster.partition("0 | 1 2");
     cluster.peer(2).start(0, "c");
@@ -60,7 +60,7 @@ class OnePeerLessons {
     acceptorCrashesAfterItsAnswer(cluster);
   }
 
-  /** The acceptor p1 crashes as soon as its answer has left, which makes "a" the choice. */
+  /** The acceptor p1 crashes right after it sends the reply that makes "a" chosen. */
   private static void acceptorCrashesAfterItsAnswer(Cluster cluster) {
     cluster.rule(repliesTo(AcceptArgs.class).from(1).crash(millis(5)));
     cluster.partition("0 1 | 2");
@@ -79,11 +79,11 @@ class OnePeerLessons {
   @Lesson(id = "P04")
   void newBallot(@Peers(3) Cluster cluster) {
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).crash(millis(10)));
-    cluster.peer(0).start(0, "a"); // it asks p1 to accept "a", and crashes
+    cluster.peer(0).start(0, "a"); // p0 asks p1 to accept "a", and crashes
     cluster.partition("0 1 | 2");
     cluster.run(millis(30));
     cluster.clearRules();
-    cluster.partition("0 2 | 1"); // who has accepted "a" can't tell
+    cluster.partition("0 2 | 1"); // p1, which accepted "a", is cut off
     cluster.peer(0).start(0, "b");
     cluster.awaitDecided(0, 2);
     cluster.heal();
@@ -132,7 +132,7 @@ class OnePeerLessons {
 
   @Lesson(id = "P08")
   void duringSync(@Peers(5) Cluster cluster) {
-    // As long as a sync takes: requests come while the answer to another one waits for it.
+    // A message takes about as long as a sync, so requests arrive while a handler is syncing.
     cluster.channel(new Channel(Latency.uniform(100, 4_000), List.of()));
     for (int seq = 0; seq < 10; seq++) {
       for (int peer = 0; peer < 5; peer++) {
@@ -145,7 +145,7 @@ class OnePeerLessons {
 
   @Lesson(id = "P09")
   void copyDuringSync(@Peers(3) Cluster cluster) {
-    // The copy comes while p1 syncs, and p1 crashes as soon as it has answered either of them.
+    // The duplicate arrives while p1 syncs, and p1 crashes right after it replies to either one.
     cluster.rule(requests(AcceptArgs.class).from(0).to(1).twice(millis(1)));
     acceptorCrashesAfterItsAnswer(cluster);
     // A crash may keep an unsynced write, so one instance isn't enough.

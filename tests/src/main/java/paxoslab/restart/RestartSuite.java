@@ -3,11 +3,11 @@ package paxoslab.restart;
 import java.util.List;
 import paxoslab.runner.LessonMethod;
 
-/** All lessons of part D. */
+/** The graded tests of part D. */
 public final class RestartSuite {
   private RestartSuite() {}
 
-  /** True if a lesson is one of them. */
+  /** Whether a test belongs to part D. */
   public static boolean has(LessonMethod lesson) {
     return lesson
         .method()
@@ -16,7 +16,7 @@ public final class RestartSuite {
         .equals(RestartSuite.class.getPackageName());
   }
 
-  /** The lessons, by stage and id. */
+  /** The tests, ordered by stage and id. */
   public static List<LessonMethod> lessons() {
     return LessonMethod.suite(
         List.of(

@@ -7,10 +7,10 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
 
-/** Writing everything always is correct, and slow. */
+/** Tests limits on the number of syncs: persisting everything always is correct, but slow. */
 @Topic(value = "Few syncs", title = "Limits on syncs", stage = 3)
 class SyncLessons {
-  /** A peer that proposes and accepts needs three, for its ballot and its two answers. */
+  /** A peer that proposes and accepts needs three syncs: for its ballot and its two replies. */
   private static final int MOST_FOR_A_PEER = 4;
 
   @Lesson(id = "R01")

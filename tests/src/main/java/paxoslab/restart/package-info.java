@@ -1,6 +1,6 @@
 /**
- * The graded suite of part D: peers that crash, and come back with their disks. One class for each
- * topic; titles, points and seeds are in {@code rubric.json}.
+ * The graded tests of part D, in which peers crash and restart from their disks. Each class covers
+ * one topic; titles, points and seeds are in {@code rubric.json}.
  *
  * <p>Imports {@code graded}, {@code junit}, {@code runner}, {@code sim}.
  *

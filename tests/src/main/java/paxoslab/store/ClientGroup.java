@@ -7,11 +7,11 @@ import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 import paxoslab.wire.Messages;
 
-/** Actions of many lessons on clients, and expectations of them. */
+/** Client workloads and network faults that the tests of the store share. */
 final class ClientGroup {
   private ClientGroup() {}
 
-  /** A text that no other operation writes, and that shows who wrote it and when. */
+  /** A unique string that identifies the client and the operation that wrote it. */
   static String mark(int client, int number) {
     return "(" + client + "." + number + ")";
   }
@@ -25,7 +25,7 @@ final class ClientGroup {
     }
   }
 
-  /** Reads a key: the check at the end of a run judges the answer. */
+  /** Reads a key and waits. The linearizability check at the end of the run verifies the result. */
   static void read(Store store, int client, String key) {
     store.client(client).get(key);
     store.await(List.of(store.client(client)));
@@ -48,7 +48,7 @@ final class ClientGroup {
     }
   }
 
-  /** A client whose requests reach only one server. */
+  /** A network fault that drops a client's requests to all servers but one. */
   static Rule reachesOnly(Store store, int client, int server) {
     int node = store.node("c" + client);
     return (m, choices) ->
@@ -57,7 +57,7 @@ final class ClientGroup {
             : Verdict.PASS;
   }
 
-  /** A server that hears from the others this much later; clients reach it as before. */
+  /** A network fault that delays the other peers' messages to a server, but not its clients'. */
   static Rule hearsLate(int server, Duration by) {
     Verdict late = new Verdict.Delay(by.toNanos() / 1_000);
     return (m, choices) ->

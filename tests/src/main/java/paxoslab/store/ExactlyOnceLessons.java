@@ -14,7 +14,7 @@ import paxoslab.junit.Store;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
-/** Requests and replies get lost, arrive late, or arrive twice. */
+/** Tests exactly-once execution when requests and replies are lost, delayed or duplicated. */
 class ExactlyOnceLessons {
   @Lesson(id = "M01")
   void unreliable(@Servers(value = 3, clients = 5) Store store) {
@@ -26,7 +26,7 @@ class ExactlyOnceLessons {
 
   @Lesson(id = "M02")
   void replyIsLost(@Servers(value = 3, clients = 1) Store store) {
-    // Each server applies it, and its reply gets lost; only the last one's arrives.
+    // The servers apply each append, but their replies are lost for two seconds.
     Client client = store.client(0);
     for (int i = 0; i < 5; i++) {
       store.rule(MessageFilter.repliesTo(AppendArgs.class).lost());
@@ -40,7 +40,7 @@ class ExactlyOnceLessons {
 
   @Lesson(id = "M03")
   void copyComesLate(@Servers(value = 3, clients = 40) Store store) {
-    // Long after its reply, and after another put to the key, a second copy arrives.
+    // A duplicate arrives long after the reply, and after another put to the key.
     store.rule(MessageFilter.requests(AppendArgs.class).twice(seconds(4)));
     store.client(0).append("k", "(old)");
     store.await();
@@ -79,7 +79,7 @@ class ExactlyOnceLessons {
 
   @Lesson(id = "M05")
   void clientGoesToAnotherServer(@Servers(value = 3, clients = 2) Store store) {
-    // s0 gets the operation and is cut off; s1 completes it for the client; then s0 is back.
+    // s0 gets the operation but is cut off. The client completes it at s1, and then s0 rejoins.
     for (int i = 0; i < 4; i++) {
       store.partition("s0 | s1 s2");
       store.client(0).append("k", ClientGroup.mark(0, i));
@@ -96,7 +96,7 @@ class ExactlyOnceLessons {
 
   @Lesson(id = "M06")
   void everyServerIsAskedAtOnce(@Servers(value = 3, clients = 1) Store store) {
-    // Replies take longer than the client waits: all servers have the same operation.
+    // Replies take longer than the client waits, so every server gets the same operation.
     store.channel(
         new Channel(Latency.uniform(1_000, 3_000), List.of())
             .with(MessageFilter.repliesTo(AppendArgs.class).late(millis(700))));
@@ -126,7 +126,7 @@ class ExactlyOnceLessons {
 
   @Lesson(id = "M09")
   void newClientsStartAnew(@Servers(value = 3, clients = 12) Store store) {
-    // Each client numbers its own operations: the first one of a client is not that of another.
+    // Each client numbers its own operations, so an opId alone doesn't identify one.
     for (int client = 0; client < 3; client++) {
       store.client(client).append("k", ClientGroup.mark(client, 0));
       store.await();
@@ -134,7 +134,7 @@ class ExactlyOnceLessons {
       store.await();
     }
     ClientGroup.read(store, 0, "k");
-    // Nor is one of many: "c1" and "12" look like "c11" and "2", and simple hashes meet after 31.
+    // Ids must not collide: "c1" + "12" equals "c11" + "2", and simple hashes collide after 31.
     store.client(11).append("m", ClientGroup.mark(11, 0));
     store.client(11).append("m", ClientGroup.mark(11, 1));
     store.await();
@@ -165,7 +165,7 @@ class ExactlyOnceLessons {
     }
     store.client(11).put("j", "other");
     store.await();
-    // Both wait at one server: "c1" and "12" look like "c11" and "2".
+    // Both wait at one server, and their ids collide if concatenated: "c1" + "12", "c11" + "2".
     store.client(1).get("k");
     store.client(11).get("j");
     store.await();

@@ -8,7 +8,7 @@ import paxoslab.junit.Reading;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
 
-/** Several clients use the store at the same time. */
+/** Tests the store with concurrent clients. */
 class ManyClientsLessons {
   @Lesson(id = "L01")
   void twoOperationsRace(@Servers(value = 3, clients = 2) Store store) {
@@ -67,8 +67,8 @@ class ManyClientsLessons {
   }
 
   /**
-   * A read begins while its server still waits for an older one, which may have its place among the
-   * instances already: before a write that has ended since.
+   * Starts a read while its server still waits for an older read. The older one may already be
+   * ordered before a write that has since completed, so the two must not share a result.
    */
   private static void joinedReads(Store store) {
     store.clearRules();
@@ -78,7 +78,7 @@ class ManyClientsLessons {
     store.rule(ClientGroup.hearsLate(1, millis(100)));
     for (int i = 15; i < 27; i++) {
       store.client(1).get("k");
-      // After one round or two the others have agreed on it, and s1 has yet to hear that.
+      // After one or two rounds the others have decided the read, and s1 doesn't know that yet.
       store.run(millis(List.of(10, 50, 110, 130, 150, 170).get(i % 6)));
       store.client(0).put("k", ClientGroup.mark(0, i));
       store.await(List.of(store.client(0)));

@@ -8,7 +8,7 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
 
-/** One client, on a network without faults. */
+/** Tests the store's basic operations on a network without faults. */
 class OneClientLessons {
   @Lesson(id = "K01")
   void getPutAppend(@Servers(value = 3, clients = 1) Store store) {
@@ -22,7 +22,7 @@ class OneClientLessons {
     client.get("b");
     client.put("a", "");
     client.get("a");
-    // Equal texts are still different operations.
+    // Appends of equal strings are still different operations.
     client.append("a", "x");
     client.append("a", "x");
     client.get("a");

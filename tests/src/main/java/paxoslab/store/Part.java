@@ -11,19 +11,19 @@ import paxoslab.restart.RestartSuite;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 
-/** The parts of the lab. */
+/** The graded parts of the Paxos lab. */
 public enum Part {
   /** Paxos. */
   A,
   /** A store on top of Paxos. */
   B,
-  /** Paxos on peers that crash and come back; part C, running it, has no lessons. */
+  /** Paxos with crash recovery. Part C, which runs real processes, has no tests. */
   D;
 
-  /** Read once, because a course asks for them for each of its labs. */
+  /** Cached, because a course looks up the tests once for each of its labs. */
   private static final Map<Part, List<LessonMethod>> LESSONS = new ConcurrentHashMap<>();
 
-  /** Its lessons, by stage and id. */
+  /** Its tests, ordered by stage and id. */
   public List<LessonMethod> lessons() {
     return LESSONS.computeIfAbsent(this, Part::read);
   }
@@ -36,12 +36,12 @@ public enum Part {
     };
   }
 
-  /** The part that a lesson of Paxos belongs to. */
+  /** The part that a test of the Paxos lab belongs to. */
   public static Part of(LessonMethod lesson) {
     return RestartSuite.has(lesson) ? D : lesson.isStore() ? B : A;
   }
 
-  /** The lessons of all parts; those of {@link OwnLessons} belong to none. */
+  /** The tests of all parts, without those of {@link OwnLessons}. */
   public static List<LessonMethod> all() {
     List<LessonMethod> all = new ArrayList<>(A.lessons());
     all.addAll(B.lessons());
@@ -50,7 +50,7 @@ public enum Part {
   }
 
   /**
-   * A lesson of any part, or one of the project's own.
+   * Finds a test by id, in any part or among the course's own tests.
    *
    * @param root the project's directory
    */

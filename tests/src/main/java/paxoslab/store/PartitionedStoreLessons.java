@@ -14,7 +14,7 @@ import paxoslab.junit.Store;
 import paxoslab.junit.Swarm;
 import paxoslab.sim.Channel;
 
-/** The network falls apart and heals again; servers stop for good. */
+/** Tests the store under network partitions and permanent server failures. */
 class PartitionedStoreLessons {
   @Lesson(id = "N01")
   void minorityStalls(@Servers(value = 5, clients = 3) Store store) {
@@ -86,8 +86,7 @@ class PartitionedStoreLessons {
 
   @Lesson(id = "N05")
   void forgottenWhileOneWasAway(@Servers(value = 3, clients = 2) Store store) {
-    // The others must not forget instances that a server still needs while it is away; later they
-    // may.
+    // The others may forget instances only after the partitioned server has caught up.
     for (int round = 0; round < 3; round++) {
       store.partition("s1 | s0 s2");
       for (int i = 0; i < 15; i++) {
@@ -136,7 +135,9 @@ class PartitionedStoreLessons {
     store.await();
   }
 
-  /** From time to time moves each server and each client to another part of the network. */
+  /**
+   * Repeatedly assigns each server and client to a random partition, and then heals the network.
+   */
   private static void repartition(Store store, int times) {
     for (int i = 0; i < times; i++) {
       store.partition(parts(store));

@@ -10,7 +10,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
 import paxoslab.sim.Channel;
 
-/** Memory, messages and tasks are finite. */
+/** Tests the store's limits on memory, messages, tasks and latency. */
 class StoreLimitsLessons {
   private static final int MEGABYTE = 1 << 20;
 
@@ -25,7 +25,7 @@ class StoreLimitsLessons {
 
   @Lesson(id = "O02")
   void memoryIsFreed(@Servers(value = 3, clients = 2) Store store) {
-    // 20 values of a megabyte, as in MIT's lab, on few keys: all but the last of each key must go.
+    // 20 values of a megabyte on few keys, as in MIT's lab. Overwritten values must be freed.
     store.followTexts();
     for (int i = 0; i < 20; i++) {
       store.client(i % 2).put("k" + i % 4, String.valueOf((char) ('a' + i)).repeat(MEGABYTE));
@@ -41,7 +41,7 @@ class StoreLimitsLessons {
 
   @Lesson(id = "O03")
   void answersAreForgottenToo(@Servers(value = 3, clients = 1) Store store) {
-    // A server must remember an answer only until its client requests another operation.
+    // A server needs a result only until its client sends another operation.
     store.followTexts();
     Client client = store.client(0);
     for (int i = 0; i < 10; i++) {

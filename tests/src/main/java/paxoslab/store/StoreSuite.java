@@ -3,11 +3,11 @@ package paxoslab.store;
 import java.util.List;
 import paxoslab.runner.LessonMethod;
 
-/** All lessons of part B. */
+/** The graded tests of part B. */
 public final class StoreSuite {
   private StoreSuite() {}
 
-  /** The lessons, by stage and id. */
+  /** The tests, ordered by stage and id. */
   public static List<LessonMethod> lessons() {
     return LessonMethod.suite(
         List.of(

@@ -61,7 +61,7 @@ public final class AutograderCommand extends ZipCommand {
     Path file = zip(out);
     String secret = secretFile == null ? null : secret(file(secretFile));
     options.takeCourseFile(List.of());
-    // An error that would occur there occurs here.
+    // Fail now on settings that would fail on Gradescope.
     options.memory();
     List<Assignment> labs = options.course().named();
     if (!labs.isEmpty() && labs.stream().noneMatch(lab -> lab.part() == Part.A)) {

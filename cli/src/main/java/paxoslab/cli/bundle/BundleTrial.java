@@ -32,12 +32,12 @@ import paxoslab.store.Part;
 import paxoslab.trace.Folders;
 
 /**
- * Unpacks a bundle and plays one lesson with its own jars and a correct solution: what no student
- * could start must not be handed out.
+ * Smoke-tests a bundle: unpacks it, and runs one test with its own jars and a correct solution.
+ * This prevents handing out a bundle that students can't start.
  */
 record BundleTrial(Path folder, Bundle bundle) {
   /**
-   * Plays a lesson, and returns its id.
+   * Runs a test, and returns its id.
    *
    * @param root the staff's tree, which has the solution
    * @throws UserError if that fails
@@ -68,7 +68,10 @@ record BundleTrial(Path folder, Bundle bundle) {
     }
   }
 
-  /** Writes the reference, and that of the lab below it, as a student would have written them. */
+  /**
+   * Writes the reference, and that of the lab that it builds on, as a student would have written
+   * them.
+   */
   private static Path writeReference(Assignment assignment, Path root, Path to) throws IOException {
     // The lab in the bundle has no reference.
     InstalledLab lab = Assignment.of(assignment.name(), root).lab();
@@ -97,7 +100,7 @@ record BundleTrial(Path folder, Bundle bundle) {
     }
   }
 
-  /** The course as students have it, whose own lessons are the likeliest to lack a file. */
+  /** Loads the course as students get it; its own tests are the likeliest to lack a file. */
   private CourseFile course() throws IOException {
     try {
       OwnLessons.of(folder);
@@ -133,7 +136,7 @@ record BundleTrial(Path folder, Bundle bundle) {
     }
   }
 
-  /** Names files as students will see them. */
+  /** Removes the temporary folder from paths, so that they read as students will see them. */
   private String told(String text) {
     return text.replace(folder + File.separator, "").strip();
   }

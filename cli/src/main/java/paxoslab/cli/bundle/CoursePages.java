@@ -18,10 +18,10 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * The first pages that students get in a course with labs other than Paxos: they lead through all
- * of its labs, in their order.
+ * Generates the students' README and handout for a course with labs other than Paxos. Both pages
+ * list the course's labs in order.
  *
- * @param title the course's name for them
+ * @param title the title of the pages
  */
 record CoursePages(String title, List<Assignment> labs, Path root) {
   private static final String PAXOS = "handout.md";
@@ -58,9 +58,10 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
       """;
 
   /**
-   * The page that a reader sees first.
+   * Generates the README.
    *
-   * @param ofPaxos that of a course on Paxos; what follows its first code block holds for all labs
+   * @param ofPaxos the README of a Paxos course; the text after its first code block applies to all
+   *     labs
    */
   String readme(String ofPaxos) {
     String[] parts = CODE_BLOCK.split(ofPaxos, 2);
@@ -72,7 +73,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   }
 
   /**
-   * The handout of a course with Paxos: the way through the course, and then the pages on Paxos.
+   * The handout of a course with Paxos: the list of labs, followed by the Paxos handout.
    *
    * @param dates the dates of the course
    */
@@ -90,11 +91,11 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   }
 
   /**
-   * The handout of another course: the way through it, and then what holds for each lab. Sections
-   * keep their numbers, since other pages name them.
+   * The handout of a course without Paxos: the list of labs, followed by the sections that apply to
+   * every lab. Sections keep their numbers, because other pages refer to them.
    *
-   * @param general the page on that; a heading without text includes the section with the same
-   *     number from the handout on Paxos
+   * @param general the template of those sections; a heading without text includes the section with
+   *     the same number from the Paxos handout
    */
   String handout(String dates, String general, String ofPaxos) {
     Map<String, String> known =
@@ -136,7 +137,9 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     return order + bases();
   }
 
-  /** What students have to write although the course doesn't list it. */
+  /**
+   * Lists the prerequisite labs that students must write although the course doesn't grade them.
+   */
   private String bases() {
     List<String> names = LabPrerequisites.of(labs, root).handedOut();
     String items =
@@ -159,7 +162,9 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
             + items;
   }
 
-  /** A handout speaks of the student's own log, which some courses don't teach. */
+  /**
+   * A note for courses that replace the student's own log, which handouts assume, by the reference.
+   */
   private String base(Assignment one) {
     InstalledLab lab = one.lab();
     String log = ConsensusProtocol.below(lab).title();

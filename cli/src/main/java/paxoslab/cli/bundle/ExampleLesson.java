@@ -12,7 +12,10 @@ import paxoslab.junit.Servers;
 import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
 
-/** A first lesson of one's own, about any lab: a client is cut off while it waits. */
+/**
+ * Generates an example test for any lab, as a start for students' own tests: a client is
+ * partitioned while it waits.
+ */
 public final class ExampleLesson {
   /** Where students find it. */
   public static final String FILE = "lessons/src/MyLessons.java";
@@ -42,7 +45,7 @@ public final class ExampleLesson {
 
   private ExampleLesson() {}
 
-  /** The source; empty if no operation takes texts and numbers alone. */
+  /** The source; empty if no operation takes only strings and numbers. */
   public static Optional<String> of(InstalledLab lab, List<LessonMethod> lessons) {
     Optional<Method> operation =
         Stream.of(lab.client().getMethods())

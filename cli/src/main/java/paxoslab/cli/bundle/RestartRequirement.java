@@ -12,11 +12,14 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.store.Assignment;
 import paxoslab.trace.TraceEvent;
 
-/** Lessons that restart servers on Paxos: only the peers of part D can pass them. */
+/**
+ * Warns about tests that restart servers built on Paxos, because only the peers of part D can pass
+ * them.
+ */
 public final class RestartRequirement {
   private RestartRequirement() {}
 
-  /** One warning for each lab with such lessons, in a course without part D. */
+  /** One warning for each lab with such tests, in a course without part D. */
   public static List<String> warnings(CourseFile course, Path root) {
     List<String> warnings = new ArrayList<>();
     for (Assignment lab : LabPrerequisites.of(course.labs(), root).onDisk()) {
@@ -31,7 +34,9 @@ public final class RestartRequirement {
     return warnings;
   }
 
-  /** A lesson doesn't declare that it restarts a server, so the staff's solution plays it. */
+  /**
+   * A test doesn't declare that it restarts a server, so this runs it on the reference to find out.
+   */
   private static List<String> restarting(List<LessonMethod> lessons, Assignment lab, Path root) {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(lab.solution(InstalledLab.REFERENCE, root), pool);

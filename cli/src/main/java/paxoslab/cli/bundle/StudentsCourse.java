@@ -43,18 +43,21 @@ import paxoslab.solution.StaffPeers;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
-/** The course's part of a bundle: the handout's dates and tables, and {@code course.json}. */
+/**
+ * Generates the course-specific files of a students' bundle: the handout's dates and tables, and
+ * {@code course.json} without its secrets.
+ */
 public record StudentsCourse(CourseFile course, JsonObject json, List<String> bases) {
   private static final List<String> SECRETS =
       List.of("secret", "attested", "solo", "secretPoints", "secretSeeds", "secretVisibility");
 
   private static final String HANDOUT = "handout.md";
 
-  /** The handout's further pages with tables of lessons. */
+  /** The handout's further pages with tables of tests. */
   private static final List<String> PAGES =
       List.of("docs/student/store.md", "docs/student/crashes.md");
 
-  /** Settings of editors that name a lesson. */
+  /** Settings of editors that name a test. */
   private static final List<String> EDITORS =
       List.of(
           ".idea/runConfigurations/One_stage.xml",
@@ -74,10 +77,10 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
   private static final Set<String> TOPICS =
       Part.A.lessons().stream().map(LessonMethod::topic).collect(Collectors.toSet());
 
-  /** What belongs to labs that the course doesn't teach. */
+  /** The files of the labs that the course doesn't teach. */
   public static ExcludedLabFiles untaught(Path root) throws IOException {
     List<LabContents> taught = TaughtLabs.in(root);
-    // The other parts of Paxos are written beside the peer of part A, and judged by its rules.
+    // The other parts of Paxos are written beside the peer of part A, and checked by its rules.
     List<String> needed =
         new ArrayList<>(LabPrerequisites.of(CourseFile.in(root).labs(), root).handedOut());
     taught.forEach(lab -> needed.addAll(lab.needs()));
@@ -170,7 +173,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
         .getBytes(StandardCharsets.UTF_8);
   }
 
-  /** The course's name for its labs; a course without Paxos isn't called so because it has none. */
+  /** The course's title. The rubric's default applies only to a course that teaches Paxos. */
   private String title() {
     return json.has("assignment") || hasPaxos()
         ? course.rubric().orElseThrow().assignment()
@@ -187,7 +190,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
     return object.has(field) ? object.get(field).getAsString() : "";
   }
 
-  /** Hidden lessons are left out, like those that the course has not at all. */
+  /** The students' {@code course.json}, in which hidden tests look like omitted ones. */
   private String withoutSecrets() {
     List<String> hidden = new ArrayList<>();
     strip(json, hidden);
@@ -227,7 +230,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
     }
   }
 
-  /** True for one of the course's own lessons whose source students don't get. */
+  /** True for one of the course's own tests whose source students don't get. */
   private boolean hasNoSource(JsonObject lesson) {
     for (LessonMethod own : course.own()) {
       if (own.id().equals(text(lesson, "id"))) {
@@ -270,7 +273,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
         table -> Matcher.quoteReplacement(table.group(1) + rows(partOf(table.group(2)))));
   }
 
-  /** The part whose lessons a table of the handout lists. */
+  /** The part whose tests a table of the handout lists. */
   private static Part partOf(String rows) {
     return Stream.of(Part.values())
         .filter(part -> rows.contains(part.lessons().get(0).id()))
@@ -305,14 +308,14 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
     return (about + " " + rubric.late().inWords()).strip();
   }
 
-  /** The date as grade pages tell it. */
+  /** The due date as grade pages show it. */
   private String due(JsonObject of) {
     return of.has("due")
         ? ", due " + course.rubric().orElseThrow().zone().text(text(of, "due"))
         : "";
   }
 
-  /** The ids of the lessons that students must not see. */
+  /** The ids of the tests that students must not see. */
   private Set<String> hidden() {
     CourseRubric rubric = course.rubric().orElseThrow();
     return Stream.of(Part.values())
@@ -336,7 +339,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
     return rows + "| all | %d | %d |\n".formatted(lessons.size(), points(lessons));
   }
 
-  /** Such as {@code A01 to A04, A06}: what is missing between two lessons isn't named. */
+  /** Formats ids as ranges, such as {@code A01 to A04, A06}; a gap ends a range. */
   private static String ids(List<LessonMethod> some) {
     List<String> runs = new ArrayList<>();
     int from = 0;

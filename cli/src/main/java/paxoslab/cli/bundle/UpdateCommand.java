@@ -149,7 +149,7 @@ public final class UpdateCommand extends LabCommand {
   }
 
   private void count(String what, Set<String> paths) {
-    // A student reads pages and lessons, not the lab's sources.
+    // List pages and tests by name, and only count the project's sources and jars.
     List<String> named = paths.stream().filter(path -> !LAB_SOURCES.matcher(path).find()).toList();
     List<String> shown = named.subList(0, Math.min(MOST_NAMED, named.size()));
     shown.forEach(path -> out().printf("  %-9s%s%n", what, path));

@@ -26,17 +26,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Builds the lab in a checkout; whoever gets it packaged needs no build. The launchers run this
- * source file by itself, before anything is compiled, so it may import the JDK alone.
+ * Builds the project in a checkout; a packaged distribution needs no build. The launchers run this
+ * source file directly, before anything is compiled, so it may import only the JDK.
  *
- * <p>The stamp holds a checksum of the sources of the last complete build. Dates can't tell what
- * changed, because an archive of the sources brings old ones.
+ * <p>The stamp file holds a checksum of the sources of the last complete build. Timestamps can't
+ * show what changed, because unpacking an archive of the sources restores old ones.
  */
 public final class Build {
   private static final List<String> MODULES =
       List.of("lab-skeleton", "engine", "tests", "course", "cli", "visualizer");
 
-  /** The sources of the command line. The lab compiles solutions itself. */
+  /** The sources of the command line. Solutions are compiled separately, at run time. */
   private static final List<String> SOURCES =
       Stream.concat(
               Stream.of(
@@ -48,13 +48,13 @@ public final class Build {
       "-pl visualizer -am -DskipTests compile dependency:copy-dependencies"
           + " -DincludeScope=runtime -DexcludeGroupIds=paxoslab";
 
-  /** The lab compiles the student's part itself, and explains what is wrong there. */
+  /** The fallback if the student's code doesn't compile; the grader reports those errors itself. */
   private static final String COMPILE_WITHOUT_STUDENT = COMPILE + " -Dlab.leaveOut=**/student/**";
 
-  /** Left out of the jars: the lab compiles the student's sources itself. */
+  /** Omitted from the jars, because the grader compiles the student's sources itself. */
   private static final String STUDENT = "paxoslab/student/";
 
-  /** The picture that Java shows until the window opens. */
+  /** The splash image that Java shows until the visualizer opens. */
   private static final String SPLASH = "paxoslab/visualizer/view/splash.png";
 
   /** The content of the stamp while a build runs, and after a build that failed or was killed. */
@@ -69,7 +69,9 @@ public final class Build {
   private static final Pattern NOISE =
       Pattern.compile("\\[ERROR] *|.*(?:Help 1|[Rr]e-run Maven).*");
 
-  /** A higher exit status on Linux and macOS, or one below zero on Windows: somebody ended it. */
+  /**
+   * An exit status above this (Linux, macOS) or below zero (Windows) means that Maven was killed.
+   */
   private static final int KILLED = 128;
 
   private static final int LAST_LINES = 12;
@@ -107,7 +109,7 @@ public final class Build {
     try {
       return isFresh(checksum()) ? 0 : 1;
     } catch (Failure | IOException | UncheckedIOException e) {
-      // The build that is due now meets the same error, and reports it.
+      // The build that follows hits the same error, and reports it.
       return 1;
     }
   }
@@ -137,7 +139,7 @@ public final class Build {
   }
 
   /**
-   * The window's toolkit for every system, which a packaged lab brings. Maven fetches it once.
+   * Fetches JavaFX for every system, for a packaged distribution. Maven downloads it once.
    *
    * @return the folder of the jars
    * @throws IOException if that isn't possible; the message names the cause and the remedy
@@ -243,7 +245,7 @@ public final class Build {
     return root.resolve(module).resolve("target/classes");
   }
 
-  /** Java's archive holds only classes from jars. To inflate them would take time. */
+  /** Java's class archive holds only classes from jars. They are uncompressed, to load faster. */
   private static void pack(Path classes, Path jar) throws IOException {
     try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar));
         Stream<Path> files = Files.walk(classes)) {
@@ -314,7 +316,7 @@ public final class Build {
     process.onExit().join();
   }
 
-  /** The end of Maven's log, in words that help a user. */
+  /** Summarizes Maven's log as an error message for the user. */
   private String reason() throws IOException {
     String text = new String(Files.readAllBytes(log), Charset.defaultCharset());
     if (DISK_FULL.matcher(text).find()) {

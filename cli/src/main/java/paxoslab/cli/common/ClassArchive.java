@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The archive of classes with which Java starts faster. While there is none, the launcher lets Java
- * list the classes that a grading loads. A process of its own then makes the archive, after the
- * grading has ended.
+ * Manages the class data sharing archive that makes Java start faster. While there is none, the
+ * launcher has Java list the classes that a grading loads. A separate process then creates the
+ * archive, after the grading has ended.
  */
 public final class ClassArchive {
   private static final String FILE = "classes.jsa";
@@ -24,18 +24,18 @@ public final class ClassArchive {
   /** The launcher's property that names the list of this process. */
   private static final String LIST = "lab.classes";
 
-  /** In the list of a grading that compiled a peer and got as far as its report. */
+  /** Classes that are listed only if a grading compiled a peer and reached its report. */
   private static final Set<String> WHOLE =
       Set.of("com/sun/tools/javac/main/JavaCompiler", "paxoslab/report/Report");
 
   private ClassArchive() {}
 
   /**
-   * Deletes the archive if Java could not use it, because another JDK made it or the lab changed.
+   * Deletes the archive if Java could not use it, because another JDK made it or the jars changed.
    * Java then shares no classes at all, and starts slowly. A later grading makes a new archive.
    *
-   * @param output the folder for the lab's own files
-   * @param vm what Java says of itself in {@code java.vm.info}
+   * @param output the output folder
+   * @param vm the value of {@code java.vm.info}
    */
   public static void deleteUnfit(Path output, String vm) throws IOException {
     if (!vm.contains("sharing") && Files.isWritable(output)) {
@@ -43,7 +43,7 @@ public final class ClassArchive {
     }
   }
 
-  /** The options with which another process of the lab uses the archive, if there is one. */
+  /** The JVM options with which another process uses the archive, if there is one. */
   static List<String> options(Path output) {
     Path file = output.resolve(FILE);
     return Files.exists(file)
@@ -59,7 +59,7 @@ public final class ClassArchive {
     }
     String name = ClassArchive.class.getName();
     try {
-      // It holds nothing of the user's terminal, or "./lab test | less" would wait for it.
+      // Detach it from the user's terminal, or "./lab test | less" would wait for it.
       new ProcessBuilder("nice", java(), "-cp", System.getProperty("java.class.path"), name, list)
           .redirectOutput(Redirect.DISCARD)
           .redirectError(Redirect.DISCARD)
@@ -69,14 +69,14 @@ public final class ClassArchive {
     }
   }
 
-  /** The program that runs this process. */
+  /** The path of this process's {@code java} executable. */
   public static String java() {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
   /** Makes the archive from the list that the first argument names. */
   public static void main(String[] args) throws IOException, InterruptedException {
-    // Ends with the process that started this one: only then is its list complete.
+    // Blocks until the parent process ends, because only then is its list complete.
     System.in.readAllBytes();
     make(Path.of(args[0]));
   }
@@ -126,7 +126,7 @@ public final class ClassArchive {
     }
   }
 
-  /** Gradings that somebody ended, and those that still run, have left theirs. */
+  /** Deletes the class lists of other gradings, whether killed or still running. */
   private static void deleteLists(Path folder) throws IOException {
     try (DirectoryStream<Path> lists = Files.newDirectoryStream(folder, "classes.[0-9]*")) {
       for (Path list : lists) {

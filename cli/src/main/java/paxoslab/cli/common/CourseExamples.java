@@ -7,11 +7,10 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
 /**
- * Puts a course's first lab into commands that are written for Paxos, or for the lab {@code
- * counter}.
+ * Rewrites example commands for Paxos or the lab {@code counter} to use a course's first lab.
  *
- * @param lesson the id of its last lesson
- * @param server the name of a server there
+ * @param lesson the id of that lab's last test
+ * @param server the name of a server in that test
  */
 public record CourseExamples(String lab, String lesson, String server) {
   private static final Pattern LESSON = Pattern.compile("(?i)\\b(?:[AB]\\d\\d|Z04)\\b");

@@ -26,13 +26,13 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * The rules of a course. Those of the course whose lab this is stand in {@code course.json} beside
- * the project's pom; students have a copy without its secrets.
+ * A course's settings, read from {@code course.json} next to the project's pom. Students have a
+ * copy without its secrets.
  *
  * @param rubric empty if there is no such file
- * @param own the lessons of {@code lessons/src} that the rubric names, and so grades
- * @param labs what the course has, in its order: all parts of Paxos unless the file names labs
- * @param rubrics the rules of each lab that the file names
+ * @param own the tests of {@code lessons/src} that the rubric names, and so grades
+ * @param labs the course's labs, in order: all parts of Paxos unless the file names labs
+ * @param rubrics the rubric of each lab that the file names
  * @param weights the points that each lab counts in the course's total, where the file says so
  */
 public record CourseFile(
@@ -46,7 +46,7 @@ public record CourseFile(
   private static final List<Assignment> PAXOS =
       Stream.of(Part.values()).map(Assignment::of).toList();
 
-  /** The lab's own rules. */
+  /** The default settings, without a course file. */
   public static final CourseFile SUITE =
       new CourseFile(Optional.empty(), List.of(), PAXOS, Map.of(), Map.of());
 
@@ -55,7 +55,7 @@ public record CourseFile(
     return Files.isRegularFile(file) ? read(file, root, null) : SUITE;
   }
 
-  /** Reads a rubric for what is graded, or for all that the course has if that is null. */
+  /** Reads a course file with the rubric for {@code graded}, or for all labs if that is null. */
   public static CourseFile read(Path file, Path root, @Nullable Assignment graded)
       throws IOException {
     CourseLabs named = CourseLabs.in(file);
@@ -86,7 +86,7 @@ public record CourseFile(
     return new CourseFile(Optional.of(rubric), own, all, rubrics, weights);
   }
 
-  /** The labs that the file names; none if it leaves them to the lab. */
+  /** The labs that the file names; empty if it uses the default. */
   public List<Assignment> named() {
     return rubrics.isEmpty() ? List.of() : labs;
   }
@@ -116,7 +116,9 @@ public record CourseFile(
     return CourseRubric.read(file, graded.name(), suite, known, root);
   }
 
-  /** Compiles the project's lessons only if the file names one: most courses have none. */
+  /**
+   * Compiles {@code lessons/src} only if the file names one of its tests; most courses have none.
+   */
   private static List<LessonMethod> own(Set<String> lessons, List<Assignment> labs, Path root) {
     if (lessons.isEmpty()) {
       return List.of();
@@ -167,7 +169,7 @@ public record CourseFile(
         .toList();
   }
 
-  /** The lessons of a lab, the course's own last; of these, part D has none. */
+  /** A lab's tests, followed by the course's own tests, which only parts A and B can have. */
   public List<LessonMethod> of(Assignment lab) {
     return lab.part() == null
         ? lab.lessons()
@@ -177,24 +179,24 @@ public record CourseFile(
             .toList();
   }
 
-  /** Those of Paxos, whether or not the course has it, and of the course's labs. */
+  /** The tests of Paxos, whether or not the course teaches it, and of the course's labs. */
   public List<LessonMethod> all() {
     return Stream.concat(PAXOS.stream(), labs.stream().filter(lab -> lab.part() == null))
         .flatMap(lab -> of(lab).stream())
         .toList();
   }
 
-  /** True if a lesson counts, and isn't just somebody's experiment. */
+  /** True if a test is graded, unlike a user's own test that the rubric doesn't name. */
   public boolean grades(LessonMethod lesson) {
     return !lesson.isOwn() || own.stream().anyMatch(one -> one.id().equals(lesson.id()));
   }
 
-  /** The lessons of a lab that the course has, as it plays them. */
+  /** The tests of a lab that the course includes, with the course's settings. */
   public List<LessonMethod> taught(Assignment lab) {
     return taught(of(lab));
   }
 
-  /** Those of some lessons that the course has, as it plays them. */
+  /** Those of these tests that the course includes, with the course's settings. */
   public List<LessonMethod> taught(List<LessonMethod> lessons) {
     return played(
         lessons.stream()
@@ -202,20 +204,20 @@ public record CourseFile(
             .toList());
   }
 
-  /** The same lessons with the course's points, seeds and bounds. */
+  /** The same tests with the course's points, seeds and bounds. */
   public List<LessonMethod> played(List<LessonMethod> lessons) {
     return lessons.stream()
         .map(lesson -> rubric(lesson).map(course -> course.played(lesson)).orElse(lesson))
         .toList();
   }
 
-  /** The rules for a lesson: those of its lab, or of the whole course. */
+  /** The rubric for a test: that of its lab, or of the whole course. */
   private Optional<CourseRubric> rubric(LessonMethod lesson) {
     String lab = lesson.lab() == null ? Part.of(lesson).name() : lesson.lab().name();
     return Optional.ofNullable(rubrics.get(lab)).or(() -> rubric);
   }
 
-  /** The hints in a report on some lessons, unless its reader says otherwise. */
+  /** The default hint level for a report on these tests. */
   public Hints hints(List<LessonMethod> lessons) {
     return lessons.stream()
         .findFirst()

@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * Says why a file can't be read or written, and what to do about it: Java's own message is often
- * the file's name alone.
+ * Explains why a file can't be read or written, and what to do about it. Java's own message is
+ * often only the file's name.
  */
 public final class FileTrouble {
   private static final Pattern FULL =
@@ -25,7 +25,7 @@ public final class FileTrouble {
     void run() throws IOException;
   }
 
-  /** Does some work whose trouble can't be declared; the command line reports it all the same. */
+  /** Runs I/O where no checked exception is allowed; the command line still reports a failure. */
   public static void unchecked(Work work) {
     try {
       work.run();
@@ -66,7 +66,7 @@ public final class FileTrouble {
         + ": permission denied; change its permissions, or use your own folder";
   }
 
-  /** The directory that must let the file in; the file may have a name for the time being. */
+  /** The nearest existing directory above the file, whose own name may be temporary. */
   private static Path folder(Path file) {
     Path parent = file.toAbsolutePath().getParent();
     if (parent == null) {

@@ -12,10 +12,10 @@ import paxoslab.lab.InstalledLab;
  */
 public interface GalleryRecorder {
   /**
-   * Records again, on the lab's base, those runs that were recorded on another lab.
+   * Re-records, on the lab's base, the runs that were recorded on another lab.
    *
-   * @param failed is told why a run stays as it is
-   * @return the new traces, notes and pictures by file name; the gallery itself doesn't change
+   * @param failed receives the reason why a run stays unchanged
+   * @return the new traces, notes and diagrams by file name; the gallery itself doesn't change
    */
   Map<String, byte[]> onBase(InstalledLab lab, Path root, Consumer<String> failed)
       throws IOException;

@@ -12,12 +12,12 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * What a course says about the base of one of its labs. The grader, the handout and the students'
- * commands all ask here.
+ * A course's choice of the consensus protocol (the base) on which one of its labs is graded. The
+ * grader, the handout and the students' commands all use it.
  *
  * @param protocol such as {@code Paxos}
  * @param isHandedOut true if students have the reference
- * @param isTaught false if students write none of their own
+ * @param isTaught false if students don't implement the protocol themselves
  */
 public record GradedBase(Base base, String protocol, boolean isHandedOut, boolean isTaught) {
   public static boolean isNeeded(Assignment lab) {

@@ -4,8 +4,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs an action when the process is asked to end, for example by Ctrl-C, until it is closed. If
- * that takes longer than the patience the process ends all the same.
+ * Runs an action if the process is asked to end, for example by Ctrl-C, before this object is
+ * closed. The process then waits at most {@code patienceSeconds} for the close.
  */
 public final class Interruption implements AutoCloseable {
   private final Thread hook;
@@ -20,7 +20,7 @@ public final class Interruption implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** The process ends after its hooks: so the command has time to report where it stopped. */
+  /** Blocks the shutdown, so that the command has time to report where it stopped. */
   private void stopAndWait() {
     stop.run();
     try {

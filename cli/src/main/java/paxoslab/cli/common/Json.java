@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.function.Function;
 import paxoslab.report.ResultsFile;
 
-/** The output of commands for programs. */
+/** Builds the JSON output of commands. */
 public final class Json {
   private Json() {}
 
@@ -23,7 +23,7 @@ public final class Json {
     return array;
   }
 
-  /** An object in lines, without its fields that are null. */
+  /** Pretty-prints an object, without its null fields. */
   public static String text(Object value) {
     return ResultsFile.GSON.toJson(value) + "\n";
   }

@@ -10,13 +10,16 @@ import paxoslab.report.RunAgain;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** A subcommand of {@code lab}, which works in its surroundings. */
+/**
+ * The base class of the subcommands of {@code lab}, with access to the project's folders and the
+ * terminal.
+ */
 public abstract class LabCommand implements Callable<Integer> {
   /** The help of the option {@code --hints}. */
   protected static final String HINTS =
       "How much a failure report reveals: none (only what went wrong), rule (also the violated rule and your line), steps (like rule, but each \"./lab why\" reveals more) or full (also the run and a question). Default: the course's setting, or full.";
 
-  /** A pipe gets reports that fit a usual terminal. */
+  /** The width of reports in a pipe, which fits a typical terminal. */
   private static final int REPORT_COLUMNS = 80;
 
   @Spec protected CommandSpec spec;
@@ -57,12 +60,12 @@ public abstract class LabCommand implements Callable<Integer> {
     return new Progress(surroundings());
   }
 
-  /** The commands with which the user plays or shows a run of this solution again. */
+  /** Builds the commands that replay or show a run of this solution. */
   protected final RunAgain again(String solution) {
     return new RunAgain(root(), surroundings().directory(), solution);
   }
 
-  /** True if the lab runs from a package, not in a checkout of its repository. */
+  /** True if the program runs from a package, not in a checkout of its repository. */
   protected final boolean isPackaged() {
     return Files.exists(root().resolve("lib/jars.txt"));
   }
@@ -82,7 +85,7 @@ public abstract class LabCommand implements Callable<Integer> {
             .collect(Collectors.joining("\n", "", "\n")));
   }
 
-  /** Prints a line about this command that is no result. */
+  /** Prints a notice about this command, separately from its results. */
   protected final void tell(Object line) {
     surroundings().tell(spec.qualifiedName() + ": " + line);
   }

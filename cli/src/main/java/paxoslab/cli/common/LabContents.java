@@ -13,17 +13,17 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 
 /**
- * What belongs to a lab in the project and in a student's folder: a course that doesn't teach the
- * lab has none of it. What belongs to no lab is for each course.
+ * Lists the files that belong to one lab, in the project and in a student's folder. A course that
+ * doesn't teach the lab omits them; files that belong to no lab go to every course.
  *
  * @param name the part's letter, or the lab's folder
  * @param title the name that students read
  * @param needs the names of labs that a course must have before this one; a lab in a folder
  *     declares them itself
  * @param handout its page for students
- * @param files how the paths of its files begin, with slashes. After a {@code #} stands how the
- *     heading of a section of that page begins
- * @param gallery how the paths of its runs for class begin
+ * @param files the prefixes of its files' paths, with slashes. A {@code #} is followed by the
+ *     prefix of a section heading on that page
+ * @param gallery the path prefixes of its recorded runs for lectures
  */
 public record LabContents(
     String name,
@@ -53,7 +53,7 @@ public record LabContents(
           "shards",
           "design");
 
-  /** Pages for programs that read the lab's files. Each of them describes all labs at once. */
+  /** Pages on file formats, each of which describes all labs together. */
   private static final List<String> FORMATS =
       List.of("docs/formats/history.md", "docs/formats/results.md", "docs/formats/trace.md");
 
@@ -120,7 +120,7 @@ public record LabContents(
     return place < 0 ? ORDER.size() : place;
   }
 
-  /** A lab of one's own has all that belongs to it in its folder. */
+  /** A lab other than Paxos keeps all its files in its folder. */
   private static LabContents inFolder(String name, Path root) {
     String folder = Labs.FOLDER + "/" + name + "/";
     return new LabContents(
@@ -132,12 +132,12 @@ public record LabContents(
         List.of(folder + "gallery/"));
   }
 
-  /** How the paths begin of all that a course without this lab leaves out. */
+  /** The path prefixes of everything that a course without this lab omits. */
   public List<String> begins() {
     return Stream.of(files, gallery, FORMATS).flatMap(List::stream).toList();
   }
 
-  /** Its runs for class, in their order. */
+  /** The lab's recorded runs for lectures, in order. */
   public List<Path> runs(Path root) {
     List<Path> runs = new ArrayList<>();
     for (String begin : gallery) {

@@ -12,8 +12,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Fits reports, which are written for 80 columns, to a narrower terminal: first it takes away blank
- * columns of a table, then it wraps what is still too long below the text that it belongs to.
+ * Fits reports, which are written for 80 columns, to a narrower terminal. It first removes blank
+ * columns from tables, and then wraps lines that are still too long with a hanging indent.
  */
 final class NarrowWriter extends Writer {
   private static final String COLOUR = "(?:\033\\[[\\d;]*m)";
@@ -21,7 +21,7 @@ final class NarrowWriter extends Writer {
   /** A column of a line, with the colours that begin there, or end after the last one. */
   private static final Pattern CELL = Pattern.compile(COLOUR + "*[^\033](?:" + COLOUR + "+$)?");
 
-  /** The user copies commands, so the terminal has to break them. */
+  /** Commands are left for the terminal to wrap, because the user copies them. */
   private static final Pattern COMMAND = Pattern.compile(".*(?:\\./lab|mvn|jdb) .*");
 
   /** A command of a help text, and what it does. */
@@ -36,7 +36,7 @@ final class NarrowWriter extends Writer {
   /** The column at which the labels of a failure end, and its texts begin. */
   private static final int LABELS = 18;
 
-  /** The indent of words that explain the command above them. */
+  /** The indent of a description below its command. */
   private static final int BELOW = 6;
 
   private final Writer out;
@@ -117,7 +117,7 @@ final class NarrowWriter extends Writer {
     return fitted;
   }
 
-  /** True if a line goes on with the sentence of the line before, which had no more room for it. */
+  /** True if a line continues the sentence of the previous line, which was full. */
   private static boolean continues(String before, String line) {
     String word = line.strip().split(" ", 2)[0];
     return width(before) + 1 + word.length() >= FULL
@@ -190,7 +190,7 @@ final class NarrowWriter extends Writer {
     return sentence(line, columns);
   }
 
-  /** Each command in a line of its own, and below it the words that explain it. */
+  /** Puts each command on its own line, with its description below it. */
   private static List<String> explained(List<String> examples, int columns) {
     List<String> lines = new ArrayList<>();
     for (String example : examples) {
@@ -217,7 +217,7 @@ final class NarrowWriter extends Writer {
       while (cut > indent && !isBlank(rest.get(cut))) {
         cut--;
       }
-      // A word that is wider than the terminal, such as a path, gets a line of its own.
+      // A word that is wider than the terminal, such as a path, gets its own line.
       if (cut == indent) {
         cut = columns;
         while (cut < rest.size() && !isBlank(rest.get(cut))) {

@@ -1,6 +1,6 @@
 package paxoslab.cli.common;
 
-/** How advice writes an option of {@code ./lab test}, which {@code mvn test} runs too. */
+/** Formats options in messages for either {@code ./lab test} or {@code mvn test}. */
 public enum OptionSyntax {
   LAUNCHER,
   MAVEN;

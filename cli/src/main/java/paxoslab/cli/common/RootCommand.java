@@ -4,7 +4,7 @@ import paxoslab.report.Report;
 import paxoslab.runner.LessonResult;
 import paxoslab.solution.Solution;
 
-/** What a subcommand needs of the {@code lab} command. */
+/** The services that the top-level {@code lab} command provides to its subcommands. */
 public interface RootCommand {
   /** The class that starts the command line in another process. */
   String MAIN_CLASS = "paxoslab.cli.Main";

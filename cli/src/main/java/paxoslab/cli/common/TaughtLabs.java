@@ -13,7 +13,7 @@ import paxoslab.course.rubric.CourseLabs;
 import paxoslab.lab.Labs;
 import paxoslab.store.Part;
 
-/** Tells which labs the course teaches whose lab this is, without compiling any of them. */
+/** Finds the labs that the project's course teaches, without compiling any of them. */
 public final class TaughtLabs {
   private TaughtLabs() {}
 
@@ -21,7 +21,7 @@ public final class TaughtLabs {
    * The labs that {@code course.json} names, in its order; all of the project if it names none.
    *
    * @param root the project's directory
-   * @throws CourseException if that file is no rubric
+   * @throws CourseException if that file is not a valid rubric
    */
   public static List<LabContents> in(Path root) throws IOException {
     List<LabContents> named = named(root);
@@ -47,7 +47,7 @@ public final class TaughtLabs {
     return shows(part.name(), root);
   }
 
-  /** True if somebody sees this lab: students only if their course teaches it, the staff always. */
+  /** True if the user sees this lab: students only if their course teaches it, staff always. */
   static boolean shows(String name, Path root) {
     try {
       return Files.exists(root.resolve("reference-solution"))

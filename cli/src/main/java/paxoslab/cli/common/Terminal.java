@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import paxoslab.report.Shell;
 
 /**
- * Adapts output to where the user reads it: commands to their shell, and signs to its charset.
+ * Adapts output to the user's terminal: commands to its shell, and symbols to its charset.
  *
  * @param launcher what they type for {@code ./lab}
  */
@@ -22,7 +22,7 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
   private static final Pattern JSON = Pattern.compile("\\{|\\[\\s*[{\"]");
 
   /**
-   * Used for every charset but UTF-8, even one that has the sign: behind a pipe on Windows, Java
+   * Used for every charset but UTF-8, even one that has the symbol: behind a pipe on Windows, Java
    * and the terminal often assume different code pages.
    */
   private static final Map<Character, String> ASCII =

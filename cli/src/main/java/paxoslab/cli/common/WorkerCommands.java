@@ -12,7 +12,7 @@ import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.host.Processors;
 import paxoslab.trace.OutputFolder;
 
-/** Starts workers as the launcher starts the lab: with the same Java, class path and options. */
+/** Starts grading workers with the same Java, class path and options as the launcher uses. */
 public final class WorkerCommands implements WorkerLauncher {
   public interface Maker {
     WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options)
@@ -66,7 +66,7 @@ public final class WorkerCommands implements WorkerLauncher {
     return command;
   }
 
-  /** The beginning of a command line that runs the lab in the same way as this process. */
+  /** The beginning of a command line that runs the program in the same way as this process. */
   public static List<String> lab(Surroundings surroundings, String heap) {
     List<String> command = new ArrayList<>();
     command.add(ClassArchive.java());

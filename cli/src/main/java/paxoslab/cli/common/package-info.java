@@ -1,5 +1,5 @@
 /**
- * What all commands share: their base class, the terminal, the course file and the build.
+ * Code that all commands share: their base class, the terminal, the course file and the build.
  *
  * <p>Imports {@code bundle}, {@code config}, {@code course}, {@code course.grading}, {@code
  * course.rubric}, {@code course.versions}, {@code diagnose}, {@code graded}, {@code host}, {@code

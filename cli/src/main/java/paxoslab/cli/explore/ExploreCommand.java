@@ -218,7 +218,7 @@ public final class ExploreCommand extends LabCommand {
     }
   }
 
-  /** Scripts may pass options that have no effect, so they are no error. */
+  /** Scripts may pass options that have no effect, so they are not an error. */
   private void warnIfGiven(String mode, String... options) {
     ParseResult line = spec.commandLine().getParseResult();
     List<String> given = Stream.of(options).filter(line::hasMatchedOption).toList();
@@ -237,14 +237,16 @@ public final class ExploreCommand extends LabCommand {
     }
   }
 
-  /** Paxos, or in a course without it the lab that is begun. */
+  /**
+   * The default lab: Paxos or, in a course without it, the latest lab that the student has begun.
+   */
   private Assignment usual() throws IOException {
     return TaughtLabs.shows(Part.A, root())
         ? Assignment.of(Part.A)
         : CourseFile.in(root()).latest(solution, root());
   }
 
-  /** Plays one seed after the other, and tells of the first that breaks a rule. */
+  /** Runs one seed after another, and reports the first that violates a rule. */
   private int ofLab(Assignment assignment, InstalledLab its) throws IOException {
     if (exhaustive || shard != null || json) {
       throw new UserError(
@@ -354,7 +356,7 @@ public final class ExploreCommand extends LabCommand {
 
   private ExploreText all(Solution found, CarrierPool pool, Scope scope) throws IOException {
     Exhaustive search = new Exhaustive(found, pool, scope);
-    // Without a budget it goes on to the end, however long that takes.
+    // Without a budget, the search runs to its end, however long that takes.
     BooleanSupplier goesOn = budget == null ? () -> true : budget.of(search::traces, Shard.WHOLE);
     PlayedRun failing;
     try (Progress progress = progress()) {

@@ -17,14 +17,14 @@ import paxoslab.report.ResultsFile;
 /**
  * The output of {@code lab explore --json}. A field that doesn't apply is null, and left out.
  *
- * @param runs the number of schedules played
+ * @param runs the number of schedules run
  * @param complete for all schedules: true if none is left
  * @param acceptorStates the number of different states of all acceptors together
  * @param strategies the number of runs of each strategy
  * @param sometimes the number of runs that showed each {@link RequiredCoverage}
- * @param seed the seed of the first run that broke a rule; the next fields are those of its
+ * @param seed the seed of the first run that violated a rule; the next fields are those of its
  *     FoundRun
- * @param findings for a merge: the finding of each shard, by seed
+ * @param findings for a merge: the violation of each shard, by seed
  * @param missing for a merge: the shards that are not in it
  * @param shard for a shard: the data that a merge needs
  */
@@ -48,7 +48,7 @@ record ExploreResult(
     @Nullable List<String> missing,
     @Nullable ShardData shard) {
 
-  /** A run that broke a rule, and the file with the shortest such run. */
+  /** A run that violated a rule, and the file with the shortest such run. */
   record FoundRun(
       long seed, String rule, String text, @Nullable String where, int steps, String trace) {}
 
@@ -85,14 +85,16 @@ record ExploreResult(
     }
   }
 
-  /** What random schedules covered. */
+  /** The coverage of a random search. */
   record Covered(
       long events,
       int acceptorStates,
       Map<String, Integer> strategies,
       Map<String, Integer> sometimes) {}
 
-  /** The result of random schedules; {@code first} is the first run that broke a rule, if any. */
+  /**
+   * The result of random schedules; {@code first} is the first run that violated a rule, if any.
+   */
   static ExploreResult ofSome(
       Scope scope,
       long runs,
@@ -107,7 +109,7 @@ record ExploreResult(
     return of(scope, runs, complete, null, first, null, null, null);
   }
 
-  /** The result of several shards; {@code missing} are those that nobody handed over. */
+  /** The merged result of several shards; {@code missing} names those that weren't supplied. */
   static ExploreResult ofShards(
       Scope scope, long runs, Covered covered, List<FoundRun> findings, List<String> missing) {
     boolean found = !findings.isEmpty();
@@ -156,7 +158,7 @@ record ExploreResult(
     return new Scope(peers, proposers, ballots);
   }
 
-  /** The first run that broke a rule, or null. */
+  /** The first run that violated a rule, or null. */
   @Nullable FoundRun found() {
     return seed == null || rule == null || text == null || steps == null || trace == null
         ? null

@@ -30,10 +30,12 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 
-/** The findings of a random search, or of an exhaustive one if that isn't null. */
+/**
+ * Formats the result of a random search, or of an exhaustive one if {@code exhaustive} isn't null.
+ */
 record ExploreText(
     Scope scope, Coverage coverage, @Nullable Exhaustive exhaustive, @Nullable Broken broken) {
-  /** A run that broke a rule; {@code nearest} tells where the nearest passing run parts from it. */
+  /** A run that violated a rule; {@code nearest} says where the nearest passing run diverges. */
   record Broken(PlayedRun failing, ShrinkResult shrunk, String nearest, Path file) {
     /** Writes the short run to {@code explore-NAME.jsonl}. */
     static Broken write(
@@ -80,12 +82,12 @@ record ExploreText(
     if (exhaustive == null) {
       return progress(coverage);
     }
-    // The run that failed is not counted among those played to their end.
+    // The count of completed schedules excludes the failing run.
     String played = counted(exhaustive.traces() + (broken == null ? 0 : 1), "schedule");
     return exhaustive.isComplete() ? "all orders, complete: " + played : played + ", of more";
   }
 
-  /** How often random schedules were of each strategy, and showed what they should. */
+  /** Tables of the number of runs that used each strategy, and that reached each coverage goal. */
   static String tables(ExploreResult result) {
     Map<String, Integer> sometimes = new LinkedHashMap<>();
     requireNonNull(result.sometimes()).forEach((what, runs) -> sometimes.put(words(what), runs));
@@ -126,7 +128,7 @@ record ExploreText(
     return counted(scope.peers(), "peer") + ", " + counted(scope.proposers(), "proposer") + ballots;
   }
 
-  /** A run that broke a rule, explained. */
+  /** Explains a run that violated a rule. */
   String block(Broken run, RunAgain again, Hints hints) {
     Trace whole = run.failing().trace();
     Trace made = run.shrunk().trace();

@@ -29,8 +29,8 @@ import paxoslab.solution.Solution;
 import paxoslab.store.Part;
 
 /**
- * What the lab does for a solution that passes all lessons: it plays runs that no lesson has, as
- * {@code ./lab explore} does. A mistake that shows only there costs no points.
+ * Runs extra random schedules, as {@code ./lab explore} does, on a solution that passes all tests.
+ * A bug that appears only there costs no points.
  */
 public record ExtraSearch(
     Solution solution,
@@ -46,23 +46,23 @@ public record ExtraSearch(
   private static final String FOUND =
       "\nOne of the extra random runs violated a rule. That costs no points.\n\n";
 
-  /** True for some seconds from now. */
+  /** A condition that holds until the time budget, counted from now, is used up. */
   public static BooleanSupplier forSomeSeconds() {
     long end = System.nanoTime() + TIME.toNanos();
     return () -> System.nanoTime() < end;
   }
 
-  /** Whether anything can be played for a lesson's lab: nothing can for the store of part B. */
+  /** True if the test's lab has a random search; only the store of part B has none. */
   public static boolean existFor(LessonMethod lesson) {
     return lesson.lab() != null || Part.of(lesson) != Part.B;
   }
 
   /**
-   * Plays one run after the other, until one breaks a rule.
+   * Searches until a run violates a rule, or the budget is used up.
    *
-   * @param lesson any lesson of the lab
-   * @param report explains the run that broke a rule
-   * @param goesOn asked before each run
+   * @param lesson any test of the lab
+   * @param report explains the run that violated a rule
+   * @param goesOn checked before each run
    * @return a paragraph for the end of the report
    */
   public String play(LessonMethod lesson, Report report, BooleanSupplier goesOn, Progress progress)

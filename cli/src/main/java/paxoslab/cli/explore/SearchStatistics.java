@@ -6,7 +6,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import paxoslab.trace.TraceEvent;
 
-/** The operations and crashes of a search in a lab: so that its user sees what it has tried. */
+/**
+ * Counts the operations, crashes and restarts in a lab's search, to show the user what it tried.
+ */
 final class SearchStatistics {
   private final Map<String, Integer> operations = new TreeMap<>();
   private int stopped;

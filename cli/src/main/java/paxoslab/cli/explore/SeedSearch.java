@@ -14,7 +14,7 @@ import paxoslab.runner.RunPlan;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.TraceEvent;
 
-/** Plays a lesson with one seed after the other, until a run breaks a rule. */
+/** Runs a test with one seed after another, until a run violates a rule. */
 final class SeedSearch {
   private final LessonRunner runner;
   private final LessonMethod lesson;
@@ -26,12 +26,12 @@ final class SeedSearch {
     this.lesson = lesson;
   }
 
-  /** How many runs have been played. */
+  /** The number of runs so far. */
   int runs() {
     return runs;
   }
 
-  /** How often the runs showed what they are for. */
+  /** The operations and crashes that the runs have exercised. */
   SearchStatistics reached() {
     return reached;
   }

@@ -27,10 +27,12 @@ import picocli.CommandLine.Model.CommandSpec;
  */
 public record DebuggedReplay(
     Surroundings surroundings, Trace recorded, String peer, @Nullable EventBreakpoint stop) {
-  /** A property of that JVM: the user has been told where to set the breakpoint. */
+  /**
+   * A system property of that JVM, set if the user has already seen the breakpoint instructions.
+   */
   static final String INSTRUCTED = "lab.debug.instructed";
 
-  /** Main's option: where a run is replayed it means more. */
+  /** Main's option, which additionally makes a replay wait for a debugger. */
   public static final String OPTION = "--debug";
 
   /** The port that editors try first. */
@@ -42,7 +44,7 @@ public record DebuggedReplay(
     return Boolean.TRUE.equals(replay.findOption(OPTION).getValue());
   }
 
-  /** Replays the run by a command without a debugger; returns the exit status. */
+  /** Runs the command in a new JVM that waits for a debugger; returns the exit status. */
   int run(List<String> arguments) throws IOException {
     int port = port();
     List<String> command =

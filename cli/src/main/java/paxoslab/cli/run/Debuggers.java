@@ -38,7 +38,7 @@ public final class Debuggers {
   /**
    * What the user has chosen; null leaves a choice to the trace or the course.
    *
-   * @param below the solution on whose base the servers run; its code stays closed
+   * @param below the solution on whose base the servers run; its code isn't shown
    * @param child true to run the code in the sandbox even if the user named it
    */
   record Options(

@@ -18,7 +18,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
-/** The findings of a run that is no lesson. */
+/** Formats the violations of a run that isn't a test, as text or JSON. */
 record FindingsText(Trace trace, List<Finding> findings) {
   String words(Palette palette) {
     StringBuilder out = new StringBuilder();

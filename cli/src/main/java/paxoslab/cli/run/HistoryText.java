@@ -23,7 +23,7 @@ import paxoslab.trace.ValueEncoder;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
-/** The verdict on a history, for people and for programs. */
+/** Formats the linearizability verdict on a history, as text or JSON. */
 record HistoryText(History history, HistoryVerdict verdict) {
   private static final String INDENT = "        ";
   private static final int SHOWN_BEFORE = 5;
@@ -46,7 +46,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
     return hasKeys() ? "  key " + OperationText.value(key.key()) : "";
   }
 
-  /** True for a store, whose keys are judged apart. */
+  /** True for a store, whose keys are checked separately. */
   private boolean hasKeys() {
     return history.model() == KeyValueStore.MODEL;
   }
@@ -184,7 +184,7 @@ record HistoryText(History history, HistoryVerdict verdict) {
     return object;
   }
 
-  /** A value as histories have it. */
+  /** Encodes a value as history files do. */
   private static JsonElement json(Value value) {
     return value instanceof Value.Scalar scalar && scalar.boxed() instanceof Number number
         ? new JsonPrimitive(number)

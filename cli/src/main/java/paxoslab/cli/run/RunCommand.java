@@ -177,7 +177,7 @@ public final class RunCommand extends LabCommand {
     return ExitStatus.FAILED;
   }
 
-  /** True if a method of the stub is as the student got it, or its class is missing. */
+  /** True if a method is still an unimplemented stub, or its class is missing. */
   private static boolean isStub(Sources sources, String file, String method) {
     String text = sources.files().getOrDefault(file, "");
     return text.isEmpty() || text.contains("\"not implemented yet: " + method + "\"");
@@ -200,7 +200,7 @@ public final class RunCommand extends LabCommand {
         });
   }
 
-  /** A folder for a new run; of the old ones, a few stay. */
+  /** Returns the folder for a new run, and deletes all but a few old ones. */
   private static Path fresh(Path runs) throws IOException {
     List<Path> before = runs(runs);
     for (Path old : before.subList(0, Math.max(0, before.size() - KEPT_RUNS + 1))) {
@@ -272,7 +272,7 @@ public final class RunCommand extends LabCommand {
   private int report(Trace trace, Path file) {
     boolean broken = trace.failure().isPresent();
     String forgetful = forgetful(trace);
-    // After a loss of memory several rules break; the broken promise tells how.
+    // Lost state violates several rules; the broken promise is the most instructive.
     int at =
         trace.findings().stream()
             .filter(f -> !forgetful.isEmpty() && f.rule().equals(Rules.PROMISE_HONEST.id()))
@@ -300,7 +300,7 @@ public final class RunCommand extends LabCommand {
     return last;
   }
 
-  /** A word on rules that broke because a server was made to forget. */
+  /** A note on violations that a restart without state caused; empty if there was none. */
   private static String forgetful(Trace trace) {
     return trace.events().stream()
         .filter(event -> event instanceof TraceEvent.Restart restart && !restart.memory())

@@ -25,7 +25,7 @@ import paxoslab.solution.SourceLine;
 import paxoslab.wire.Brief;
 
 /**
- * The debugger's lines, fields, changes and waits, laid out for 80 columns.
+ * Formats the debugger's lines, fields, changes and waits for 80 columns.
  *
  * @param sources lines by file name
  * @param named the line that the report names, which gets a mark
@@ -44,10 +44,12 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
   private static final int MOST_LEVELS = 4;
   private static final int MOST_INDENTS = 5;
 
-  /** So many of a line's first executions are shown, besides its last and those with news. */
+  /**
+   * How many of a line's first executions are shown, besides its last and those with new values.
+   */
   private static final int MOST_REPEATS = 3;
 
-  /** A step that is too long keeps so many of its first lines, and of those after its focus. */
+  /** How many lines an overlong step keeps at its start, and after its focus. */
   private static final int CONTEXT = 5;
 
   private static final int NAME = 20;
@@ -56,7 +58,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
   /**
    * A line that is shown.
    *
-   * @param next where its method went on; null if it didn't
+   * @param next where its method continued; null if it didn't
    * @param hidden the lines since the row before
    */
   private record Row(Line line, @Nullable Place next, List<Line> hidden) {}

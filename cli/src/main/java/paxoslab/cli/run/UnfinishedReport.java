@@ -18,8 +18,8 @@ import paxoslab.runner.LessonResult;
 import paxoslab.solution.Solution;
 
 /**
- * The report of a grading that the user interrupts: {@code ./lab why} then explains what was
- * played. Does nothing if it is closed before.
+ * Saves a partial report if the user interrupts a grading, so that {@code ./lab why} can explain
+ * the tests that ran. It does nothing once it is closed.
  */
 final class UnfinishedReport implements AutoCloseable {
   private final WhyFile file;
@@ -36,7 +36,7 @@ final class UnfinishedReport implements AutoCloseable {
   /**
    * Begins a grading.
    *
-   * @param lessons how many will be played
+   * @param lessons the number of tests that will run
    */
   UnfinishedReport(WhyFile file, Solution solution, int lessons, Report report, PrintWriter err) {
     this.file = file;
@@ -49,12 +49,12 @@ final class UnfinishedReport implements AutoCloseable {
   synchronized void ended(LessonResult result) {
     played.add(Grader.withNewMistake(result, mistakes));
     if (!result.passed()) {
-      // Only now are the events of its runs at hand.
+      // The events of its runs are available only now.
       steps.put(result.lesson().id(), report.steps(result));
     }
   }
 
-  /** The steps in which the report tells of each lesson that failed so far, by id. */
+  /** The report's hints for each test that has failed so far, by id. */
   synchronized Map<String, WhyFile.Steps> lessons() {
     return new LinkedHashMap<>(steps);
   }

@@ -32,7 +32,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** The sections that {@code ./lab vars} and {@code ./lab why} print about a run. */
+/** Formats the sections that {@code ./lab vars} and {@code ./lab why} print about a run. */
 final class VarsReport {
   private static final Set<String> WAITS_FOREVER =
       Set.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id(), HostRules.TASK_LEAK.id());
@@ -69,7 +69,8 @@ final class VarsReport {
   }
 
   /**
-   * What {@code ./lab why} adds: the failing step's lines, and the waits if nothing progresses.
+   * The addition to {@code ./lab why}: the failing step's lines, and the waits if nothing
+   * progresses.
    *
    * @param file the trace as an argument of a command
    */
@@ -127,7 +128,7 @@ final class VarsReport {
         : lines(step.at()) + "\n" + lines(restore);
   }
 
-  /** Such a check measures the servers after their steps, so the last step has no part in it. */
+  /** True for checks that measure the servers between steps, so the last step is irrelevant. */
   private static boolean isMeasured(Finding failure) {
     return failure.kind() == Finding.Kind.EXPECTATION
         ? failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty()
@@ -137,7 +138,7 @@ final class VarsReport {
                 || failure.rule().equals(Rules.VALUES_RELEASED.id()));
   }
 
-  /** The event of such a finding is only the latest one, which may be any peer's. */
+  /** True if the violation's event is merely the latest one, which may belong to any peer. */
   private boolean namesNoStep(Finding failure) {
     return failure.peer() == TraceEvent.NONE
         && failure.evidence().isEmpty()

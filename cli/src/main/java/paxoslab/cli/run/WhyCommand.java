@@ -42,7 +42,7 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })
 public final class WhyCommand extends LabCommand {
-  /** To show the failing step, the run is replayed twice: for more events that takes long. */
+  /** The most events in a run whose failing step is shown, which takes two replays. */
   private static final int LONGEST_REPLAYED = 30_000;
 
   @Parameters(
@@ -135,7 +135,7 @@ public final class WhyCommand extends LabCommand {
           "./lab explore made that run, and prints its whole report; ./lab view shows the run");
     }
     if (!Character.isDigit(mistake.charAt(0))) {
-      LessonChoice.of(root(), List.of(mistake)); // refuses an id that no lesson has
+      LessonChoice.of(root(), List.of(mistake)); // rejects an unknown test id
     }
     return new UserError(
         Character.isDigit(mistake.charAt(0))

@@ -7,20 +7,20 @@ import java.util.function.IntPredicate;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Notices that a proposer will never win: too many of its rounds for one instance were refused by
- * acceptors that know the instance.
+ * Detects a livelocked proposer: acceptors that know the instance have rejected too many of its
+ * rounds.
  *
- * <p>Proposers that pause for random times, longer after each refusal, soon leave one of them the
- * time for a whole round. Without a pause they go on, and fill a run with messages.
+ * <p>Proposers with randomized, growing backoff soon leave one of them time for a whole round.
+ * Without backoff they keep competing, and fill a run with messages.
  */
 public final class LostRounds {
   /**
-   * So many refused rounds of one proposer in an unchanged network are no accident: with peers of
-   * fifteen correct styles it is 22 at most, and 36 with pauses of only 5 ms.
+   * Rejected rounds of one proposer, in an unchanged network, that count as a livelock. Correct
+   * peers of fifteen styles reach at most 22, and 36 with pauses of only 5 ms.
    */
   public static final int ENDLESS = 100;
 
-  /** A refusal counts more if nothing shows why the acceptor refused: no correct one does that. */
+  /** The weight of a rejection without a visible reason, which no correct acceptor sends. */
   private static final int GROUNDLESS = 10;
 
   private static final class Loser {
@@ -33,10 +33,10 @@ public final class LostRounds {
   private final Map<List<Integer>, Loser> losers = new HashMap<>();
 
   /**
-   * True if this event tells a proposer of one refusal too many.
+   * Whether this event brings a proposer's rejected rounds to the limit.
    *
-   * @param book has seen the event, and the rules have judged it
-   * @param able the peers that reach a majority now: others can't win
+   * @param book has seen the event, and the rules have checked it
+   * @param able the peers that reach a majority now; others can't win
    */
   public boolean areEndless(TraceEvent event, BallotBook book, IntPredicate able) {
     if (event instanceof TraceEvent.Partition || event instanceof TraceEvent.Heal) {
@@ -51,7 +51,7 @@ public final class LostRounds {
     if (!able.test(proposer)) {
       return false;
     }
-    // Several acceptors may refuse a round: it is lost once, and counts as the gravest refusal.
+    // Several acceptors may reject a round. It counts once, with the highest weight.
     int known = answer.ballot() == loser.ballot ? loser.weight : 0;
     loser.ballot = answer.ballot();
     loser.weight = Math.max(known, answer.groundless ? GROUNDLESS : 1);

@@ -7,20 +7,20 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A yes to another request than the one whose votes a proposer should count: to a prepare instead
- * of an accept, or to one of an earlier ballot.
+ * A vote that a proposer may have counted for the wrong request: an ok to a prepare instead of an
+ * accept, or to an earlier ballot.
  *
  * @param round the round that it belongs to
- * @param toAccept true for a yes to its accept, false for one to its prepare
+ * @param toAccept true for an ok to that round's accept, false for one to its prepare
  * @param got the id of the DeliverReply that brought it
  */
 public record MiscountedVote(Round round, boolean toAccept, int acceptor, int got) {
   /**
-   * The latest stray yes, if as many acceptors have sent one as the proposer lacks for a majority.
+   * The latest stray vote, if enough acceptors have sent one to complete the proposer's majority.
    *
-   * @param counting the round whose votes count, those to its accepts or to its prepares
+   * @param counting the round whose votes count, for its accept or for its prepare
    * @param rightful the acceptors whose votes do count
-   * @param since the event after which a stray yes may have been counted
+   * @param since the event after which a stray vote may have been counted
    * @param shows the event by which the proposer shows that it has counted a majority
    */
   public static @Nullable MiscountedVote explains(
@@ -48,7 +48,7 @@ public record MiscountedVote(Round round, boolean toAccept, int acceptor, int go
         : strays.values().stream().max(Comparator.comparingInt(MiscountedVote::got)).orElse(null);
   }
 
-  /** A sentence that follows another. */
+  /** A sentence to append to the violation's text. */
   public String text(BallotBook book, Round counting, boolean accepts) {
     return " %s's ok at event %d was the reply to %s, not to %s."
         .formatted(book.name(acceptor), got, request(round, toAccept), request(counting, accepts));

@@ -9,21 +9,21 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The yes answers to one kind of request of a round, as their proposer heard them. An acceptor that
- * is asked again answers again, but has one vote.
+ * The ok replies that a proposer has received to one kind of request in a round. An acceptor
+ * replies to each retry, but has only one vote.
  */
 public final class ReceivedVotes {
   private record Yes(int reply, int got) {}
 
-  /** Two answers of one acceptor. */
+  /** Two ok replies from the same acceptor. */
   public record Twice(int acceptor, Yes first, Yes second) {
-    /** A sentence that follows another. */
+    /** A sentence to append to the violation's text. */
     public String text(IntFunction<String> name) {
       return " %s had replied ok more than once (events %d and %d)."
           .formatted(name.apply(acceptor), first.reply, second.reply);
     }
 
-    /** The events that brought the two answers. */
+    /** The events that delivered the two replies. */
     public List<Integer> evidence() {
       return List.of(first.got, second.got);
     }
@@ -46,17 +46,17 @@ public final class ReceivedVotes {
     return votes.keySet();
   }
 
-  /** The ids of the DeliverReplies that brought their first answers. */
+  /** The ids of the DeliverReplies that brought each acceptor's first reply. */
   public List<Integer> events() {
     return votes.values().stream().map(Yes::got).toList();
   }
 
-  /** Gives each acceptor with the id of the DeliverReply that brought its first answer. */
+  /** Passes each acceptor, with the id of the DeliverReply that brought its first reply. */
   void forEach(BiConsumer<Integer, Integer> action) {
     votes.forEach((acceptor, yes) -> action.accept(acceptor, yes.got));
   }
 
-  /** An acceptor without which a proposer that counts answers has no majority; or null. */
+  /** A repeated vote, if the replies make a majority but the acceptors don't; otherwise null. */
   public @Nullable Twice countedTwice(int majority) {
     return votes.size() < majority && heard >= majority ? twice : null;
   }

@@ -8,14 +8,13 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
- * Notices a proposer whose rounds multiply, because each refused reply begins another one. Without
- * a majority none of them can win, so {@link LostRounds} has nothing to say of them, and they fill
- * a run with messages.
+ * Detects a proposer whose rounds multiply, because each rejection starts another one. They fill a
+ * run with messages. {@link LostRounds} misses them if the proposer can't reach a majority.
  */
 public final class RoundFloodDetector {
   /**
-   * So many rounds of one proposer for one instance in a second are no accident: one that waits for
-   * its replies, and then only 5 ms, begins 200 at most.
+   * The limit on one proposer's rounds per instance and second. A proposer that waits for its
+   * replies, and then only 5 ms, begins at most 200.
    */
   public static final int MOST_IN_A_SECOND = 2_000;
 

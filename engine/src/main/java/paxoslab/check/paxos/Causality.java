@@ -30,33 +30,35 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Judges what a peer can know, by Lamport's "happened before": for peers that share a process, and
- * so might share memory. Two things are judged, both by rule {@link Rules#NO_TELEPATHY}.
+ * Detects peers that share memory within a process, by checking what each can know under Lamport's
+ * "happened before". Both checks report the rule {@link Rules#NO_TELEPATHY}.
  *
  * <ul>
- *   <li><b>Taint.</b> A peer utters (in an accept, a choose, a promise, or as chosen) only values
+ *   <li><b>Taint.</b> A peer outputs (in an accept, a choose, a promise, or as chosen) only values
  *       that have reached it: by its own start, a request or a reply.
- *   <li><b>Quorum causality.</b> When a peer tells or reports a decision, a majority has taken part
- *       in the instance in its causal past: whoever started it, sent or got one of its requests,
- *       and whose messages led to this peer.
+ *   <li><b>Quorum causality.</b> When a peer announces or reports a decision, a majority has taken
+ *       part in the instance in its causal past: whoever started it, sent or got one of its
+ *       requests, and whose messages led to this peer.
  * </ul>
  *
- * <p>Both hold for every correct peer however it is written, as no vote can be known otherwise; a
- * peer that calls its own handlers directly has taken part as well.
+ * <p>Both hold for every correct peer however it is written, because it can't learn of a vote in
+ * any other way; a peer that calls its own handlers directly has taken part as well.
  */
 public final class Causality extends Monitor {
-  /** As many as a mask has bits; no group of the lab is larger. */
+  /** The number of bits in a mask of peers. No Paxos group is larger. */
   private static final int MOST_PEERS = Long.SIZE;
 
-  /** Characters of a text; shorter ones, such as "none", may stand for no value. */
+  /**
+   * The shortest string that counts as a secret. Shorter ones, such as "none", may mean no value.
+   */
   private static final int LEAST_SECRET = 5;
 
   private final Map<Integer, Past> instances = new HashMap<>();
 
-  /** By the event at which a message left: who had taken part in what its sender knew. */
+  /** By the event that sent a message: the mask of peers in its sender's causal past. */
   private final Map<Integer, Long> sent = new HashMap<>();
 
-  /** One instance: by peer, what has reached it. */
+  /** For one instance and each peer: its causal past, and the values that have reached it. */
   private static final class Past {
     final long[] tookPart;
     final List<Set<Value>> values;
@@ -66,7 +68,7 @@ public final class Causality extends Monitor {
       values = Stream.<Set<Value>>generate(HashSet::new).limit(nodes).toList();
     }
 
-    /** True if some peer has this value, and nobody else would write just that by chance. */
+    /** Whether some peer has this value, and another would not produce it by chance. */
     boolean isSecret(@Nullable Value value) {
       return value instanceof Value.Text text
           && text.text().length() >= LEAST_SECRET
@@ -82,10 +84,10 @@ public final class Causality extends Monitor {
   }
 
   /**
-   * Watches one run.
+   * Creates the check for one run.
    *
    * @param book sees each event first
-   * @param sink gets each finding as it shows, one for an instance at most
+   * @param sink gets each violation when it shows, at most one per instance
    */
   public Causality(BallotBook book, Consumer<Finding> sink) {
     super(Rules.NO_TELEPATHY, new Run(book, sink, new ArrayList<>()));
@@ -149,7 +151,7 @@ public final class Causality extends Monitor {
         utters(handling.seq(), reply, "replies to prepare with", value);
       }
     } else {
-      // A refusal may hold anything in its place, which is no news then.
+      // A rejection may carry any placeholder there, which doesn't count as a value.
       boolean news = value != null && past.values.get(handling.peer()).contains(value);
       long known = sent.getOrDefault(event.send(), 0L);
       past.reaches(event.peer(), known, news ? value : null);
@@ -164,7 +166,7 @@ public final class Causality extends Monitor {
   }
 
   /**
-   * A peer that knows the value from another instance mixes instances up, and isn't told secrets.
+   * A value from another instance counts too: that bug mixes up instances, but shares no memory.
    */
   private boolean hasReached(int peer, int seq, Value value) {
     return past(seq).values.get(peer).contains(value)

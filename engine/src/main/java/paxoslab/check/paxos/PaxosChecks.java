@@ -133,7 +133,7 @@ public final class PaxosChecks {
     }
   }
 
-  /** A peer is about to be told something new: what it answered before is complete. */
+  /** Called before a peer's next stimulus, when the results of its previous turn are complete. */
   private void before(int peer) {
     believed.before(peer);
     maxLaw.before(peer);
@@ -195,7 +195,7 @@ public final class PaxosChecks {
       return;
     }
     if (handling.forgotten()) {
-      // Before others: that it votes there is why what it says no longer fits what it said.
+      // Checked first, because a vote in a forgotten instance causes the other violations.
       stays.replied(handling);
     }
     if (handling.instance != null && !handling.repeatsAnswer) {
@@ -232,7 +232,7 @@ public final class PaxosChecks {
       return;
     }
     if (call.cause() == TraceEvent.NONE) {
-      before(call.peer()); // Else it is part of a turn, whose answers are still to come.
+      before(call.peer()); // Otherwise the call is part of a turn whose results are still to come.
     }
     stable.told(call);
     if (call.op().equals("done")) {
@@ -261,7 +261,7 @@ public final class PaxosChecks {
     if (chosen && instance != null) {
       proposed.chosen(status, instance);
       Value value = status.value();
-      // A peer that was told another decision than it reports need not have earned one.
+      // A peer that reports another decision than it received is left to ChooseBelieved.
       if (value != null && ChooseBelieved.contradicted(book, status) == null) {
         earned.decided(status, "reports CHOSEN", value, instance);
       }
@@ -284,7 +284,7 @@ public final class PaxosChecks {
     }
   }
 
-  /** The run is over: reports what only silence could show. Once, after the last event. */
+  /** Reports violations that only a missing event shows. Call it once, after the last event. */
   public void end() {
     for (int peer = 0; peer < book.peers(); peer++) {
       stays.before(peer);

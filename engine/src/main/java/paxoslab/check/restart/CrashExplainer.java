@@ -22,10 +22,10 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 
 /**
- * Explains why a node that came back after a crash doesn't keep its word: by what its disk had when
- * it answered. Of protocols it knows only what a Paxos acceptor's answers are called.
+ * Explains why a restarted node contradicts its earlier messages, from what its disk held when it
+ * sent them. It works for any protocol, and knows only the names of a Paxos acceptor's replies.
  *
- * <p>It reads the events of a run when a rule is broken, so that no other run pays for it.
+ * <p>It reads a run's events only after a violation, so that other runs don't pay for it.
  */
 public final class CrashExplainer {
   private static final List<Cause> CAUSES =
@@ -41,7 +41,7 @@ public final class CrashExplainer {
   private final RunIndex index;
   private final DiskHistory disks;
 
-  /** Explains findings of a run to which later events may be added. */
+  /** Creates an explainer for a run to which later events may be added. */
   public CrashExplainer(Header header, List<TraceEvent> run, RunIndex index) {
     this.header = header;
     this.events = run;
@@ -49,22 +49,22 @@ public final class CrashExplainer {
     this.disks = new DiskHistory(run, index);
   }
 
-  /** True if a finding has its explanation from here. */
+  /** Whether a violation's cause came from this class. */
   public static boolean explain(Finding finding) {
     return CAUSES.stream().anyMatch(cause -> cause.id().equals(finding.cause()));
   }
 
   /**
-   * Adds to a finding the crash that explains it, if there is one: the sentence goes on, the line
-   * is the one that wrote too late or not at all.
+   * Adds to a violation the crash that explains it, if there is one. It extends the text, and
+   * points to the line that wrote too late or not at all.
    *
-   * @param run the events up to the finding
+   * @param run the events up to the violation
    */
   public static Finding explain(Finding finding, Header header, List<TraceEvent> run) {
     return new CrashExplainer(header, run, new RunIndex(run)).explained(finding);
   }
 
-  /** The same for a finding about the events so far. */
+  /** As {@link #explain(Finding, Header, List)}, for this run's events so far. */
   public Finding explained(Finding finding) {
     disks.read();
     if (!disks.hasRestarts() || header.isStoreOfProcesses()) {
@@ -75,7 +75,7 @@ public final class CrashExplainer {
         .orElseGet(() -> new CrashMidRequest(header, events, index).explain(finding));
   }
 
-  /** The message of an earlier life that its sender goes back on, if the proof has one. */
+  /** The message from before a crash that its sender now contradicts, if the evidence has one. */
   private Optional<TraceEvent> brokenWord(Finding finding) {
     List<TraceEvent> said =
         finding.evidence().stream()
@@ -83,11 +83,10 @@ public final class CrashExplainer {
                 id -> Stream.concat(index.answer(id).stream(), index.event(id).stream()).limit(1))
             .filter(event -> event instanceof Reply || event instanceof Send)
             .filter(event -> disks.backAfter(event).isPresent())
-            // A Paxos peer that goes back on its word is accused itself, so others' crashes are
-            // harmless.
+            // In Paxos the violation names the forgetful peer, so other crashes don't matter.
             .filter(event -> !header.lab().isEmpty() || event.peer() == finding.peer())
             .toList();
-    // Of answers the latest one binds; of requests, the first one shows where a ballot came from.
+    // The latest reply is the binding one. The first request shows where a ballot came from.
     return said.stream()
         .filter(Reply.class::isInstance)
         .reduce((earlier, later) -> later)
@@ -108,7 +107,7 @@ public final class CrashExplainer {
     }
     Finding kept = kept(finding, who, forgot.rose(), saved, crash, forgot.back());
     Finding fell = forgot.addTo(kept, who);
-    // The peer may delete what it has forgotten, so that is a part of the story, not its cause.
+    // The peer may delete what it has forgotten, so the deletion is shown but isn't the cause.
     return disks
         .deletion(said, disks.writes(said.peer(), said.cause(), forgot.back()))
         .map(gone -> withDeletion(fell, who, gone))
@@ -126,7 +125,7 @@ public final class CrashExplainer {
   }
 
   private Finding byDisk(Finding finding, String who, TraceEvent said, Restart back) {
-    // A handler writes what its answer says; a proposer may have written its ballot long before.
+    // A handler writes just before its reply; a proposer may have written its ballot long before.
     int begin = said instanceof Reply ? said.cause() : TraceEvent.NONE;
     Restart latest = disks.latestBack(finding, back);
     List<Disk> until = disks.writes(said.peer(), begin, latest);
@@ -144,7 +143,7 @@ public final class CrashExplainer {
           && (write.id() < said.id() || disks.task(write.cause()) == disks.task(said.cause()))) {
         Finding late =
             writtenLate(finding, who, said, write, crash).because(Cause.WRITTEN_LATE.id());
-        // A handler may write a record twice, and only the last version has all that it answered.
+        // A handler may write a record twice, and only the last version matches its reply.
         int last =
             own.stream()
                 .filter(its -> its.id() < said.id() && disks.isLost(its))
@@ -199,9 +198,7 @@ public final class CrashExplainer {
     return kept.blamed().isPresent() && last ? kept.extended(kept.text(), unsaved) : kept;
   }
 
-  /**
-   * Blames a law's step for an answer that a crash has undone, if the law has a clue to its line.
-   */
+  /** Blames an invariant's step for a reply that a crash undid, if it has a clue to its line. */
   private static Finding blame(TraceEvent said, Finding finding) {
     Predicate<Step> answers =
         step ->
@@ -212,8 +209,9 @@ public final class CrashExplainer {
   }
 
   /**
-   * A law of a lab says what followed from the lost write, so the cause comes before it. That holds
-   * for answers only: a leader may send entries before it has synced them.
+   * Explains a write that wasn't synced in time. A lab's invariant describes the effect, so the
+   * cause comes first. That holds only for replies, because a leader may send entries before it has
+   * synced them.
    */
   private static Finding writtenLate(
       Finding finding, String who, TraceEvent said, Disk write, int crash) {
@@ -245,7 +243,7 @@ public final class CrashExplainer {
     return causeFirst ? explained.headed(early) : explained;
   }
 
-  /** The finding may have mentioned this crash already, and a peer may crash several times. */
+  /** Names the event, because the text may mention this crash already, or several crashes. */
   private static String crashed(int event) {
     return "crashed at event " + event;
   }
@@ -280,7 +278,7 @@ public final class CrashExplainer {
         back.id());
   }
 
-  /** The record is still there: it says too little, or isn't read. */
+  /** Explains a record that survived the crash, but is incomplete or isn't read. */
   private Finding kept(
       Finding finding, String who, TraceEvent said, Disk last, int crash, Restart back) {
     String spoke =
@@ -327,7 +325,7 @@ public final class CrashExplainer {
     List<Integer> rising =
         evidence.stream().filter(id -> id != TraceEvent.NONE).sorted().distinct().toList();
     String sentence = finding.text().endsWith(".") ? finding.text() : finding.text() + '.';
-    // The crash explains it, whichever step a law has blamed.
+    // The crash is the cause, whichever step an invariant has blamed.
     var own = finding.steps().stream().map(step -> step.blamed(false)).toList();
     return finding
         .saying(finding.text(), own)

@@ -25,11 +25,11 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
 /**
- * A crash that came while a peer handled a request, after one of its writes. No answer had left, so
- * the peer broke no word; but if that write needs another one, the disk says what never was.
+ * Explains a violation by a crash in the middle of a handler, after one of its writes. The peer had
+ * sent no reply, but if that write depends on a later one, its disk is inconsistent.
  */
 record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
-  /** Adds such a crash to a finding about an answer that its peer gave after it came back. */
+  /** Adds such a crash to a violation about a reply that the peer sent after its restart. */
   Finding explain(Finding finding) {
     return index
         .event(finding.at())
@@ -40,7 +40,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
         .orElse(finding);
   }
 
-  /** The last write that survived of a handler that a crash ended, in the request's instance. */
+  /** The last surviving write of a handler that a crash interrupted, in the request's instance. */
   private Optional<Disk> before(Send asked) {
     int peer = asked.to();
     @Nullable Restart back =

@@ -16,7 +16,7 @@ import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Send;
 
-/** The writes of a run's nodes, their crashes, and which writes those undid. */
+/** Tracks the disk writes and restarts of a run's nodes, and which writes a crash undid. */
 final class DiskHistory {
   private final List<TraceEvent> events;
   private final RunIndex index;
@@ -56,7 +56,7 @@ final class DiskHistory {
         .findFirst();
   }
 
-  /** The restart whose memory gave the wrong answer; its peer may have come back several times. */
+  /** The last restart before the violation, because the peer may have restarted several times. */
   Restart latestBack(Finding finding, Restart first) {
     return restarts.stream()
         .filter(restart -> restart.peer() == first.peer() && restart.id() < finding.at())
@@ -74,7 +74,7 @@ final class DiskHistory {
         .orElse(TraceEvent.NONE);
   }
 
-  /** The writes and deletions of a peer after an event and before it came back. */
+  /** The writes and deletions of a peer between an event and its restart. */
   List<Disk> writes(int peer, int after, Restart back) {
     return writes.stream()
         .filter(write -> write.peer() == peer && write.id() > after && write.id() < back.id())
@@ -82,9 +82,8 @@ final class DiskHistory {
   }
 
   /**
-   * The writes of the task that sent a message: a peer does several things at a time, and what it
-   * wrote for another one explains nothing. All since its turn began if that task had written none
-   * by then.
+   * The writes of the task that sent a message, because those of concurrent tasks explain nothing.
+   * If that task had written nothing by then, all writes since its turn began.
    */
   List<Disk> byTheTaskOf(TraceEvent said, List<Disk> since, List<Disk> all) {
     int task = task(said.cause());
@@ -94,7 +93,7 @@ final class DiskHistory {
 
   /**
    * True if replies led to a request from an earlier turn whose writes survived. Such a request
-   * needs no write of its own, so the lack of one explains nothing.
+   * needs no separate write, so the lack of one explains nothing.
    */
   boolean continuesSavedWork(TraceEvent said, List<Disk> all) {
     Set<Integer> tasks = new HashSet<>();
@@ -107,7 +106,7 @@ final class DiskHistory {
     return !earlier.isEmpty() && earlier.stream().noneMatch(disk -> isLost(disk));
   }
 
-  /** The event that began a task, which goes on when its disk has synced. */
+  /** The event that began a task, traced back through the syncs that the task waited for. */
   int task(int cause) {
     int begin = cause;
     while (index.event(begin).orElse(null) instanceof Disk disk && disk.cause() < begin) {
@@ -116,7 +115,7 @@ final class DiskHistory {
     return begin;
   }
 
-  /** The deletion for good of a record that the peer wrote before it spoke. */
+  /** The permanent deletion of a record that the peer wrote before it sent the message. */
   Optional<Disk> deletion(TraceEvent said, List<Disk> since) {
     return since.stream()
         .filter(disk -> disk.op() == DiskOp.DELETE && !isLost(disk))
@@ -129,7 +128,7 @@ final class DiskHistory {
         .findFirst();
   }
 
-  /** True for a deletion after which the record came back, by a write that survived. */
+  /** Whether a surviving write recreated the record after this deletion. */
   private boolean isUndone(Disk deletion, List<Disk> all) {
     return all.stream()
         .filter(write -> write.id() > deletion.id() && write.op() == DiskOp.WRITE)

@@ -24,7 +24,7 @@ import paxoslab.wire.Messages;
  * @param fell the first min() after that restart if it isn't above the instance; else null
  */
 record ForgottenInstance(int seq, Result rose, Restart back, @Nullable Result fell) {
-  /** The instance of a message, if its sender went on to forget it and then restarted. */
+  /** The instance of a message, if its sender later forgot it and then restarted. */
   static Optional<ForgottenInstance> of(
       TraceEvent said, List<TraceEvent> events, RunIndex index, DiskHistory disks) {
     Send request = index.request(said).orElse(null);
@@ -70,7 +70,7 @@ record ForgottenInstance(int seq, Result rose, Restart back, @Nullable Result fe
         .reduce((earlier, later) -> later);
   }
 
-  /** The finding with the peer's min() on both sides of the restart, as far as it is known. */
+  /** Adds to a violation the peer's min() before and after the restart, as far as it is known. */
   Finding addTo(Finding finding, String who) {
     String forgot =
         "%s had forgotten instance %d: its min() was %d".formatted(who, seq, rose.number());

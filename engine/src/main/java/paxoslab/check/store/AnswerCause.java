@@ -20,11 +20,11 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /**
- * Finds the reason why a get returned a wrong value. The proposals, the decisions and the dones of
- * a server tell a stale copy from an answer to somebody else, or from a write that got lost.
+ * Finds out why a get returned a wrong value. A server's proposals, decisions and calls of done
+ * distinguish stale state, a result meant for another operation, and a lost write.
  */
 record AnswerCause(StoreChecks store, ServerLog log) {
-  /** The finding with the server's reply, if the client returned something else. */
+  /** Explains the violation if the client returned something other than the server's reply. */
   Optional<Finding> altered(Finding finding, ClientOperation get) {
     Reply answer = StoreChecks.answer(get);
     if (answer == null
@@ -41,7 +41,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
         .map(found -> found.at(found.at(), get.call().peer()).shownBy(found.evidence(), asked));
   }
 
-  /** The finding with an answer that was meant for another operation, if this one's was. */
+  /** Explains the violation if the server replied with another operation's result. */
   Optional<Finding> mistaken(Finding finding, ClientOperation one) {
     Reply answer = StoreChecks.answer(one);
     if (answer == null || store.hasNamesake(one) || !decidedBy(answer, one).isEmpty()) {
@@ -57,7 +57,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
     Optional<ClientOperation> other = store.operationIn(decision, StoreChecks.number(one));
     if (start == null
         && other.filter(o -> StoreChecks.number(o).equals(StoreChecks.number(one))).isEmpty()) {
-      return Optional.empty(); // Its record of this one may look different.
+      return Optional.empty(); // The server's encoding of it may be unrecognized.
     }
     String text =
         "%s answered %s, but instance %d had chosen %s"
@@ -78,10 +78,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
                         .toList()));
   }
 
-  /**
-   * The finding with the call by which the server of a get let a write be forgotten that it had not
-   * learnt.
-   */
+  /** Explains the violation if the get's server called done for a write that it had not learned. */
   Optional<Finding> unlearnt(Finding finding, ClientOperation get, List<ClientOperation> others) {
     Reply answer = StoreChecks.answer(get);
     if (answer == null) {
@@ -109,7 +106,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
   }
 
   /**
-   * The finding with the reason why a get doesn't show a write, if the run proves one.
+   * Explains why a get doesn't show a write, if the run proves a reason.
    *
    * @param others the operations on its key that were called before it was complete
    */
@@ -135,9 +132,9 @@ record AnswerCause(StoreChecks store, ServerLog log) {
   }
 
   /**
-   * A get.
+   * A get and its reply.
    *
-   * @param decisions those on it when it was answered
+   * @param decisions the instances that had chosen it by the time of the reply
    */
   private record Read(ClientOperation operation, Reply answer, List<Result> decisions) {
     /** The instance in which it took effect; after all others if none has chosen it. */
@@ -163,7 +160,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
     return StoreChecks.text(read).contains(StoreChecks.text(write));
   }
 
-  /** True if a put took effect between a write and a get. */
+  /** Whether a put took effect between a write and a get, and so overwrote the write. */
   private boolean isHidden(Lost lost, Read read, List<ClientOperation> others) {
     return others.stream()
         .filter(one -> !StoreChecks.isRead(one) && !StoreChecks.isAppend(one))
@@ -240,8 +237,8 @@ record AnswerCause(StoreChecks store, ServerLog log) {
   }
 
   /**
-   * An append for which a server proposed to put the whole text. The line is that at which an
-   * append is answered: there a server handles it.
+   * Explains the violation if a server executed an append as a put of the whole value. It points to
+   * the line that replies to an append, because the server handles appends there.
    */
   private Optional<Finding> replaced(Finding finding, Lost lost, ClientOperation append) {
     Result decision = store.instancesOf(append).stream().findFirst().orElse(null);
@@ -265,7 +262,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
         .map(found -> handled == null ? found : found.shownBy(found.evidence(), handled.at()));
   }
 
-  /** The text that a proposal puts though a client asked to append its end, or null. */
+  /** The string that a proposal puts although the client asked only to append its end, or null. */
   private static @Nullable String putInstead(@Nullable Value proposal, String end) {
     if (proposal == null || !OperationMatcher.isPut(proposal)) {
       return null;
@@ -303,7 +300,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
     return Brief.of(read.result().value());
   }
 
-  /** The finding with its reason before it, and with the event that shows this reason. */
+  /** Prefixes the violation with its reason, and adds the event that shows this reason. */
   static Optional<Finding> told(
       Finding finding, TraceEvent shows, String reason, Cause cause, TraceEvent... more) {
     String text = "%s. Then %s".formatted(reason, finding.text());
@@ -315,7 +312,7 @@ record AnswerCause(StoreChecks store, ServerLog log) {
             more));
   }
 
-  /** The finding at the peer and the line of the event that shows its cause. */
+  /** Points the violation at the peer and the line of the event that shows its cause. */
   static Finding shownAt(TraceEvent shows, Finding finding, Cause cause, TraceEvent... more) {
     List<Integer> evidence =
         Stream.concat(

@@ -22,8 +22,8 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
- * Writes that a server acknowledged too early: before an instance had decided them, or while an
- * earlier instance was open there. No read shows that at once, and the one that does is innocent.
+ * Finds writes that a server acknowledged too early: before an instance had chosen them, or while
+ * an earlier instance was undecided. Only a later read exposes this, and that read isn't the bug.
  */
 final class EarlyAnswers {
   private static final int AHEAD = 100;
@@ -66,12 +66,12 @@ final class EarlyAnswers {
   }
 
   /**
-   * The finding with the first call of done for an instance that was open: its server can't have
-   * read the decision before its peer forgot it.
+   * Explains the violation by the first call of done for an undecided instance. That server can't
+   * have read the decision before its peer forgot it.
    */
   Optional<Finding> done(Finding finding, Result read) {
     return log.dones().stream()
-        .filter(call -> call.seq() >= 0) // Below is none yet.
+        .filter(call -> call.seq() >= 0) // There are no instances below 0.
         .filter(call -> call.id() < read.id() && isOpen(call.seq(), call.t()))
         .findFirst()
         .map(
@@ -89,10 +89,10 @@ final class EarlyAnswers {
   }
 
   /**
-   * The finding with the answer that explains it, if that came too early.
+   * Explains the violation by a reply to a write, if that reply came too early.
    *
-   * @param write a write in words, such as {@code put(k, "x")}
-   * @param operation what a server's own record of it holds
+   * @param write the write's description, such as {@code put(k, "x")}
+   * @param operation the fields that identify the write in a server's own record of it
    * @param chosen the first decision on it, or null if there is none yet
    */
   Optional<Finding> explain(
@@ -104,7 +104,7 @@ final class EarlyAnswers {
     String name = name(answer.from());
     Call start = log.start(answer, operation);
     if (chosen == null && start == null) {
-      return Optional.empty(); // Its record of a write can't be recognized.
+      return Optional.empty(); // The server's record of the write can't be recognized.
     }
     int seq = chosen != null ? chosen.seq() : Objects.requireNonNull(start).seq();
     if (isOpen(seq, answer.t())) {

@@ -17,9 +17,9 @@ import paxoslab.api.Request;
 import paxoslab.wire.Value;
 
 /**
- * Recognizes a client's operation in a value on which servers agreed. Such values have types of the
- * servers' own; an operation is known where one record or list holds all of its client, its number
- * and its key, or one line of text does.
+ * Recognizes a client's operation in a value that servers agreed on. Students define the types of
+ * these values, so an operation matches if one record, list or string holds its client, its number
+ * and its key.
  */
 public final class OperationMatcher {
   private static final Pattern SEPARATORS = Pattern.compile("[\\s,;:|/#]+");
@@ -28,13 +28,13 @@ public final class OperationMatcher {
       Pattern.compile("\\bput\\b(?!=false)", Pattern.CASE_INSENSITIVE);
   private static final Pattern APPEND = Pattern.compile("append", Pattern.CASE_INSENSITIVE);
 
-  /** The texts and numbers that stand together in a record or a list. */
+  /** The strings and numbers of each record or list. */
   private final List<Set<Object>> records = new ArrayList<>();
 
-  /** The words of texts such as {@code append c0 3 k (0.3)}, which servers take apart again. */
+  /** The tokens of strings such as {@code append c0 3 k (0.3)}, which servers parse again. */
   private final List<Set<String>> lines = new ArrayList<>();
 
-  /** Reads a value once, for many questions. */
+  /** Indexes a value once, for many queries. */
   public OperationMatcher(@Nullable Value value) {
     if (value != null) {
       read(value);
@@ -68,13 +68,13 @@ public final class OperationMatcher {
         : Stream.empty();
   }
 
-  /** True if a value says that it is a put, and nothing of an append. */
+  /** Whether a value mentions a put, and no append. */
   public static boolean isPut(Value value) {
     String all = value.toString();
     return PUT.matcher(all).find() && !APPEND.matcher(all).find();
   }
 
-  /** The number that a client gave to its request, and what else tells that one from others. */
+  /** The fields that identify a request: its opId, its client and its key. */
   public static List<Object> parts(Request<?> request) {
     if (request instanceof AppendArgs a) {
       return List.of(a.opId(), a.clientId(), a.key());
@@ -85,17 +85,17 @@ public final class OperationMatcher {
     return List.of(get.opId(), get.clientId(), get.key());
   }
 
-  /** True if one record, list or line of text within a value has all these texts and numbers. */
+  /** Whether one record, list or string within a value has all these strings and numbers. */
   public static boolean in(@Nullable Value value, Collection<?> parts) {
     return new OperationMatcher(value).have(parts);
   }
 
-  /** The same for the value that was read. */
+  /** As {@link #in}, for this matcher's value. */
   boolean have(Collection<?> parts) {
     return parts.isEmpty() || place(parts) >= 0;
   }
 
-  /** Orders the operations of a value that holds several; -1 if it has none with these parts. */
+  /** The position of an operation in a value that holds several; -1 if none has these parts. */
   public int place(Collection<?> parts) {
     int record = firstWith(parts, records);
     if (record >= 0 || lines.isEmpty()) {

@@ -25,7 +25,7 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** The operations that a store's servers proposed, agreed on and were done with. */
+/** Tracks the proposals, decisions and calls of done of a store's servers. */
 final class ServerLog {
   private final List<Call> starts = new ArrayList<>();
   private final List<Call> dones = new ArrayList<>();
@@ -72,8 +72,8 @@ final class ServerLog {
   }
 
   /**
-   * The call by which a server was done with an instance that its peer had neither proposed in nor
-   * been told of, and that the peer had forgotten when the server answered; or null.
+   * The call of done for an instance that the server's peer had neither proposed in nor learned,
+   * and had forgotten when the server replied; or null.
    */
   @Nullable Call doneUnheard(Reply answer, int seq) {
     int since = heard.getOrDefault(List.of(answer.from(), seq), Integer.MAX_VALUE);
@@ -107,7 +107,7 @@ final class ServerLog {
     return value != null && mentions.computeIfAbsent(value, OperationMatcher::new).have(operation);
   }
 
-  /** The last call of start by which a server proposed an operation before it answered, or null. */
+  /** The last call of start by which a server proposed an operation before it replied, or null. */
   @Nullable Call start(Reply answer, List<Object> operation) {
     return before(answer, starts, start -> isOf(start.value(), operation))
         .reduce((earlier, later) -> later)
@@ -129,7 +129,7 @@ final class ServerLog {
         .orElse(null);
   }
 
-  /** The last call of done in the turn in which a server answered, or null. */
+  /** The last call of done in the turn in which a server replied, or null. */
   @Nullable Call doneWith(Reply answer) {
     return before(answer, dones, done -> done.t() == answer.t())
         .reduce((earlier, later) -> later)
@@ -142,7 +142,7 @@ final class ServerLog {
         .filter(which);
   }
 
-  /** True if a server answered in the turn in which it was asked. */
+  /** Whether a server replied in the turn in which the request arrived. */
   boolean isAtOnce(Reply answer) {
     return run.event(answer.cause()).filter(request -> request.t() == answer.t()).isPresent();
   }

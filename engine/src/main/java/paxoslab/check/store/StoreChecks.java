@@ -32,15 +32,15 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Checks of what a store's clients saw. All but one speak at the end: what was read early may fit
- * late.
+ * Checks the results that a store's clients received. All checks but one run at the end, because a
+ * later operation may justify an earlier read.
  */
 public final class StoreChecks extends AnswerChecks {
   private final int servers;
   private final Consumer<Finding> sink;
   private final List<ClientOperation> complete = new ArrayList<>();
 
-  /** All operations, at the end. */
+  /** All operations by key; filled at the end of the run. */
   private final Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
 
   private final Map<ClientOperation, List<Result>> instances = new HashMap<>();
@@ -71,7 +71,7 @@ public final class StoreChecks extends AnswerChecks {
     this.sink = sink;
   }
 
-  /** True if there is something to check. */
+  /** Whether the run has clients, and so something to check. */
   public static boolean isFor(Header header) {
     return header.nodes().stream().anyMatch(n -> n.role().equals(Header.Node.CLIENT));
   }
@@ -93,7 +93,7 @@ public final class StoreChecks extends AnswerChecks {
     List<ClientOperation> all = new ArrayList<>(complete);
     operations().stream().filter(one -> !one.isComplete()).forEach(all::add);
     all.forEach(one -> byKey.computeIfAbsent(key(one), key -> new ArrayList<>()).add(one));
-    // Texts may also stand twice in a right answer: "a", "b" and "ab" make "abab".
+    // A string may also appear twice in a correct result: "a", "b" and "ab" make "abab".
     judge().map(wrong -> twice().orElse(wrong)).ifPresent(sink);
   }
 
@@ -122,7 +122,7 @@ public final class StoreChecks extends AnswerChecks {
     return String.valueOf(one.call().key());
   }
 
-  /** The text that was written or read; "" if there was none. */
+  /** The string that was written or read; "" if there was none. */
   public static String text(ClientOperation one) {
     boolean read = isRead(one) && one.isComplete();
     return (read ? one.result().value() : one.call().value()) instanceof Value.Text t
@@ -130,7 +130,7 @@ public final class StoreChecks extends AnswerChecks {
         : "";
   }
 
-  /** A client that knows better than its servers. */
+  /** The violation for a client that returned without a DONE from any server. */
   private Finding unanswered(ClientOperation operation) {
     List<Send> sends = operation.sends();
     List<Reply> replies = operation.received();
@@ -155,7 +155,7 @@ public final class StoreChecks extends AnswerChecks {
     return Messages.result(reply.msg()) == KvResult.DONE;
   }
 
-  /** An append whose text a get shows more than once, and that no other write contains. */
+  /** Finds an append whose string a get shows more than once, and that no other write contains. */
   private Optional<Finding> twice() {
     for (ClientOperation read : complete) {
       for (ClientOperation write : isRead(read) ? on(key(read)) : List.<ClientOperation>of()) {
@@ -173,13 +173,13 @@ public final class StoreChecks extends AnswerChecks {
     return byKey.getOrDefault(key, List.of());
   }
 
-  /** True if no other write has its text, so that a get can tell it from others. */
+  /** Whether no other write contains its string, so that a get identifies it. */
   private boolean isAlone(ClientOperation write) {
     return on(key(write)).stream()
         .noneMatch(o -> o != write && !isRead(o) && text(o).contains(text(write)));
   }
 
-  /** The instances in which it was chosen, if they are several: one explains nothing. */
+  /** Lists the instances that chose an operation, if there are several; one explains nothing. */
   @Override
   protected String handling(ClientOperation again, List<TraceEvent> evidence) {
     List<Result> instances = instancesOf(again);
@@ -200,7 +200,7 @@ public final class StoreChecks extends AnswerChecks {
     return answer == null || twice.size() < 2 ? null : log.done(answer, twice.get(1).seq());
   }
 
-  /** The decisions on an operation, as far as their values show it; asked for at the end. */
+  /** The decisions whose values show an operation. Call this only at the end of the run. */
   List<Result> instancesOf(ClientOperation one) {
     return instances.computeIfAbsent(one, this::findInstances);
   }
@@ -214,7 +214,7 @@ public final class StoreChecks extends AnswerChecks {
                     .map(send -> OperationMatcher.parts(send.msg()))
                     .distinct()
                     .toList());
-    // Servers that take an operation for a new one may not agree on its client and number.
+    // Servers that mistake a retry for a new operation may not log its client and number.
     return !exactly.isEmpty() || isRead(one) || !isAlone(one)
         ? exactly
         : instancesWith(List.of(List.of(key(one), text(one))));
@@ -233,7 +233,9 @@ public final class StoreChecks extends AnswerChecks {
         .toList();
   }
 
-  /** The writes that the misfit shows and that were chosen twice, unless it may be stale. */
+  /**
+   * The writes that the wrong get shows and that were chosen twice, unless it may just be stale.
+   */
   @Override
   protected Map<ClientOperation, Integer> mayRepeat(ClientOperation misfit) {
     Map<ClientOperation, Integer> result = new LinkedHashMap<>();
@@ -265,7 +267,7 @@ public final class StoreChecks extends AnswerChecks {
     return false;
   }
 
-  /** A wrong answer to an earlier operation may be the cause, and show only in a later get. */
+  /** Also considers wrong replies to earlier operations, which may show only in a later get. */
   @Override
   protected Finding explained(Finding finding, ClientOperation misfit) {
     Finding whole = withWriter(finding, misfit);
@@ -301,9 +303,7 @@ public final class StoreChecks extends AnswerChecks {
     return writes.stream().flatMap(write -> cause.apply(write).stream()).findFirst();
   }
 
-  /**
-   * The finding with the last write that a get shows: who reads it asks where the value is from.
-   */
+  /** Adds the last write that a get shows, so that the report says where the value came from. */
   private Finding withWriter(Finding finding, ClientOperation read) {
     return on(key(read)).stream()
         .filter(o -> !isRead(o) && !text(o).isEmpty() && text(read).endsWith(text(o)))
@@ -371,7 +371,7 @@ public final class StoreChecks extends AnswerChecks {
         .max(Comparator.comparing(one -> number(one).equals(number)));
   }
 
-  /** Neither a pass nor a fail: said as advice, so that nobody takes it for one. */
+  /** Reports an undecided history as a warning, because it is neither a pass nor a failure. */
   @Override
   protected Finding notJudged(KeyVerdict.Unknown unknown) {
     String text =

@@ -7,13 +7,14 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the loop that runs on and on. The work that a peer may do can run out in any method that
- * the loop calls, so the peer may go on for a few more steps: the loop is where the stacks part.
+ * Locates an endless loop by sampling stacks. A peer can reach its work limit in any method that
+ * the loop calls, so it is allowed a few more steps between samples. The loop is in the frame where
+ * the sampled stacks diverge.
  */
 final class EndlessLoop {
   private static final int LOOKS = 30;
 
-  /** Few, because each may take up more memory. */
+  /** Small, because each extra step may allocate more memory. */
   private static final int MOST_STEPS = 16;
 
   private final Random steps = new Random(1);
@@ -24,11 +25,11 @@ final class EndlessLoop {
   }
 
   /**
-   * Adds a stack.
+   * Adds a stack sample.
    *
    * @param stack the student's frames, innermost first
-   * @return how many steps more the peer may go than usual: at random, or each look could find the
-   *     loop at the same line
+   * @return the number of extra steps before the next sample; random, or every sample could hit the
+   *     same line
    */
   int look(List<StackTraceElement> stack) {
     List<StackTraceElement> outermostFirst = new ArrayList<>(stack);

@@ -16,7 +16,7 @@ final class HeldLocks {
    * @param at the student's line, or null if no line of theirs took it
    */
   record Held(Object monitor, @Nullable String at) {
-    /** "the lock that it took at PaxosPeer.java:88". */
+    /** Describes the lock, such as "the lock that it took at PaxosPeer.java:88". */
     String inWords() {
       return "the lock that it took "
           + (at != null ? "at " + at : "through a method reference to lock()");

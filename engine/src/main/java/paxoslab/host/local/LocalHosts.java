@@ -9,7 +9,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.solution.Solution;
 
-/** Peers in this JVM. */
+/** Creates hosts that run their nodes in this JVM. */
 public record LocalHosts(Solution solution) implements HostFactory {
   @Override
   public List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy) {

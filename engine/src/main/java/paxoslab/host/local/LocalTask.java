@@ -20,7 +20,7 @@ final class LocalTask extends Task {
 
   final HeldLocks locks = new HeldLocks();
 
-  /** Null once it runs: a carrier may know a task long after its end, and must keep no value. */
+  /** Null once it runs: a carrier thread may outlive the task, and must not retain its values. */
   private @Nullable Runnable body;
 
   /** True if it is known to end without a wait. */
@@ -29,13 +29,13 @@ final class LocalTask extends Task {
   /** True if status spawned it: its actions before its first wait count as those of status. */
   boolean ofStatus;
 
-  /** True if it has to unwind at its next call of the lab. */
+  /** True if the task must unwind at its next call of the simulator. */
   boolean stopping;
 
-  /** The number of times that it was told to unwind and went on nevertheless. */
+  /** How often the task was asked to unwind but continued. */
   int stops;
 
-  /** The nesting of the student's methods where it waits. */
+  /** The depth of the student's call stack where the task waits. */
   int depth;
 
   /** The number of this peer's handlers, each called by the next, that led to this one. */

@@ -18,7 +18,7 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
-/** Hands messages to the student's code, and takes those that it sends. */
+/** Delivers messages to the student's code, and turns the messages that it sends into effects. */
 final class Messenger {
   private final NodeExecutor node;
   private final Solution.LoadedPeer loaded;
@@ -136,7 +136,7 @@ final class Messenger {
     }
   }
 
-  /** True if the peer has forgotten the instance of a message, and let go of its value. */
+  /** True if the peer has forgotten the message's instance, and released its value. */
   private boolean hasLetGo(Request<?> request) {
     return audit.hasLetGo(request, () -> resident.get().peer(), node.watches.min());
   }

@@ -18,14 +18,9 @@ import paxoslab.rules.HostRules;
 import paxoslab.solution.Solution;
 import paxoslab.wire.Messages;
 
-/**
- * Runs one node's code, as tasks or inline, and holds the state that its calls of the lab share.
- */
+/** Runs one node's code, as tasks or inline, and holds the state that its API calls share. */
 final class NodeExecutor {
-  /**
-   * The limit on how often code that must unwind may catch that and go on: often for each nested
-   * call.
-   */
+  /** How often code may catch the unwinding and continue; often once for each nested call. */
   private static final int MOST_STOPS = 100_000;
 
   final Stage stage;
@@ -54,7 +49,7 @@ final class NodeExecutor {
   /** The code that runs outside of a task: "start", "a callback". */
   @Nullable String inline;
 
-  /** The method that runs now and must do the same on each server, or null. */
+  /** The name of the running method if it must behave identically on all replicas; else null. */
   @Nullable String alone;
 
   /** True while the code of a spare server runs, whose output, tasks and timers are dropped. */
@@ -95,7 +90,7 @@ final class NodeExecutor {
     inline("a timer", Objects.requireNonNull(timers.remove(timer), "a timer fires once"));
   }
 
-  /** Ends the node's life: it has no more effects, and its tasks unwind. */
+  /** Stops the node: it has no more effects, and its tasks unwind. */
   void stop() {
     effects.die();
     unwindAtOnce();
@@ -103,7 +98,7 @@ final class NodeExecutor {
     tasks.stopAll();
   }
 
-  /** Runs student code on the baton holder's own stack; waiting there is refused. */
+  /** Runs student code on the active thread's own stack, where waiting is rejected. */
   void inline(String what, Runnable body) {
     inline = what;
     if (tracer != null) {
@@ -115,7 +110,7 @@ final class NodeExecutor {
       escaped(t, what);
     } finally {
       inline = null;
-      // Code that can't wait leaves a lock taken only by mistake; nobody can block on it.
+      // Code that can't wait leaves a lock held only through a bug; no task can block on it.
       inlineLocks.clear();
     }
   }
@@ -136,7 +131,7 @@ final class NodeExecutor {
     }
   }
 
-  /** Runs a method that may not wait, nor use what differs from server to server. */
+  /** Runs a method that must not wait, or use anything that differs between replicas. */
   <T> T alone(String what, Supplier<T> method) {
     LocalTask caller = current;
     String callersInline = inline;
@@ -186,14 +181,14 @@ final class NodeExecutor {
   }
 
   /**
-   * From now on each iteration and call asks the host, which throws: so even code that catches
-   * everything ends. Another thread may call this.
+   * Makes every further loop iteration and call throw, so even code that catches everything ends.
+   * Another thread may call this.
    */
   void unwindAtOnce() {
     guard.refuel(0);
   }
 
-  // ---- what the student's code can cause ----
+  // ---- operations that the student's code triggers ----
 
   /** Queues a new task; {@code request} is null unless it is a handler. */
   LocalTask schedule(@Nullable Request<?> request, Runnable body) {
@@ -213,14 +208,14 @@ final class NodeExecutor {
     effects.add(new Effect.SetTimer(timer, micros));
   }
 
-  /** Asks the world for a sync; it answers as if a timer had run out. */
+  /** Requests a disk sync, whose completion arrives as a timer stimulus. */
   void sync(Runnable action, @Nullable String at) {
     int timer = nextTimer++;
     timers.put(timer, action);
     effects.add(new Effect.DiskSync(timer, at));
   }
 
-  /** The current task gives way until another one resumes it. */
+  /** Suspends the current task until another one resumes it. */
   void pause(LocalTask self, TaskTracer.Wait waitsFor, @Nullable String at) {
     self.depth = guard.depth();
     self.waitsFor = waitsFor;
@@ -256,9 +251,7 @@ final class NodeExecutor {
     unwindAtOnce();
   }
 
-  /**
-   * Ends the lesson with an exception that the student's code threw, unless it is the lab's own.
-   */
+  /** Fails the test with an exception from the student's code, unless it is an {@link Unwind}. */
   void escaped(Throwable thrown, String from) {
     if (!(thrown instanceof Unwind)) {
       stage.makeRoomAfter(thrown);
@@ -269,7 +262,7 @@ final class NodeExecutor {
     }
   }
 
-  /** The student's line that calls the lab, or null. */
+  /** The student's line that is calling the simulator, or null. */
   @Nullable String line() {
     String at = guard.takeLine();
     return at != null ? at : code.here();

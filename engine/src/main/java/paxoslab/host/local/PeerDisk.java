@@ -10,13 +10,16 @@ import paxoslab.host.Effect;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
-/** A peer's view of its disk: what it last wrote. The world alone knows what a crash would keep. */
+/**
+ * Implements a peer's {@link Disk}, which reads back its latest writes. Only the simulator knows
+ * which writes would survive a crash.
+ */
 final class PeerDisk implements Disk {
   private final NodeExecutor node;
   private final HostRuntime runtime;
   private final TreeMap<String, Value> held;
 
-  /** The beginning of all names that this view sees, and doesn't show. */
+  /** The hidden prefix of all names in this view. */
   private final String folder;
 
   PeerDisk(NodeExecutor node, HostRuntime runtime) {
@@ -36,7 +39,7 @@ final class PeerDisk implements Disk {
     return new PeerDisk(node, runtime, held, name + '/');
   }
 
-  /** What an earlier life of the peer left there. */
+  /** Loads the content that survived the peer's crash. */
   void fill(Map<String, Value> left) {
     held.putAll(left);
   }

@@ -16,7 +16,7 @@ final class PeerPrint extends PrintStream {
     return System.out;
   }
 
-  /** Unlike the JDK's, holds no lock while it asks arguments for their texts: they may wait. */
+  /** Unlike the JDK's version, holds no lock while it formats arguments, whose code may wait. */
   @Override
   public PrintStream format(String format, Object... args) {
     print(String.format(format, args));

@@ -7,14 +7,17 @@ import paxoslab.guard.Probe;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 
-/** Changes a peer's turns for those who play it again to find the line of a mistake. */
+/**
+ * Applies probes, such as stopping at a line or inverting a condition, to a peer that is being
+ * replayed to locate a bug.
+ */
 final class Probes {
   private final GuardControl guard;
 
   /** The changes to the next turn. */
   private @Nullable Probe probe;
 
-  /** The first instance whose status tells the player that the server has asked for it. */
+  /** The first instance for which the server's calls of status are recorded as effects. */
   private int followed = Integer.MAX_VALUE;
 
   /** Set once the present turn was cut short. */
@@ -29,7 +32,7 @@ final class Probes {
     probe = null;
   }
 
-  /** Takes a stimulus that no run of a lesson has. */
+  /** Applies a stimulus that occurs only in diagnostic replays. */
   void hear(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.StopAfter s) {
       probe = new Probe(Probe.Kind.STOP, s.lines());

@@ -21,14 +21,14 @@ import paxoslab.solution.Solution;
  * A chain of references from one of a node's own objects to an object that it keeps in memory.
  *
  * @param from the path to the object that refers to this one; null for a root
- * @param edge that reference in words
+ * @param edge a description of that reference
  * @param field that reference, if it is a field
  */
 record ReferencePath(
     Object object, @Nullable ReferencePath from, String edge, @Nullable Field field) {
   private static final int MOST_VISITED = 2_000_000;
 
-  /** Finds the line to look at if a field holds too much. */
+  /** Finds the source line to report for a field that retains too much. */
   interface Keepers {
     /**
      * The line; empty if none is known.
@@ -120,7 +120,7 @@ record ReferencePath(
       }
     }
 
-    /** The JDK may keep its fields closed, but its containers show their contents. */
+    /** Visits a JDK container's contents, since its fields may be closed; false for other types. */
     private boolean showsContent(ReferencePath step) {
       String name = simpleName(step.object);
       if (step.object instanceof Map<?, ?> map) {
@@ -159,7 +159,7 @@ record ReferencePath(
     return ".get(" + shown(key) + ")";
   }
 
-  /** A key in words; a student's own toString is not called. */
+  /** Formats a key without calling a student's toString. */
   private static String shown(@Nullable Object key) {
     return key instanceof Number || key instanceof String ? key.toString() : "…";
   }
@@ -168,7 +168,7 @@ record ReferencePath(
     return type.getClassLoader() == null;
   }
 
-  /** True for objects of the lab, which holds values for its own reasons. */
+  /** True for the simulator's objects, which hold values for their own reasons. */
   private static boolean belongsToLab(Object object) {
     return object instanceof NodeExecutor
         || object instanceof Class
@@ -190,7 +190,7 @@ record ReferencePath(
   }
 
   private static String simpleName(Object object) {
-    // The lab makes every HashMap and HashSet a linked one.
+    // The simulator makes every HashMap and HashSet a linked one.
     String name = object.getClass().getName().replace("java.util.LinkedHash", "java.util.Hash");
     // A lambda's name ends in a number and an address, which differ from run to run.
     name = name.replaceFirst("\\$\\$Lambda.*", "\\$lambda");

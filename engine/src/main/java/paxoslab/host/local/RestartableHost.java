@@ -15,8 +15,8 @@ import paxoslab.host.node.MachineHistory;
 import paxoslab.solution.Solution;
 
 /**
- * A host in this JVM whose peer may crash and come back. Each life of the peer has new objects and
- * other random numbers; only its disk connects them, and its content is part of a stimulus.
+ * Hosts a node in this JVM that can crash and restart. Each restart creates new objects and a new
+ * random seed. Only the disk survives, and its content arrives in the restart stimulus.
  */
 public final class RestartableHost implements Host {
   private final Stage stage;
@@ -26,12 +26,12 @@ public final class RestartableHost implements Host {
   private final @Nullable TaskTracer tracer;
   private long seed;
 
-  /** The changes with which each life is played. */
+  /** The stimuli that configure the host, which are applied again after each restart. */
   private final List<Stimulus> changes = new ArrayList<>();
 
   private final MachineHistory history = new MachineHistory();
 
-  /** Volatile: the watchdog looks at it from another thread. */
+  /** Volatile: the watchdog reads it from another thread. */
   private volatile LocalHost life;
 
   /** A host for the node of this index; {@code seed} is that of its own random numbers. */

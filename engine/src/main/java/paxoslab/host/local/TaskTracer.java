@@ -5,7 +5,7 @@ import paxoslab.guard.Tracer;
 
 /** A tracer that also learns which of a node's tasks the traced steps belong to. */
 public interface TaskTracer extends Tracer {
-  /** What a task waits for. */
+  /** The reason why a task waits. */
   enum Wait {
     /** A reply, which comes or fails by itself. */
     REPLY,

@@ -33,7 +33,7 @@ final class TextAudit {
     received.clear();
   }
 
-  /** Looks at a request or a reply that the server is about to get. */
+  /** Tracks the followed strings in a request or reply that the server is about to receive. */
   void received(Object message) {
     if (!followed.isEmpty()) {
       // No object ends this search, so it visits every part of the message.

@@ -11,7 +11,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Encoder;
 
-/** The effects of a peer's code, turn by turn, up to the fault that ends its lesson. */
+/** Collects the effects of a peer's code, turn by turn, up to the error that ends the test. */
 final class TurnEffects {
   final UsageMeter limits = new UsageMeter();
   private final Runnable halt;
@@ -76,7 +76,7 @@ final class TurnEffects {
     }
   }
 
-  /** Records what ends the lesson, as {@link #fault(Effect.Fault)} does. */
+  /** Records an error that ends the test, as {@link #fault(Effect.Fault)} does. */
   Error fault(RuleEntry rule, String text, @Nullable String where) {
     return fault(new Effect.Fault(rule.id(), text, where, List.of()));
   }
@@ -87,7 +87,7 @@ final class TurnEffects {
     return fault(new Effect.Fault(rule, text, where, List.of(), cause.id()));
   }
 
-  /** The same for a value that can't travel. */
+  /** The same for a value that can't be sent. */
   Error unsendable(Encoder.UnsendableException e, @Nullable String where) {
     String text = String.valueOf(e.getMessage());
     if (e instanceof Encoder.TooLongException) {
@@ -104,7 +104,7 @@ final class TurnEffects {
     return fault(new Effect.Fault(rule, text, where, List.of(), why));
   }
 
-  /** Records what ends the lesson; the first fault counts. The result is to be thrown. */
+  /** Records an error that ends the test; only the first counts. The caller throws the result. */
   Error fault(Effect.Fault fault) {
     if (!over()) {
       faulted = true;

@@ -12,7 +12,7 @@ import paxoslab.wire.Messages;
 
 /** Counts a node's work and output against the {@link Limits}. */
 final class UsageMeter {
-  /** Loop iterations and calls while no time passes: over within a second. */
+  /** The most loop iterations and calls while no time passes; reached within a second. */
   static final long FUEL = 20_000_000;
 
   /**

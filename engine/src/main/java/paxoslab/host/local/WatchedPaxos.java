@@ -20,7 +20,7 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
-/** A server's peer as the server sees it: the server's calls to it are part of the run. */
+/** Wraps a server's Paxos peer, so that the server's calls appear in the trace. */
 final class WatchedPaxos implements Paxos {
   private final NodeExecutor node;
   private final Paxos peer;
@@ -121,7 +121,7 @@ final class WatchedPaxos implements Paxos {
     throw refused("updateDoneSeqs");
   }
 
-  /** The server's decisions are looked for, not those of its peer. */
+  /** Calls the peer without counting its conditions, because probes target the server's. */
   private <T> T ask(Supplier<T> question) {
     node.guard.count(false);
     try {

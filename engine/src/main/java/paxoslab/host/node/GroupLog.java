@@ -24,8 +24,8 @@ import paxoslab.api.StateMachine;
 import paxoslab.api.Status;
 
 /**
- * A group for servers that want a Paxos: its machine keeps the values that were chosen, and that
- * some server isn't done with.
+ * Implements {@link Paxos} on top of a replicated {@link Group}, for servers that expect a Paxos
+ * peer. Its state machine keeps each chosen value until all servers are done with it.
  */
 final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<Object>> {
   private final int me;
@@ -49,7 +49,7 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
     this.log = group.replicate(this);
   }
 
-  // The machine: a command is an instance with a value, or with the number of a server.
+  // The state machine: a command holds an instance, and a value or a server's index.
 
   @Override
   public Boolean apply(List<Object> command) {
@@ -82,7 +82,7 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
     }
   }
 
-  // What the server calls.
+  // The Paxos methods that the server calls.
 
   @Override
   public void start(int seq, Object value) {

@@ -21,32 +21,32 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
 /**
- * A group whose servers agree by what their student wrote in another lab, their base: clients there
- * ask for a text, and get one.
+ * Replicates a state machine with the student's solution of a consensus lab, such as Raft, whose
+ * clients send a string and receive a string.
  *
- * <p>Each command is such a text, and the student's own client finds the server that takes it. A
- * server that can keep any machine gets this one. One that keeps only the text that all words make
- * works, too: then that is the log, and each server here carries it out by itself.
+ * <p>Each command is encoded as a string, and the student's own client submits it. A consensus
+ * server that accepts any state machine gets this one. A server that only replicates an append-only
+ * string works too: that string is then the log, and each replica executes its commands itself.
  */
 final class LabGroup implements Group {
-  /** A server that submits nothing learns what others do as late as this. */
+  /** The polling interval of a server that submits no commands itself. */
   private static final Duration IDLE = Duration.ofMillis(200);
 
-  /** So seldom it asks without a reason: messages need not show every command. */
+  /** Polls between unconditional reads of the log, since messages need not show every command. */
   private static final int LOOKS_BETWEEN_QUESTIONS = 10;
 
-  /** Clients ask again and again, at both levels. While a group is stuck, that must not add up. */
+  /** Clients retry at both levels, so their number must be bounded while a group is stuck. */
   private static final int MOST_CLIENTS = 3;
 
-  /** So many commands are carried out again after a crash, or a few more. */
+  /** Commands between snapshots; about this many are executed again after a crash. */
   private static final int BETWEEN_SAVES = 10;
 
   private static final String SAVED = "saved";
 
-  /** What ends a word. Reports quote words, so it is no line feed. */
+  /** Terminates a log entry. It isn't a line feed, because reports quote entries. */
   private static final char END = ';';
 
-  /** The same within a command, where it can only stand in a quoted text. */
+  /** The escaped terminator, which within a command can only occur in a quoted string. */
   private static final String ESCAPED_END = "\\073";
 
   private final LoadedPeer loaded;
@@ -58,7 +58,7 @@ final class LabGroup implements Group {
   private @Nullable LabObject server;
   private boolean keepsMachines;
 
-  /** The clients that wait for nothing: each has one operation at a time. */
+  /** The idle clients; each client runs one operation at a time. */
   private final Deque<LabObject> idle = new ArrayDeque<>();
 
   /** The commands that wait for a client. */
@@ -66,16 +66,16 @@ final class LabGroup implements Group {
 
   private int clients;
 
-  // If the server keeps only a text:
+  // Used only if the consensus server replicates an append-only string:
   private int submitted;
 
-  /** The longest text that a client has brought. */
+  /** The longest log that a client has returned. */
   private String known = "";
 
-  /** The words that messages have shown, and that text lacks. */
+  /** The entries seen in messages that are not yet in {@code known}. */
   private final Set<String> expected = new HashSet<>();
 
-  /** The length of the text whose commands the machine has carried out. */
+  /** The length of the log's prefix that the state machine has applied. */
   private int seen;
 
   private int notSaved;
@@ -90,7 +90,7 @@ final class LabGroup implements Group {
   }
 
   @Override
-  @SuppressWarnings({"unchecked", "NullAway"}) // a machine may answer null
+  @SuppressWarnings({"unchecked", "NullAway"}) // apply may return null
   public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> its) {
     MachineOfTexts texts =
         new MachineOfTexts(
@@ -133,7 +133,7 @@ final class LabGroup implements Group {
     };
   }
 
-  /** True if the request is for the server of the other lab. */
+  /** True if the request is for the consensus lab's server. */
   boolean handles(Object request) {
     return server != null && server.handles(request);
   }
@@ -157,8 +157,8 @@ final class LabGroup implements Group {
   }
 
   /**
-   * Keeps this server's own machine up to date even if it submits nothing. Each question for the
-   * text makes the log longer, so it asks often only while it expects a word.
+   * Keeps this server's state machine up to date even if it submits nothing. Each read makes the
+   * consensus log longer, so it reads often only while it expects an entry.
    */
   private void listen() {
     for (int look = 0; true; look++) {
@@ -174,14 +174,14 @@ final class LabGroup implements Group {
     if (keepsMachines) {
       return write(command);
     }
-    // An earlier life of this server had other times.
+    // The time keeps names unique across restarts.
     String name = "%d.%d.%d".formatted(me, env.now().toMillis(), ++submitted);
     open.add(name);
     follow(write(name + ' ' + command.replace(String.valueOf(END), ESCAPED_END) + END));
     return Objects.requireNonNull(answers.remove(name), "the text has the word that was written");
   }
 
-  /** Carries out what is new in the text. */
+  /** Applies the log's new entries. */
   private void follow(String text) {
     MachineOfTexts its = Objects.requireNonNull(machine, "replicate comes first");
     known = text.length() > known.length() ? text : known;
@@ -196,7 +196,7 @@ final class LabGroup implements Group {
       }
     }
     if (notSaved >= BETWEEN_SAVES) {
-      // Without this the text would still tell everything, but slowly, and no mistake in save().
+      // The log alone could restore the state, but slowly, and bugs in save() would stay hidden.
       env.withFolder("group").disk().write(SAVED, List.of(seen, its.save()));
       notSaved = 0;
     }
@@ -224,7 +224,7 @@ final class LabGroup implements Group {
     return env.await(next);
   }
 
-  /** A client whose number no other one has, not even one of this server's earlier lives. */
+  /** Creates a client with a unique number, also across this server's restarts. */
   private LabObject newClient() {
     SolutionRole role = loaded.kit().below().get(loaded.kit().below().size() - 1);
     Class<?> type = loaded.named(role.in(loaded.peerClass().getName()));

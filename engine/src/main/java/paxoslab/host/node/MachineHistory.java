@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
-/** The input of one server's state machine in all of its lives, which {@link Twins} replay. */
+/** Records the input of one server's state machine across restarts, for {@link Twins} to replay. */
 public final class MachineHistory {
   /** A check costs time for each step, and a real cluster may run forever. */
   private static final int MOST_STEPS = 200;

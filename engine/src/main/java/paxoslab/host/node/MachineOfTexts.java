@@ -8,18 +8,19 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.ValueText;
 
 /**
- * A machine for a lab whose servers agree on texts. An empty text changes nothing; its answer is
- * the number of commands so far, by which other servers know whether theirs is as new.
+ * Adapts a state machine to a consensus lab whose commands are strings. An empty command changes
+ * nothing and returns the number of commands applied, so that other servers can tell whether their
+ * replica is up to date.
  */
 final class MachineOfTexts implements StateMachine<String, String, String> {
-  /** So begins what a machine has saved, unless it is the text of a lab that agrees on texts. */
+  /** The first character of a snapshot, which distinguishes it from an append-only string. */
   private static final char SAVED = '\n';
 
   private final StateMachine<Object, Object, Object> machine;
   private final Decoder decoder;
   private final NodeEnv env;
 
-  /** The package whose types these texts name without it. */
+  /** The package whose types are encoded without their package name. */
   private final String api;
 
   private final String first;
@@ -58,7 +59,7 @@ final class MachineOfTexts implements StateMachine<String, String, String> {
     return SAVED + String.valueOf(carriedOut) + ' ' + text(machine.save());
   }
 
-  /** Before the first snapshot there is an empty text. */
+  /** An empty string stands for the initial state, before the first snapshot. */
   @Override
   public void restore(String saved) {
     int space = saved.indexOf(' ');
@@ -73,7 +74,7 @@ final class MachineOfTexts implements StateMachine<String, String, String> {
     waiting.complete(null);
   }
 
-  /** Waits until this machine is as new as the one that gave an answer, and returns the rest. */
+  /** Waits until this replica has caught up with the one that replied, and returns the result. */
   String after(String answer) {
     int space = answer.indexOf(' ');
     while (carriedOut < Integer.parseInt(answer.substring(0, space))) {

@@ -6,11 +6,11 @@ import paxoslab.api.StateMachine;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Encoder.UnsendableException;
 
-/** What groups do with the machines that students give them. */
+/** Wraps the state machines that students pass to a group with checks. */
 final class Machines {
   private Machines() {}
 
-  /** The machine, if there was none before. */
+  /** Returns the checked machine; throws if the server already replicates one. */
   @SuppressWarnings("unchecked")
   static StateMachine<Object, Object, Object> only(
       @Nullable Object before, StateMachine<?, ?, ?> machine, NodeEnv env) {
@@ -19,7 +19,7 @@ final class Machines {
       throw new IllegalStateException("a server replicates one machine; this is the second one");
     }
     StateMachine<Object, Object, Object> its = (StateMachine<Object, Object, Object>) machine;
-    // The lab's own machine, which stands in for a Paxos, needs no checks.
+    // The simulator's own machine, which emulates Paxos, needs no checks.
     return machine instanceof GroupLog ? its : new Checked(its, env);
   }
 
@@ -29,7 +29,7 @@ final class Machines {
     return type.isEmpty() ? method : type + "." + method;
   }
 
-  /** Refuses what would make the machines of two servers differ, and records the input. */
+  /** Rejects behaviour that would make replicas diverge, and records the input. */
   private static final class Checked implements StateMachine<Object, Object, Object> {
     private final StateMachine<Object, Object, Object> machine;
     private final NodeEnv env;

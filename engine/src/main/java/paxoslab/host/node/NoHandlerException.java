@@ -1,6 +1,9 @@
 package paxoslab.host.node;
 
-/** A request went to the wrong kind of node. It has no stack, because the receiver is innocent. */
+/**
+ * Signals a request that was sent to the wrong kind of node. It has no stack trace, because the bug
+ * isn't in the receiver.
+ */
 public final class NoHandlerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

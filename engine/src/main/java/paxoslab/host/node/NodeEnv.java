@@ -6,12 +6,12 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Env;
 import paxoslab.api.RpcFuture;
 
-/** A node's {@link Env}, with what the lab's own code on that node needs in addition. */
+/** Extends a node's {@link Env} with the operations that the simulator's own code needs. */
 public interface NodeEnv extends Env {
-  /** The same for one of several objects, with a folder of the disk for itself. */
+  /** A view for one of several objects on the node, with its own folder on the disk. */
   NodeEnv withFolder(String name);
 
-  /** Runs a method that must do the same on each server, so it may not use what they differ in. */
+  /** Runs a method that must not use anything that differs between replicas. */
   <T> T alone(String what, Supplier<T> method);
 
   /**
@@ -26,7 +26,7 @@ public interface NodeEnv extends Env {
   /** The input of this node's state machine so far. */
   MachineHistory history();
 
-  /** A sleep of the lab's own code, which knows the student's line that it serves, if any. */
+  /** Sleeps in the simulator's own code, on behalf of the student's line {@code at}, if any. */
   void sleep(Duration d, @Nullable String at);
 
   /** The student's line that runs now, or null. To find it may cost more than a sleep. */

@@ -15,21 +15,21 @@ import paxoslab.api.Replicated;
 import paxoslab.api.StateMachine;
 
 /**
- * A group whose servers agree by the Paxos of part A or D: each instance holds a command, with a
- * name that tells it from all others.
+ * Replicates a state machine with the student's Paxos of part A or D. Each instance holds one
+ * command with a unique name.
  */
 final class PaxosGroup implements Group {
-  /** How long to wait for a decision before each look; the last one is repeated. */
+  /** The delay before each poll for a decision; the last one is repeated. */
   private static final int[] MILLIS_BETWEEN_LOOKS = {5, 10, 20, 40, 80};
 
   private static final int MILLIS_WHEN_IDLE = 200;
 
-  /** So many commands are carried out again after a crash, or a few more. */
+  /** Commands between snapshots; about this many are executed again after a crash. */
   private static final int BETWEEN_SAVES = 10;
 
   private static final String SAVED = "saved";
 
-  /** Instead of a command, where the others may have decided something. */
+  /** A no-op, proposed to learn an instance that others may have decided. */
   private static final List<Object> NOTHING = List.of("");
 
   private final Paxos paxos;
@@ -52,7 +52,7 @@ final class PaxosGroup implements Group {
   }
 
   @Override
-  @SuppressWarnings({"unchecked", "NullAway"}) // a machine may answer null
+  @SuppressWarnings({"unchecked", "NullAway"}) // apply may return null
   public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> its) {
     machine = Machines.only(machine, its, env);
     List<Object> saved = env.disk().read(SAVED, List.of());
@@ -82,10 +82,10 @@ final class PaxosGroup implements Group {
    * Waits until a new entry is decided, and so everything that was decided before it.
    *
    * @param command empty to change nothing
-   * @return the command's answer; null without a command
+   * @return the command's result; null without a command
    */
   private @Nullable Object agree(List<?> command) {
-    // An earlier life of this server had other times.
+    // The time keeps names unique across restarts.
     String name = "%s %d.%d".formatted(me, env.now().toMillis(), ++submitted);
     List<Object> entry = command.isEmpty() ? List.of(name) : List.of(name, command.get(0));
     open.add(name);
@@ -117,10 +117,10 @@ final class PaxosGroup implements Group {
     }
   }
 
-  /** A server that proposes nothing still applies what others do, or nobody could forget it. */
+  /** Applies the other servers' commands in the background, so that instances can be forgotten. */
   private void follow() {
     if (!env.disk().names().isEmpty()) {
-      // Its peer may not know by itself how far the group has come.
+      // After a restart, the peer may not know how far the group has advanced.
       agree(List.of());
     }
     int saved = save();

@@ -16,8 +16,8 @@ import paxoslab.api.RpcFuture;
 import paxoslab.api.StateMachine;
 
 /**
- * The surroundings of a server that is constructed only for its state machine, which may be an
- * inner class. Its tasks never run, its calls get no reply, and it has an empty disk of its own.
+ * A stub environment for a server that is constructed only to obtain its state machine, which may
+ * be an inner class. Its tasks never run, its calls get no reply, and it has its own empty disk.
  */
 final class SpareServer implements Group, Env, Disk {
   private final NodeEnv env;

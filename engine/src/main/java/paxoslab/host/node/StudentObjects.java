@@ -166,7 +166,7 @@ public record StudentObjects(
     }
   }
 
-  /** The objects from which all that a server keeps in its fields can be reached. */
+  /** The roots from which everything in a server's fields is reachable. */
   public List<Object> roots() {
     Object student = other == null ? server : other.student();
     return Stream.<@Nullable Object>of(student, paxos, below).filter(Objects::nonNull).toList();
@@ -200,7 +200,7 @@ public record StudentObjects(
     return service.append((AppendArgs) request);
   }
 
-  /** A client's answer; null if the operation has none. */
+  /** Runs a client's operation and returns its result; null if it has none. */
   public @Nullable Object operate(String op, String key, List<@Nullable Object> others) {
     if (other != null) {
       List<@Nullable Object> arguments = new ArrayList<>(key.isEmpty() ? List.of() : List.of(key));

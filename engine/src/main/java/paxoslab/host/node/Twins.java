@@ -103,12 +103,12 @@ public final class Twins {
     return false;
   }
 
-  /** Any command may arrive again, so the original also gets duplicates, which need its tables. */
+  /** Runs the original machine, also with duplicate commands, to exercise duplicate detection. */
   private List<Step> original(Segment segment) {
     try {
       return original(segment, true);
     } catch (RuntimeException e) {
-      // A server may know that its own commands never repeat. Any other exception comes again.
+      // A server may know that its own commands never repeat. Any other exception recurs.
       return original(segment, false);
     }
   }

@@ -1,8 +1,8 @@
 package paxoslab.host.node;
 
 /**
- * A student's machine saves a value that can't be sent. It has no stack, because the line that
- * called the machine is innocent.
+ * Signals that a student's state machine saved a value that can't be sent. It has no stack trace,
+ * because the bug isn't in the line that called the machine.
  */
 public final class UnfitMachineException extends RuntimeException {
   private static final long serialVersionUID = 1L;

@@ -64,7 +64,7 @@ public final class LessonFilter implements PostDiscoveryFilter {
       }
       return ownIds.contains(method.getAnnotation(Lesson.class).id());
     } catch (SolutionException e) {
-      return true; // CourseLessons meets the same error, and reports it.
+      return true; // CourseLessons hits the same error, and reports it.
     }
   }
 

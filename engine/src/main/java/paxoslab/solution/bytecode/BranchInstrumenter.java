@@ -10,10 +10,9 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Lets the guard decide each condition of a student's code and each yes or no that a method
- * returns, and see each number that it computes. So the lab can ask what a peer would have done had
- * one of them come out the other way, and where a ballot comes from. Only peers that are played
- * alone have such classes.
+ * Instruments a student's code so that the guard can invert any condition or yes/no return value,
+ * and observe each computed number. The simulator uses this to find out what a peer would have done
+ * otherwise, and where a ballot comes from. Only peers that are replayed alone have such classes.
  */
 final class BranchInstrumenter extends ClassVisitor {
   private static final String NUMBERS = "(II)Z";
@@ -37,7 +36,7 @@ final class BranchInstrumenter extends ClassVisitor {
   private static final Set<Integer> ARITHMETIC =
       Set.of(Opcodes.IADD, Opcodes.ISUB, Opcodes.IMUL, Opcodes.ISHL, Opcodes.IOR);
 
-  /** The types of answers whose opposite is known. */
+  /** The return types whose values can be inverted. */
   private static final Set<String> DENIABLE = Set.of("Z", "Ljava/util/Optional;");
 
   private BranchInstrumenter(ClassVisitor out) {

@@ -15,7 +15,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Finds the lines of a student's code that have to do with a field or a method.
+ * Finds the lines of a student's code that use a field or declare a method.
  *
  * @param classes rewritten classes by binary name
  */
@@ -23,7 +23,7 @@ public record CodePlaces(Map<String, byte[]> classes) {
   /** A class from each library that a process needs for these searches. */
   public static final List<Class<?>> LIBRARIES = List.of(ClassReader.class, ClassNode.class);
 
-  /** Methods of the JDK's collections by which a peer lets go of things, or keeps them. */
+  /** Methods of the JDK's collections that remove elements, and that add them. */
   private static final Set<String> REMOVES =
       Set.of("remove", "removeIf", "clear", "headMap", "retainAll", "poll", "pollFirstEntry");
 

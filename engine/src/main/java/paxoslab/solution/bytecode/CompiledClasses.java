@@ -83,7 +83,7 @@ public final class CompiledClasses {
     return rewritten(student, false);
   }
 
-  /** Makes, when asked, rewritten classes that can also stop before any line and change a step. */
+  /** Lazily supplies rewritten classes that can also stop before any line and mutate a step. */
   public Supplier<Map<String, byte[]>> steppable() {
     return steppable(classes, api, apiPackage);
   }

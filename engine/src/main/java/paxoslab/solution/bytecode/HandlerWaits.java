@@ -19,7 +19,7 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Finds the handlers that can't wait, whatever message they get: they need no stack of their own.
+ * Finds the handlers that can't wait, whatever message they get: they don't need their own stack.
  *
  * <p>Follows all calls from a handler, by name and descriptor alone, and so includes methods that
  * are never called. The JDK may call back any code that a student passes to it: a lambda wherever
@@ -235,7 +235,7 @@ final class HandlerWaits {
     return (Handle) lambda.bsmArgs[1];
   }
 
-  /** True if the lambda is the argument of env.spawn: it is a task of its own. */
+  /** True if the lambda is the argument of env.spawn: it is a separate task. */
   private static boolean isSpawned(InvokeDynamicInsnNode lambda) {
     MethodInsnNode call = taker(lambda);
     return call != null && call.owner.equals(ENV) && call.name.equals("spawn");

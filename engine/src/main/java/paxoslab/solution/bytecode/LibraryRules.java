@@ -19,7 +19,7 @@ final class LibraryRules {
           paxoslab/api
           """);
 
-  /** Permitted types that the tables below would refuse. */
+  /** Permitted types that the tables below would reject. */
   private static final Set<String> TYPES =
       NameTable.names(
           """
@@ -29,8 +29,8 @@ final class LibraryRules {
           """);
 
   /**
-   * Refused types, by the beginning of a name; the first match counts. A dot stands for the end of
-   * the name, so that Runtime doesn't refuse RuntimeException.
+   * Forbidden types, by the beginning of a name; the first match counts. A dot stands for the end
+   * of the name, so that Runtime doesn't match RuntimeException.
    */
   private static final Map<String, String> REFUSED_TYPES =
       NameTable.advice(
@@ -105,7 +105,7 @@ final class LibraryRules {
           java/io/PrintWriter. <init>(Ljava/io/Writer;)V <init>(Ljava/io/Writer;Z)V
           """);
 
-  /** By {@code owner.name}, or by {@code owner.name(descriptor)} where only some are refused. */
+  /** By {@code owner.name}, or by {@code owner.name(descriptor)} where only some are forbidden. */
   private static final Map<String, String> REFUSED_MEMBERS =
       NameTable.advice(
           """

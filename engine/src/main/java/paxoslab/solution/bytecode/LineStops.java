@@ -14,9 +14,9 @@ import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
 
 /**
- * Lets a student's code stop before any line, and before any return: so the lab can find the line
- * at which a peer lost something. It costs a subtraction each, and three times the machine code, so
- * most runs play without.
+ * Instruments a student's code so that it can stop before any line or return. The simulator uses
+ * this to find the line at which a peer lost state. Each stop costs a subtraction, and the machine
+ * code triples, so most runs go without.
  */
 final class LineStops {
   private LineStops() {}

@@ -86,7 +86,7 @@ final class MethodTracer {
     this.initialized = !method.name.equals("<init>");
   }
 
-  /** Reports only that the method begins, so that the debugger can refuse to run it. */
+  /** Reports only that the method begins, so that the debugger can avoid running it. */
   static void markEntry(MethodNode method) {
     method.instructions.insert(
         new MethodInsnNode(Opcodes.INVOKESTATIC, TRACED, "enterUntraced", "()V", false));

@@ -14,10 +14,9 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.AnalyzerAdapter;
 
 /**
- * Numbers the steps of a student's code that can be taken otherwise: a condition that comes out the
- * other way, a number that is one more or one less, a call that is left out. The guard does that
- * for the step that the host names, each time that a peer comes there. So the lab can ask which
- * change would make a lesson pass.
+ * Numbers the points in a student's code that can be mutated: a condition is inverted, a number is
+ * off by one, or a call is skipped. The guard applies the mutation that the host selects each time
+ * a peer reaches that point. The simulator uses this to find a change that makes a test pass.
  */
 final class MutationPoints extends ClassVisitor {
   private static final Set<Integer> ARITHMETIC =
@@ -127,7 +126,7 @@ final class MutationPoints extends ClassVisitor {
           operands.toArray());
     }
 
-    /** As a frame has it: a long number is one element. */
+    /** Converts types to the format of a stack map frame, where a long or double is one element. */
     private static List<Object> frame(List<Object> types) {
       List<Object> frame = new ArrayList<>();
       for (int i = 0; i < types.size(); i++) {

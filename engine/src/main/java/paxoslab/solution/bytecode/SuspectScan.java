@@ -20,7 +20,7 @@ import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Searches a student's classes for hidden randomness: identity hash codes, collections ordered by
- * hash codes, and texts that contain one.
+ * hash codes, and strings that contain one.
  *
  * <p>The rewriter gives a student's own classes hash codes that are the same in each run, but not
  * arrays, enums, lambdas and the JDK's classes.

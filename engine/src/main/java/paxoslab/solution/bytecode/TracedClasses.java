@@ -116,7 +116,7 @@ public record TracedClasses(
         .toList();
   }
 
-  /** The lab holds objects of these classes, so a node's state begins with them. */
+  /** The simulator holds objects of these classes, so they are the roots of a node's state. */
   private static boolean isRoot(ClassNode node, StudentClasses types) {
     return !node.superName.equals("java/lang/Record")
         && types.supertypes(node.name).stream()

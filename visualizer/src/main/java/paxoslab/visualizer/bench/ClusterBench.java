@@ -29,7 +29,9 @@ public final class ClusterBench implements Workload {
   private static final int SERVERS = 5;
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 584, Theme.DARK, 1);
 
-  /** The lecturer gives a command every half virtual second, which is about ten on the screen. */
+  /**
+   * The lecturer gives a command every half virtual second, which is about ten seconds on screen.
+   */
   private static final long BETWEEN_COMMANDS = 500_000;
 
   /** In virtual microseconds; more than ten minutes on the screen. */
@@ -84,7 +86,7 @@ public final class ClusterBench implements Workload {
     return new LiveSession(start.cluster(), start.solution(), choices);
   }
 
-  /** The second round counts, because a window has drawn before. */
+  /** Times the second round only, because a real window is warmed up. */
   private static Figure frames(PreparedRun run, double lastSecond, int count, String what) {
     TextMeasure measure = ImagePainter.measure().remembering();
     Stopwatch watch = new Stopwatch();

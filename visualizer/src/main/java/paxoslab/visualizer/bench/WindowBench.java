@@ -29,7 +29,7 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.Code;
 
-/** Measures what the window does with the longest run that a lesson records, without a screen. */
+/** Measures the visualizer headlessly on the longest run that a test can record. */
 public final class WindowBench implements Workload {
   private static final Path RUN = Path.of("docs", "gallery", "05-duel.jsonl");
   private static final Path SLOWEST_PAGE =
@@ -80,7 +80,7 @@ public final class WindowBench implements Workload {
     return watch.figure("exporting the slowest gallery run", watch.cpuSeconds(), "CPU-s", "5");
   }
 
-  /** The lines of a trace that repeats a recorded run, each time with instances of its own. */
+  /** The lines of a trace that repeats a recorded run, each time with new instances. */
   private static List<String> repeated(Path run, int events) throws IOException {
     List<String> lines = Files.readAllLines(run);
     Stream<JsonObject> json = lines.stream().map(l -> JsonParser.parseString(l).getAsJsonObject());
@@ -104,7 +104,7 @@ public final class WindowBench implements Workload {
     }
   }
 
-  /** The second round counts: a window has drawn before. */
+  /** Times the second round only, because a real window is warmed up. */
   private static Figure frames(
       Timeline run, Diagram diagram, Overview overview, DrawingOptions frame, String what) {
     Stopwatch watch = new Stopwatch();

@@ -12,21 +12,21 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.wire.Messages;
 
-/** How far a ballot of Paxos has come at the end of a run, as its messages tell. */
+/** The progress of one Paxos ballot at the end of a run, derived from its messages. */
 public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
-  /** The last one that a peer has begun. */
+  /** The last ballot that a peer has started. */
   public static Optional<Ballot> last(Timeline run, int peer) {
     int end = run.size() - 1;
     return run.last(end, peer, e -> e instanceof Send sent && sent.msg() instanceof PrepareArgs)
         .map(sent -> new Ballot(run, peer, (PrepareArgs) ((Send) sent).msg()));
   }
 
-  /** True for the event at which one of its requests leaves, or a reply to that. */
+  /** True for the send of one of this ballot's requests or replies. */
   public boolean has(int sent) {
     return run.matter().ballot(sent) == prepare.n() && run.matter().instance(sent) == prepare.seq();
   }
 
-  /** The replies in a phase: those that say yes, or else the refusals. */
+  /** The ballot's replies in a phase: the positive ones if {@code yes}, else the rejections. */
   public Stream<Arrow> votes(Phase phase, boolean yes) {
     return run.arrows().stream()
         .filter(one -> one.kind() == Arrow.Kind.REPLY && one.phase() == phase && has(one.start()))

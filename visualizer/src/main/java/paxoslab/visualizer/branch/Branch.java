@@ -16,7 +16,9 @@ import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 
-/** A run of the tree: the one that was recorded, or one that parts from another by a change. */
+/**
+ * A run in the what-if tree: the recorded run, or one that diverges from its parent by a change.
+ */
 public final class Branch {
   private final int number;
   private final @Nullable Branch parent;
@@ -25,7 +27,7 @@ public final class Branch {
   private final MessageChoices offers;
   private @Nullable BitSet needed;
 
-  /** One that parts from its parent by a change; both are null for the recorded one. */
+  /** Creates a branch. The parent and the change are null for the recorded run. */
   Branch(int number, @Nullable Branch parent, @Nullable Change change, Trace trace) {
     this.number = number;
     this.parent = parent;
@@ -34,23 +36,23 @@ public final class Branch {
     this.offers = new MessageChoices(timeline);
   }
 
-  /** 0 for the run that was recorded; the others count in the order in which they were played. */
+  /** 0 for the recorded run. Other branches are numbered in order of creation. */
   public int number() {
     return number;
   }
 
-  /** The run that it parts from; empty for the one that was recorded. */
+  /** The run that this one diverges from; empty for the recorded run. */
   public Optional<Branch> parent() {
     return Optional.ofNullable(parent);
   }
 
-  /** The message that a change of this run is about. */
+  /** The in-flight message that a change applies to. */
   public InFlight message(Change one) {
     Stream<InFlight> waiting = at(one.after()).waiting().stream();
     return waiting.filter(its -> its.message() == one.message()).findFirst().orElseThrow();
   }
 
-  /** One of its ends as an answer to the question about it. */
+  /** The label of one fate, as an answer to the question of what happens to the message. */
   public String answer(Change end) {
     String same = number == 0 ? ", as it ran" : ", as before";
     boolean heard =
@@ -59,22 +61,22 @@ public final class Branch {
     return !end.asItRan() ? "It " + end.fate() : plain ? unchanged() : "It " + end.fate() + same;
   }
 
-  /** The answer that leaves it as it is, where there is no more to say, or no room for more. */
+  /** The label of the option that changes nothing, where there is no detail or no room for it. */
   String unchanged() {
     return number == 0 ? "As it ran" : "Before this choice";
   }
 
-  /** The number of changes that lead to it from the run that was recorded. */
+  /** The number of changes between the recorded run and this branch. */
   public int depth() {
     return parent == null ? 0 : parent.depth() + 1;
   }
 
-  /** The change in words, such as {@code drop accept 4 "a" from p1 to p0}. */
+  /** A description of the change, such as {@code drop accept 4 "a" from p1 to p0}. */
   public String title() {
     return change != null ? change.text() : isByHand() ? "nothing has happened" : "as it ran";
   }
 
-  /** The change by which it parts from another run; null for the one that was recorded. */
+  /** The change from the parent; null for the recorded run. */
   public @Nullable Change change() {
     return change;
   }
@@ -87,12 +89,14 @@ public final class Branch {
     return timeline.trace();
   }
 
-  /** True for a run that began with new peers, and of which somebody decides all. */
+  /**
+   * True for a manual run, which starts with new peers and in which the user decides every step.
+   */
   public boolean isByHand() {
     return trace().header().scenario().equals(LiveRun.SCENARIO);
   }
 
-  /** The index of the last event that is a step for somebody who watches. */
+  /** The index of the last event that playback treats as a step. */
   public int lastStep() {
     int last = Math.max(0, timeline.size() - 1);
     while (last > 0 && !timeline.isStep(last)) {
@@ -101,14 +105,14 @@ public final class Branch {
     return last;
   }
 
-  /** The choices after the step to which an event belongs; in a run by hand, at its end. */
+  /** The choices after an event's step; in a manual run, at its end. */
   public Moment at(int index) {
     return isByHand() ? offers.hand(LiveRun.now(trace())) : offers.at(index);
   }
 
   /**
-   * True if a message leads to the rule that the run breaks, or else to what its servers achieve:
-   * that teaches more than what anybody is told of it.
+   * True if a message leads to the run's violation, or else to a milestone of its servers. Changing
+   * such a message teaches more than changing one that only reports a result.
    */
   public boolean needs(InFlight message) {
     if (needed == null) {
@@ -127,7 +131,7 @@ public final class Branch {
         && timeline.arrows().leaving(sent).anyMatch(a -> a.isHeard() && led.get(a.end()));
   }
 
-  /** The indexes of the events at which messages leave that somebody put off, the last first. */
+  /** The send indexes of the messages that the user delayed, latest change first. */
   public List<Integer> delayed() {
     return Stream.iterate(this, run -> run.change != null, run -> run.parent().orElseThrow())
         .flatMap(run -> Stream.ofNullable(run.change))

@@ -9,35 +9,37 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Another fate for one message, or what happens next in a live run.
+ * A different fate for one message, or the next step of a live run.
  *
- * @param kind what happens to it
- * @param words the message, such as {@code accept 4 "a" from p1 to p0}; or else what happens
+ * @param kind the fate or step
+ * @param words the message, such as {@code accept 4 "a" from p1 to p0}, or the step
  * @param spoken the same as a lecturer would say it
- * @param message the id of its Send or Reply; none where it is about all
- * @param after the index of the last event that stays as it is
- * @param choices the choices that differ; zero takes one back; none if this is how the run went
+ * @param message the id of the message's Send or Reply; none if the change concerns no single
+ *     message
+ * @param after the index of the last unchanged event
+ * @param choices the overridden choices, where zero removes one; empty if the run already went this
+ *     way
  */
 public record Change(
     Kind kind, String words, String spoken, int message, int after, Map<String, Long> choices) {
   public enum Kind {
-    /** It arrives before all else. */
+    /** The message arrives before any other. */
     DELIVER,
-    /** It is lost. */
+    /** The message is lost. */
     DROP,
-    /** It arrives a second later. */
+    /** The message arrives a second later. */
     DELAY,
-    /** It arrives, and so does a copy of it. */
+    /** The message arrives twice. */
     TWICE,
-    /** It arrives before others that came first in the recorded run. */
+    /** The message overtakes others that arrived first in the recorded run. */
     SOONER,
-    /** In a live run, somebody calls a peer or kills it. */
+    /** In a live run, the user calls or kills a peer. */
     STEP,
     /** In a live run, virtual time passes. */
     WAIT
   }
 
-  /** The change in words, such as {@code drop accept 4 "a" from p1 to p0}. */
+  /** A description of the change, such as {@code drop accept 4 "a" from p1 to p0}. */
   public String text() {
     return text(words);
   }
@@ -65,27 +67,27 @@ public record Change(
     };
   }
 
-  /** The beginning of a sentence that says what came of it. */
+  /** The "If ..., " clause that starts the sentence about the outcome. */
   public String condition() {
     return "If " + words + " " + fate() + ", ";
   }
 
-  /** The key that chooses it. */
+  /** The keyboard key that selects this change. */
   public String key() {
     return "" + (kind.ordinal() + 1);
   }
 
-  /** True if it is no change at all: so the run went. */
+  /** True if this is what happened in the run, so that nothing changes. */
   public boolean asItRan() {
     return choices.isEmpty() && message != TraceEvent.NONE;
   }
 
-  /** A change at the end of a run by hand. */
+  /** A change at the end of a manual run. */
   static Change of(Branch run, Kind kind, String words, String spoken, Map<String, Long> choices) {
     return new Change(kind, words, spoken, TraceEvent.NONE, run.timeline().size() - 1, choices);
   }
 
-  /** By hand, delivers some messages, each a microsecond after the one before. */
+  /** In a manual run, delivers several messages one microsecond apart. */
   public static Change together(Branch run, List<InFlight> some) {
     Map<String, Long> edits = new LinkedHashMap<>();
     for (InFlight one : some) {
@@ -96,7 +98,7 @@ public record Change(
     return of(run, Kind.DELIVER, text, some.size() == 1 ? some.get(0).spoken() : text, edits);
   }
 
-  /** The same in a run by hand, which then has come to a virtual time in microseconds. */
+  /** A copy that also advances a manual run to a virtual time in microseconds. */
   Change until(long micros) {
     Choice time = LiveRun.until(micros);
     Map<String, Long> edits = new LinkedHashMap<>(choices);
@@ -104,7 +106,7 @@ public record Change(
     return new Change(kind, words, spoken, message, after, edits);
   }
 
-  /** The choices of a run with this change in them. */
+  /** A run's choices with this change applied. */
   Map<String, Long> in(Trace run) {
     Map<String, Long> values = run.choiceValues();
     values.putAll(choices);

@@ -23,20 +23,20 @@ import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 
 /**
- * The outcome of a choice: the first difference between a branch and the run before it.
+ * The outcome of a what-if choice: the first difference between a branch and its parent.
  *
- * @param heading in one sentence, such as {@code If accept 3 "a" from p0 to p1 is lost, "b" is
- *     chosen instead}
- * @param detail why, or what it means; may be empty
+ * @param heading one sentence, such as {@code If accept 3 "a" from p0 to p1 is lost, "b" is chosen
+ *     instead}
+ * @param detail the reason or the meaning; may be empty
  * @param before the run without the choice
  * @param after the run with it
- * @param when such as {@code 96 ms later}, if it only gets there at another time; how it ends, if
- *     no test judges it or the same rule breaks; else empty
- * @param same true if neither run breaks a rule, and both reach the same milestone or none
+ * @param when a text such as {@code 96 ms later} if only the timing differs; the ending if the test
+ *     gives no verdict or the same rule is violated; else empty
+ * @param same true if neither run violates a rule, and both reach the same milestone or none
  */
 public record Consequence(
     String heading, String detail, RunSummary before, RunSummary after, String when, boolean same) {
-  /** Of so many milestones after a choice one may have needed its message. */
+  /** Number of milestones after a choice that are searched for one which needed its message. */
   private static final int NEAR = 8;
 
   private static final String SOON = "The rule is violated before your choice makes a difference.";
@@ -51,22 +51,22 @@ public record Consequence(
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
   /**
-   * That of the change that leads to a branch.
+   * The consequence of the change that created a branch.
    *
-   * @param noted the run that it parts from, with the notes that it may have
+   * @param noted the parent run, with its lecture notes if it has any
    */
   public static Consequence of(Branch branch, Timeline noted, Code code) {
     Change change = Objects.requireNonNull(branch.change());
     Timeline is = branch.timeline();
     Branch parent = branch.parent().orElseThrow();
-    // The same mistake is told in the same words in both runs, and a branch has no notes.
+    // Describe the same bug the same way in both runs. A branch has no notes.
     boolean common = rule(is).equals(rule(noted)) || Milestone.choosesTwice(is);
     Timeline was = common ? parent.timeline() : noted;
     FirstDifference first = FirstDifference.of(was, is);
     int parting = first.index();
     int sent = is.indexOf(change.message());
     int instance = sent < 0 ? 0 : Acceptors.of(is).instance(sent);
-    // After the runs have parted, an index means another event in each.
+    // After the runs diverge, the same index means a different event in each.
     PathToMilestone old =
         PathToMilestone.of(was, parting, sent < parting ? sent : -1, null, instance);
     PathToMilestone fresh = PathToMilestone.of(is, parting, sent, change.kind(), instance);
@@ -138,17 +138,20 @@ public record Consequence(
     return new Consequence(heading, detail.strip(), upper, lower, when, same);
   }
 
-  /** True for a missed bound or expectation: no run in which somebody interferes is held to it. */
+  /**
+   * True for a missed bound or test expectation. These don't apply to a run that the user has
+   * changed.
+   */
   private static boolean isExpectation(Finding broke) {
     return broke.severity() == Severity.BOUND || broke.rule().equals(Rules.LESSON.id());
   }
 
-  /** The run without the choice, or that with it. */
+  /** The summary of the run without or with the choice. */
   public RunSummary tale(boolean without) {
     return without ? before : after;
   }
 
-  /** How one of the two runs ends, in as few words as tell them apart. */
+  /** The shortest description of one run's ending that distinguishes it from the other's. */
   public String inShort(boolean without) {
     String end = tale(without).verdict();
     if (tale(without).broken() && before.ending() == Ending.TWO_VALUES) {
@@ -170,7 +173,7 @@ public record Consequence(
     return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
   }
 
-  /** Names the server that breaks the same rule again, if one does. */
+  /** Says that the same rule is violated again, naming the server if there is one. */
   private static String again(Timeline run, Finding breaks, @Nullable Finding before) {
     boolean waits = breaks.severity() == Severity.BOUND;
     if (waits || !run.peerLanes().contains(breaks.peer())) {
@@ -181,7 +184,7 @@ public record Consequence(
         + (same ? " still takes its wrong step" : " takes the same wrong step");
   }
 
-  /** The mistake that a lecture points to, if it is made before two runs part. */
+  /** The proof steps of the parent's violation, if all of them precede the divergence. */
   private static List<ProofPoint> cause(Timeline noted, int parting) {
     Optional<Finding> broken = noted.trace().failure();
     List<ProofPoint> steps = broken.map(one -> ProofPoint.of(one, noted)).orElse(List.of());
@@ -194,7 +197,7 @@ public record Consequence(
 
   /** The line that is proved to be the cause, after a colon; or "". */
   private static String where(Finding broke, Timeline run, Code code) {
-    // Where two values are reported, no line is to blame.
+    // No single line is to blame when two values are reported.
     boolean blames = !broke.rule().equals(Rules.AGREEMENT.id());
     Optional<Blame> line = Blame.of(broke, run, code).filter(at -> blames && at.isCause());
     return line.map(at -> ": look at " + at.place()).orElse("");
@@ -220,8 +223,8 @@ public record Consequence(
   }
 
   /**
-   * The question that tells two runs apart best: the first with another value for its answer; else
-   * the first that needed the message, or the next. Who leads much later says nothing, as it
+   * The milestone that best distinguishes two runs: the first with a different outcome, else the
+   * first that needed the message, else the next. A much later leader is ignored, because it
    * depends on random timeouts.
    */
   private static Milestone.Question question(PathToMilestone was, PathToMilestone is) {
@@ -236,7 +239,9 @@ public record Consequence(
         .orElse(Milestone.Question.NONE);
   }
 
-  /** If another server takes charge on the way to an answer, that is the greater news. */
+  /**
+   * Prefers a change of leader on the way to the milestone, because it is the bigger difference.
+   */
   private static Milestone.Question orLeader(
       Milestone.Question question, PathToMilestone was, PathToMilestone is) {
     Predicate<Milestone> differs =
@@ -250,7 +255,7 @@ public record Consequence(
     return way.ahead().stream().limit(NEAR).filter(one -> way.to(one.question()).needsChosen());
   }
 
-  /** A sentence on the value that stays although the answer to a question changes; or "". */
+  /** A sentence saying that the chosen value is the same although the milestone differs; or "". */
   private static String unharmed(Timeline was, Timeline is, Milestone.Question question) {
     Optional<String> chosen = Milestone.chosen(was).filter(any -> was.isPaxosAlone());
     boolean same = chosen.equals(Milestone.chosen(is)) && question.kind() != Milestone.Kind.CHOSEN;

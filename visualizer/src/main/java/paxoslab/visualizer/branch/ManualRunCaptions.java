@@ -22,9 +22,11 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.state.Acceptors;
 
-/** The words above a run by hand: what its last step has done, and what is asked now. */
+/** The text above a manual run: the result of its last step, and the current question. */
 public record ManualRunCaptions(String heading, String detail) {
-  /** Those at its end, with the question about a message under way; that is empty for none. */
+  /**
+   * The captions at the end of a run. {@code question} asks about a message in flight, or is empty.
+   */
   public static ManualRunCaptions of(Branch run, String question) {
     if (run.number() == 0) {
       String how = "Let a peer propose, then decide what happens to each message.";
@@ -42,7 +44,10 @@ public record ManualRunCaptions(String heading, String detail) {
         question.isEmpty() ? idle : question, over ? moral(run.timeline()) : last);
   }
 
-  /** Why one of several proposers hasn't got its value chosen; else what to try next. */
+  /**
+   * Explains why one of several proposers didn't get its value chosen, or suggests what to try
+   * next.
+   */
   private static String moral(Timeline run) {
     Stream<String> adoptions = turns(run).keySet().stream().map(i -> adopts(run, i));
     Stream<Ballot> all = run.peerLanes().stream().flatMap(peer -> Ballot.last(run, peer).stream());
@@ -52,7 +57,7 @@ public record ManualRunCaptions(String heading, String detail) {
     return why.orElse("Next, let a second peer propose before the first one has finished.");
   }
 
-  /** The news of the last step, if a value is chosen or adopted there. */
+  /** Describes the last step, if a value is chosen or adopted in it. */
   public static Optional<String> turn(Branch run) {
     Timeline timeline = run.timeline();
     int first = run.parent().map(before -> before.timeline().size()).orElse(0);
@@ -90,7 +95,7 @@ public record ManualRunCaptions(String heading, String detail) {
     Timeline timeline = run.timeline();
     int first = run.parent().orElseThrow().timeline().size();
     boolean silent = timeline.where(e -> e instanceof Send).length() <= first;
-    // The first of many messages doesn't tell what came of all.
+    // With several deliveries, describing only the first would mislead.
     Change change = Objects.requireNonNull(run.change());
     long arrived =
         IntStream.range(first, timeline.size())
@@ -127,10 +132,10 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   /**
-   * An event of Paxos for a class, without a full stop. A request goes to all, so it names no
-   * receiver.
+   * Describes a Paxos event for a class, without a full stop. A request is a broadcast, so it names
+   * no receiver.
    *
-   * @param why what entitles a proposer to send accept; "" for nothing
+   * @param why the reason why a proposer may send accept; "" for none
    */
   static String step(Timeline run, int index, String why) {
     String who = run.laneName(run.lane(index));
@@ -156,13 +161,13 @@ public record ManualRunCaptions(String heading, String detail) {
     return new Captions(run).clause(index);
   }
 
-  /** That a peer gives up its own value, if it asks for another one at an event. */
+  /** The sentence for a proposer that adopts another value at an event; else "". */
   static String adopts(Timeline run, int index) {
     Optional<Proposal> adoption = Proposal.at(index, run).filter(Proposal::adopts);
     return adoption.map(one -> one.words() + ".").orElse("");
   }
 
-  /** By the indexes of their events, such words as {@code adopts "x"}. */
+  /** Labels such as {@code adopts "x"}, by event index. */
   public static NavigableMap<Integer, String> turns(Timeline run) {
     NavigableMap<Integer, String> turns = new TreeMap<>();
     for (int i = 0; i < run.size(); i++) {
@@ -173,7 +178,7 @@ public record ManualRunCaptions(String heading, String detail) {
     return turns;
   }
 
-  /** A step in a lecturer's words, rather than as a call. */
+  /** Describes a step as a lecturer would, rather than as a method call. */
   static String spoken(LiveStep step) {
     return step.equals(LiveStep.start(step.peer(), 0, step.value()))
         ? "p%d proposes \"%s\"".formatted(step.peer(), step.value())

@@ -32,9 +32,9 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** Finds the messages under way at each step of a run, and what else could happen to them. */
+/** Finds the messages in flight at each step of a run, and their alternative fates. */
 final class MessageChoices {
-  /** A server has so long to answer a late message, with a wait for its disk. */
+  /** Virtual microseconds that a server gets to reply to a late message, including a disk wait. */
   private static final long ANSWER = 20_000;
 
   private final Timeline timeline;
@@ -47,14 +47,14 @@ final class MessageChoices {
     Losses.of(timeline.trace().events()).forEach(loss -> losses.put(loss.event(), loss));
   }
 
-  /** The choices after the step to which an event belongs; none after the last one. */
+  /** The choices after an event's step; none after the last step. */
   Moment at(int index) {
     int last = timeline.lastOfStep(index);
     boolean ends = last >= timeline.size() - 1;
     return ends ? Moment.NOTHING : new Step(last, timeline.time(last), false).moment();
   }
 
-  /** The same at the end of a run by hand, at a virtual time in microseconds. */
+  /** The choices at the end of a manual run, at a virtual time in microseconds. */
   Moment hand(long now) {
     boolean goesOn = timeline.size() > 0 && timeline.trace().failure().isEmpty();
     return goesOn ? new Step(timeline.size() - 1, now, true).moment() : Moment.NOTHING;
@@ -81,7 +81,10 @@ final class MessageChoices {
     };
   }
 
-  /** The operation in a client's request that is named after none, as one record carries all. */
+  /**
+   * The operation in a client request whose type doesn't name it, because one record type carries
+   * all operations.
+   */
   private static Optional<String> wrapped(Arrow arrow, Record message, Timeline run) {
     if (!run.isClient(arrow.from())
         || !(message instanceof LabRequest request)
@@ -99,7 +102,7 @@ final class MessageChoices {
     return withRoute(label(arrow, timeline), arrow);
   }
 
-  /** The same as a lecturer would say it. */
+  /** Describes a message as a lecturer would say it. */
   private String spoken(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     return timeline.bringsValue(arrow.start())
@@ -131,13 +134,13 @@ final class MessageChoices {
       this.free = timeline.arrows().stream().filter(present).filter(this::isOpen).toList();
     }
 
-    /** True for what is lost where it is sent, in this step. */
+    /** True for a message that is sent and lost in this step. */
     private boolean isLostHere(Arrow arrow) {
       boolean lost = arrow.isLost() && arrow.end() >= 0 && arrow.end() <= last;
       return lost && timeline.column(arrow.start()) == timeline.column(last);
     }
 
-    /** False for what a peer sends to itself, for a copy, and for a reply that nobody waits for. */
+    /** False for a message to oneself, a duplicate, and a reply that nobody is waiting for. */
     private boolean isOpen(Arrow arrow) {
       TraceEvent sent = timeline.event(arrow.start());
       boolean late = sent instanceof TraceEvent.Reply reply && isClosed(reply);
@@ -178,7 +181,7 @@ final class MessageChoices {
       for (Arrow arrow : free) {
         String why = reason(arrow);
         boolean now = why.isEmpty();
-        // A link that is cut may heal before a message comes late.
+        // A partition may heal before a delayed message arrives.
         if (now || (!byHand && !isLostHere(arrow) && isAlive(arrow.to()))) {
           waiting.add(inFlight(arrow, now));
         }
@@ -206,7 +209,7 @@ final class MessageChoices {
       long due = heard && !byHand ? timeline.time(arrow.end()) : now;
       Map<String, Long> late = timed(arrow, due + Arrow.DELAY - sent);
       if (!byHand) {
-        // The run may go on longer already, for a message that was delayed before.
+        // An earlier delay may already have extended the run.
         long lasts = choices.getOrDefault(Choices.LASTS, 0L);
         late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + ANSWER, lasts));
       }
@@ -216,7 +219,7 @@ final class MessageChoices {
         twice.put(loss(arrow).twiceKey(), 1L);
         ends.add(change(Kind.TWICE, words, arrow, false, twice));
       }
-      // What a peer sends itself meanwhile makes no other run.
+      // Overtaking only a peer's messages to itself doesn't give a different run.
       Predicate<Arrow> first = a -> !a.loopback() && a.end() > last && a.end() < arrow.end();
       boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.AT_ONCE;
       boolean follows = heard && arrow.end() == last + 1;
@@ -233,7 +236,7 @@ final class MessageChoices {
           words, spoken(arrow), id, ballot, arrow.from(), arrow.to(), polite, comes, ends);
     }
 
-    /** One end of a message; without edits if it ran so. */
+    /** One fate of a message. It has no edits if the run already went that way. */
     private Change change(
         Kind kind, String text, Arrow arrow, boolean ranSo, Map<String, Long> edits) {
       int message = loss(arrow).event();
@@ -252,7 +255,7 @@ final class MessageChoices {
       return edits;
     }
 
-    /** Lost right after this step, and not where it was sent: that may be long ago. */
+    /** Drops the message right after this step rather than at its send, which may be long ago. */
     private Map<String, Long> dropped(Arrow arrow, long sent) {
       Map<String, Long> edits = new LinkedHashMap<>();
       edits.put(loss(arrow).timeKey(), 0L);

@@ -1,6 +1,6 @@
 package paxoslab.visualizer.branch;
 
-/** A run can't be branched; the message says why, and the remedy. */
+/** Thrown when a run can't be branched. The message gives the reason and the remedy. */
 public final class NoWhatIfException extends Exception {
   private static final long serialVersionUID = 1L;
 

@@ -18,14 +18,14 @@ import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**
- * How one of two runs gets from the place where they part to a milestone.
+ * The path of one of two runs from their divergence to a milestone.
  *
  * @param parting the index of the first event that differs
- * @param chosen the message about which somebody has decided; null for none
- * @param choice what they have decided; null for the run without their choice
- * @param instance the one of Paxos that the message is about
- * @param ahead its milestones from the parting on
- * @param goal the one that it is about; null if the run doesn't get there
+ * @param chosen the message whose fate the user chose; null for none
+ * @param choice the chosen fate; null for the run without the choice
+ * @param instance the Paxos instance of that message
+ * @param ahead the run's milestones from the divergence on
+ * @param goal the milestone being compared; null if the run doesn't reach it
  */
 record PathToMilestone(
     Timeline run,
@@ -37,32 +37,32 @@ record PathToMilestone(
     @Nullable Milestone goal) {
   private static final long MILLI = 1_000;
 
-  /** Without a goal yet; the chosen message leaves at the index {@code sent}, -1 for none. */
+  /** A path without a goal yet. {@code sent} is the chosen message's send index, or -1. */
   static PathToMilestone of(
       Timeline run, int parting, int sent, @Nullable Kind choice, int instance) {
     Arrow chosen = run.arrows().leaving(sent).filter(a -> !a.copy()).findFirst().orElse(null);
-    // Runs part only at a copy, but are told by what its original brings about.
+    // With a duplicate, the runs diverge only at its arrival, but the original's effects count.
     int from = chosen == null || chosen.end() < 0 ? parting : Math.min(parting, chosen.end());
     List<Milestone> all = Protocol.of(run).milestones(instance);
-    // Where nothing follows, what was achieved while the message was under way tells the run.
+    // If no milestone follows, use those reached while the message was in flight.
     int since = chosen != null && all.stream().allMatch(one -> one.index() < from) ? sent : from;
     List<Milestone> ahead = all.stream().filter(one -> one.index() >= since).toList();
     return new PathToMilestone(run, parting, chosen, choice, instance, ahead, null);
   }
 
-  /** The same to the milestone that answers a question. */
+  /** A copy whose goal is the milestone that answers a question. */
   PathToMilestone to(Milestone.Question question) {
     Stream<Milestone> answers = ahead.stream().filter(one -> one.question().equals(question));
     return new PathToMilestone(
         run, parting, chosen, choice, instance, ahead, answers.findFirst().orElse(null));
   }
 
-  /** True if it gets to the same answer as another way, and as soon. */
+  /** True if this path reaches the same outcome as another, at about the same time. */
   boolean endsLike(PathToMilestone other) {
     return goal != null && goal.isSameAs(other.goal) && delay(other) == 0;
   }
 
-  /** So many microseconds later than on another way it gets to the milestone; 0 if hardly. */
+  /** The microseconds by which this path reaches its goal later than another; 0 if negligible. */
   long delay(PathToMilestone other) {
     if (goal == null || other.goal == null) {
       return 0;
@@ -71,13 +71,13 @@ record PathToMilestone(
     return Math.abs(later) < Milestone.AT_ONCE ? 0 : later;
   }
 
-  /** Such as {@code 96 ms later}, if it gets to the same milestone at another time; else "". */
+  /** A text such as {@code 96 ms later} if only the milestone's time differs; else "". */
   String when(PathToMilestone other) {
     long later = goal != null && goal.isSameAs(other.goal) ? delay(other) : 0;
     return later == 0 ? "" : VirtualTime.of(Math.abs(later)) + (later > 0 ? " later" : " sooner");
   }
 
-  /** Both runs count from the last event that they share, and in whole milliseconds. */
+  /** The microseconds from the last shared event to an event, rounded to whole milliseconds. */
   long took(int index) {
     long micros = run.time(index) - run.time(Math.max(0, parting - 1));
     return MILLI * Math.max(1, Math.round((double) micros / MILLI));
@@ -94,19 +94,19 @@ record PathToMilestone(
     return chosen != null && messages().contains(chosen);
   }
 
-  /** The message with which it goes on after a wait, if it is slower than another way. */
+  /** The request sent after a timeout, if this path is slower than the other. */
   Optional<Arrow> retry(PathToMilestone other) {
     return afterWait().filter(any -> delay(other) > 0);
   }
 
-  /** The same, however long the other way takes. */
+  /** The request sent after a timeout on the way to the goal, regardless of the other path. */
   Optional<Arrow> afterWait() {
     int asker = chosen == null || needsChosen() ? -1 : asker(chosen);
     Stream<Arrow> tries = messages().stream().filter(one -> asker >= 0 && followsWait(one));
     return tries.reduce((earlier, later) -> earlier.from() == asker ? earlier : later);
   }
 
-  /** Where the chosen message is lost or late: its request, as the asker sends it once more. */
+  /** The retransmission of the chosen message's request, if that message is dropped or delayed. */
   Optional<Arrow> repeat() {
     if (chosen == null || (choice != Kind.DROP && choice != Kind.DELAY)) {
       return Optional.empty();
@@ -126,7 +126,9 @@ record PathToMilestone(
         .orElse("");
   }
 
-  /** The same request to another server, or that server's answer, if it does the job here. */
+  /**
+   * The same request to another server, or that server's reply, if it replaces the chosen message.
+   */
   Optional<Arrow> sibling(PathToMilestone other) {
     boolean replaced = choice == null ? other.needsChosen() : choice != Kind.TWICE;
     if (chosen == null || needsChosen() || !replaced) {
@@ -139,7 +141,7 @@ record PathToMilestone(
         .findFirst();
   }
 
-  /** The index of the event at which a request leaves, or the one that a reply answers. */
+  /** The send index of a request, or of the request that a reply answers. */
   private int request(Arrow message) {
     boolean asks = message.kind() == Arrow.Kind.REQUEST;
     return asks ? message.start() : Math.max(0, run.sent(Math.max(0, run.cause(message.start()))));
@@ -149,19 +151,19 @@ record PathToMilestone(
     return message.kind() == Arrow.Kind.REQUEST ? message.from() : message.to();
   }
 
-  /** True for a request that a timer or a timeout brings about, after the runs have parted. */
+  /** True for a request triggered by a timer or timeout after the divergence. */
   private boolean followsWait(Arrow message) {
     int cause = Origins.trigger(run, message.start());
     return cause >= parting && Origins.endsWait(run.event(cause));
   }
 
-  /** True if the server that asks with the chosen message stops before the milestone. */
+  /** True if the server that sent the chosen message's request stops before the milestone. */
   boolean askerStops() {
     int stops = chosen == null ? -1 : run.killedAt(asker(chosen));
     return goal != null && stops >= parting && stops < goal.index();
   }
 
-  /** The last server that takes charge on the way. */
+  /** The last leader change before the goal. */
   Optional<Milestone> successor() {
     return ahead.stream()
         .filter(one -> goal != null && one.index() < goal.index())
@@ -169,13 +171,13 @@ record PathToMilestone(
         .reduce((earlier, later) -> later);
   }
 
-  /** In Paxos, the last proposal on the way. */
+  /** In Paxos, the last proposal that leads to the goal. */
   Optional<Proposal> proposal() {
     Stream<Arrow> all = run.isPaxosAlone() ? messages().stream() : Stream.empty();
     return all.flatMap(one -> Proposal.at(one.start(), run).stream()).reduce((first, last) -> last);
   }
 
-  /** The first one of a peer after the runs have parted. */
+  /** A peer's first proposal after the divergence. */
   Optional<Proposal> proposalOf(int peer) {
     return run.arrows().stream()
         .filter(one -> one.start() >= parting && one.from() == peer)
@@ -184,9 +186,9 @@ record PathToMilestone(
         .findFirst();
   }
 
-  /** The reply that refuses a request. */
+  /** The reply that rejects a request. */
   Optional<Arrow> refusal(Arrow request) {
-    // It may be the other run's, where it ends at another event.
+    // The arrow may belong to the other run, where it ends at a different event.
     Stream<Arrow> own =
         run.arrows().leaving(request.start()).filter(a -> a.copy() == request.copy());
     return own.findFirst().flatMap(a -> a.refusal(run)).filter(a -> a.phase() != Phase.DECIDE);

@@ -20,13 +20,13 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * The value that a proposer of Paxos asks others to accept, and where it has that value from.
+ * A Paxos proposer's accept request, and the origin of its value.
  *
- * @param index that of the event at which the request leaves
- * @param reports the promises of its round that have brought it a value by then
+ * @param index the send index of the request
+ * @param reports the promises of its round that have reported a value by then
  */
 record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports) {
-  /** Empty if no such request leaves at the event. */
+  /** The proposal sent at an event; empty if the event sends no accept request. */
   static Optional<Proposal> at(int index, Timeline run) {
     if (!(run.carries(index) instanceof AcceptArgs accept)) {
       return Optional.empty();
@@ -40,7 +40,10 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return Optional.of(new Proposal(run, index, accept, reports));
   }
 
-  /** By their events, where a peer ignores the highest report, or accepts below its promise. */
+  /**
+   * Captions, by event index, for peers that ignore the highest reported value or accept below
+   * their promise.
+   */
   static SortedMap<Integer, String> breaches(Timeline run) {
     SortedMap<Integer, String> breaches = new TreeMap<>();
     for (Arrow message : run.arrows()) {
@@ -56,7 +59,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return breaches;
   }
 
-  /** Its words if it asks for another value than the highest that a promise has reported. */
+  /** A caption if the proposed value isn't the highest-ballot value that a promise reported. */
   Optional<String> ignores() {
     return reports.stream()
         .map(promise -> (PrepareReply) Objects.requireNonNull(run.carries(promise.start())))
@@ -84,7 +87,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
         .map(promise -> run.laneName(promise.from()));
   }
 
-  /** The value that its application has started. */
+  /** The value that the proposer's application passed to start. */
   private @Nullable Object own() {
     Predicate<TraceEvent> starts =
         e -> e instanceof Call call && call.value() != null && call.seq() == accept.seq();
@@ -96,7 +99,9 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     return own() != null && !accept.v().equals(own()) && reporter().isPresent();
   }
 
-  /** Its words where a mistake could have made a peer lose the value that it reports. */
+  /**
+   * The caption for a run in which a bug could have lost the value, but a promise still reports it.
+   */
   String stillReported(int parting) {
     String early = reports.stream().allMatch(one -> one.start() < parting) ? " earlier" : "";
     String brings = "'s" + early + " promise brings " + value() + " to " + run.laneName(proposer());

@@ -9,7 +9,7 @@ import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * Why a request is refused, as far as the servers' state shows it.
+ * The reason why a request is rejected, as far as the servers' state shows it.
  *
  * @param words a clause such as {@code , as it has promised 5}; "" if the reason is unknown
  */
@@ -26,7 +26,7 @@ record Refusal(Reason reason, String words) {
     LOG_LACKS
   }
 
-  /** That of a request that has arrived; {@code instance} is the one of Paxos that it is about. */
+  /** The reason for a delivered request's rejection. {@code instance} is its Paxos instance. */
   static Refusal of(Arrow asks, int instance, Timeline run) {
     int at = asks.end();
     Roles.Role now = Roles.of(run).at(at, asks.to());

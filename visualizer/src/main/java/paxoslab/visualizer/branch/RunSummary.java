@@ -17,12 +17,12 @@ import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 
 /**
- * One of two runs in a few words, which stand beside or below its picture.
+ * A short summary of one of two compared runs, shown beside or below its diagram.
  *
- * @param given what else is to be said: where two recorded runs part
- * @param verdict how it ends; empty while it goes on
+ * @param given an extra remark: where two recorded runs diverge
+ * @param verdict how the run ends; empty while it continues
  * @param ending the kind of verdict
- * @param wrong the indexes of the steps that have a part in a bug
+ * @param wrong the indexes of the steps that are part of a bug
  * @param goal the index of the milestone that the verdict names; -1 for none
  */
 public record RunSummary(
@@ -38,18 +38,18 @@ public record RunSummary(
   /** How a run ends. */
   public enum Ending {
     CORRECT,
-    /** Its peers have a bug, but no rule breaks. */
+    /** The peers have a bug, but no rule is violated. */
     HIDDEN,
     BROKEN,
     TWO_VALUES
   }
 
-  /** That of a recorded run, which has no steps. */
+  /** The summary of a recorded run, which has no steps. */
   public static RunSummary of(String title, String given) {
     return new RunSummary(title, given, "", Ending.CORRECT, List.of(), Set.of(), -1);
   }
 
-  /** With the words for some events by their indexes. */
+  /** A summary whose steps are the given captions, by event index. */
   static RunSummary of(
       String title,
       String verdict,
@@ -60,7 +60,7 @@ public record RunSummary(
     return new RunSummary(title, "", verdict, ending, numbered(words), red, goal);
   }
 
-  /** True if it breaks a rule, which its steps prove. */
+  /** True if the run violates a rule. The steps are then the proof. */
   public boolean broken() {
     return ending == Ending.BROKEN || ending == Ending.TWO_VALUES;
   }
@@ -74,7 +74,7 @@ public record RunSummary(
     return steps;
   }
 
-  /** Adds what is chosen: to the step that brings it about, or as one of its own. */
+  /** Adds each decision to the caption of the step that causes it, or as a separate step. */
   static void addDecisions(Map<Integer, String> steps, Timeline run, int parting) {
     steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
     for (Milestone chosen : Milestone.decisions(run, 0)) {
@@ -89,7 +89,7 @@ public record RunSummary(
     }
   }
 
-  /** The same with a last step, whose event isn't drawn. */
+  /** A copy with an extra last step, whose event isn't drawn. */
   RunSummary withLastStep(String words) {
     List<ProofPoint> all = new ArrayList<>(steps);
     all.add(new ProofPoint(steps.size() + 1, -1, words));
@@ -97,9 +97,9 @@ public record RunSummary(
   }
 
   /**
-   * The same with the steps of another run's mistake that come before the two part.
+   * A copy that includes the other run's proof steps from before the divergence.
    *
-   * @param lecture true if all steps of that proof are red, although the first does no harm yet
+   * @param lecture true if all steps of that proof are red, although the first is still harmless
    */
   RunSummary after(RunSummary other, int parting, boolean lecture) {
     if (!other.broken() || broken()) {
@@ -115,12 +115,12 @@ public record RunSummary(
     return new RunSummary(title, given, verdict, ending, numbered(all), red, goal);
   }
 
-  /** True if its peers are faulty, and no rule breaks. */
+  /** True if the peers have a bug, but no rule is violated. */
   public boolean isHidden() {
     return ending == Ending.HIDDEN;
   }
 
-  /** The index of the event whose step tells a good outcome; -1 if none does. */
+  /** The index of the step that states a correct outcome; -1 for none. */
   public int outcome() {
     return ending == Ending.CORRECT && events().contains(goal) ? goal : -1;
   }

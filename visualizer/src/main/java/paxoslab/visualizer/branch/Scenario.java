@@ -15,10 +15,10 @@ import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
-/** The thing that a run plays: a lesson, a search or a person's choices, played with a solution. */
+/** The script behind a run, bound to a solution: a test, a search, or the user's manual choices. */
 @FunctionalInterface
 public interface Scenario {
-  /** Plays it with the header and the choices of a trace. */
+  /** Runs the scenario with the header and the choices of a trace. */
   Trace play(Trace recorded);
 
   /** The scenario that a header names. */
@@ -42,7 +42,7 @@ public interface Scenario {
         pooled(pool -> new LessonRunner(solution, pool).replay(lesson, recorded).trace());
   }
 
-  /** Plays a run on threads that end with it. */
+  /** Runs a function with a thread pool that is closed afterwards. */
   static Trace pooled(Function<CarrierPool, Trace> play) {
     try (CarrierPool pool = new CarrierPool()) {
       return play.apply(pool);

@@ -24,8 +24,9 @@ import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 
 /**
- * Two clusters under one schedule: somebody plays peers that lack a rule by hand, and the reference
- * gets the same calls, deliveries and losses. So a class sees what the rule is for.
+ * Runs two clusters under one schedule, to show a class why a rule of Paxos is needed. The user
+ * controls peers that lack the rule, and the reference solution gets the same calls, deliveries and
+ * losses.
  */
 public final class TwoClusters {
   private static final int PEERS = 3;
@@ -49,7 +50,7 @@ public final class TwoClusters {
     return live;
   }
 
-  /** The reference under the schedule of a run; played when it is first asked for. */
+  /** The reference solution's run under a branch's schedule, computed on first use. */
   public Timeline right(Branch run) {
     return played.computeIfAbsent(run, of -> new Timeline(right.again(of.trace().choiceValues())));
   }
@@ -58,22 +59,22 @@ public final class TwoClusters {
     return FirstDifference.of(run.timeline(), right(run));
   }
 
-  /** True once the two clusters do different things. */
+  /** True once the two clusters have diverged. */
   public boolean part(Branch run) {
     return !parting(run).same();
   }
 
-  /** The rule in a sentence. */
+  /** A sentence that states the disabled rule. */
   public String rule() {
     return "The rule that is switched off: " + Rules.find(rule.rule()).orElseThrow().sentence();
   }
 
-  /** The cluster with the rule, once the two have parted. */
+  /** The summary of the cluster with the rule, once the two have diverged. */
   public RunSummary with(Branch run) {
     FirstDifference parting = parting(run);
     Timeline kept = right(run);
     int at = parting.index();
-    // The rule may only hold a peer back: then the next event is somebody's next call.
+    // The rule may only make a peer wait. The next event is then the user's next call.
     boolean waits = at == kept.size() || kept.event(at) instanceof TraceEvent.Call;
     Map<Integer, String> steps = new TreeMap<>();
     if (waits) {
@@ -96,7 +97,7 @@ public final class TwoClusters {
     return RunSummary.of("With the rule", verdict, Ending.CORRECT, steps, Set.of(), -1);
   }
 
-  /** The same for the cluster without the rule. */
+  /** The summary of the cluster without the rule. */
   public RunSummary without(Branch run) {
     FirstDifference parting = parting(run);
     TreeMap<Integer, String> steps = proof(run);
@@ -118,13 +119,13 @@ public final class TwoClusters {
     boolean twice = broken.isPresent() && Milestone.choosesTwice(own);
     verdict = twice && !chosen ? "Two values were learned" : verdict;
     RunSummary.addDecisions(steps, own, parting.index());
-    // What both clusters do is right.
+    // Steps that both clusters take are correct.
     Set<Integer> wrong = broken.isEmpty() ? Set.of() : steps.tailMap(parting.index()).keySet();
     Ending ending = broken.isEmpty() ? Ending.CORRECT : twice ? Ending.TWO_VALUES : Ending.BROKEN;
     return RunSummary.of("Without the rule", verdict, ending, steps, wrong, -1);
   }
 
-  /** The words of the steps in which the rule breaks, by the indexes of their events. */
+  /** The captions of the steps that violate the rule, by event index. */
   private TreeMap<Integer, String> proof(Branch run) {
     TreeMap<Integer, String> steps = new TreeMap<>();
     broken(run).stream()
@@ -139,7 +140,8 @@ public final class TwoClusters {
   }
 
   /**
-   * Plays the next step of the prepared schedule; a run that has left it goes back to there.
+   * Executes the next step of the prepared schedule, first returning to the schedule if the run has
+   * left it.
    *
    * @return empty after the last step
    */
@@ -148,7 +150,7 @@ public final class TwoClusters {
     return stepAfter(from).map(step -> known(from, step).orElseGet(() -> play(from, step)));
   }
 
-  /** The step that {@link #next} would play, in words; empty after the last one. */
+  /** Describes the step that {@link #next} would execute; empty after the last one. */
   public Optional<String> upcoming(Branch run) {
     Branch from = lastPrepared(run);
     return stepAfter(from)
@@ -159,12 +161,12 @@ public final class TwoClusters {
                     .orElseGet(() -> ManualRunCaptions.spoken(LiveStep.of(step))));
   }
 
-  /** How far the prepared schedule has come, such as {@code Next, step 3 of 8}. */
+  /** The position in the prepared schedule, such as {@code Next, step 3 of 8}. */
   public String progress(Branch run) {
     return "Next, step %d of %d".formatted(lastPrepared(run).depth() + 1, rule.steps().size());
   }
 
-  /** The last run on the way to one that has kept to the prepared schedule. */
+  /** The deepest ancestor of a run, or the run itself, that follows the prepared schedule. */
   private Branch lastPrepared(Branch run) {
     Branch last = run.parent().map(this::lastPrepared).orElse(run);
     boolean keeps = stepAfter(last).map(TwoClusters::title).equals(Optional.of(run.title()));

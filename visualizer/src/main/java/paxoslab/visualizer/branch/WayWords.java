@@ -33,7 +33,9 @@ import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/** Tells a way by what sets it apart from the way of the other run. */
+/**
+ * Explains how one run's path to a milestone differs from the other run's, in a what-if comparison.
+ */
 final class WayWords {
   private static final String HIDDEN = "No violation this time";
   private static final String TRIES_AGAIN = " waits, and tries again.";
@@ -56,7 +58,10 @@ final class WayWords {
     this.goal = way.goal();
   }
 
-  /** Why it leads to another milestone, or to the same one sooner, later or as soon; or "". */
+  /**
+   * Explains why the path reaches a different milestone, or the same one sooner, later or on time;
+   * or "".
+   */
   String reason() {
     Proposal winner = winner().orElse(null);
     if (goal == null && other.goal() != null) {
@@ -116,7 +121,7 @@ final class WayWords {
     return wins.map(one -> missed.formatted(one.accept().n())).orElse(refused());
   }
 
-  /** Says why a server that tries later gets to lead. */
+  /** Explains why a server wins a later election. */
   private String election(Arrow first, Arrow retry) {
     Roles roles = Roles.of(run);
     Roles.Role asks = roles.at(first.start(), PathToMilestone.asker(first));
@@ -129,7 +134,7 @@ final class WayWords {
     return (led ? "" : none.formatted(asks.time(), asks.number())) + wins;
   }
 
-  /** A sentence on the chosen message's refusal in the other run; "" if there is none. */
+  /** A sentence on the chosen message's rejection in the other run; "" if there is none. */
   private String refused() {
     Optional<Arrow> asks = Optional.ofNullable(other.chosen());
     return asks.filter(one -> other.refusal(one).isPresent())
@@ -138,7 +143,7 @@ final class WayWords {
         .orElse("");
   }
 
-  /** Says how the run gets to its mistake without the message; "" if nothing stands in for it. */
+  /** Explains how the run reaches its violation without the message; "" if nothing replaces it. */
   String despite() {
     boolean late = way.choice() == Kind.DELAY && chosen != null && chosen.end() < 0;
     Optional<String> again = way.repeat().map(one -> run.laneName(one.from()) + TRIES_AGAIN);
@@ -159,21 +164,22 @@ final class WayWords {
         : run.laneName(asker) + " gets the reply of " + instead + when;
   }
 
-  /** In Paxos, the proposal after the parting by which another value wins here. */
+  /** In Paxos, the proposal after the divergence that makes a different value win here. */
   private Optional<Proposal> winner() {
     boolean differs = goal != null && other.goal() != null && !goal.isSameAs(other.goal());
     return differs ? way.proposal().filter(one -> one.index() >= way.parting()) : Optional.empty();
   }
 
   /**
-   * Tells a broken rule's proof, or else the way to the milestone; and what the choice adds.
+   * Summarizes the run: the proof of its violation, or else the path to the milestone, plus the
+   * effects of the choice.
    *
-   * @param cause the steps in which a lecture sees the mistake, if both runs have them
+   * @param cause the steps that show the bug in a lecture, if both runs contain them
    */
   RunSummary tale(String title, List<ProofPoint> cause) {
     Finding broken = run.trace().failure().orElse(null);
     boolean right = other.run().trace().failure().isEmpty();
-    // Outside Paxos, the way on would lead through elections that have nothing to do with it.
+    // Outside Paxos, the rest of the path would lead through unrelated elections.
     if (broken == null && !right && way.choice() != null && !run.isPaxosAlone()) {
       return RunSummary.of(title, HIDDEN, Ending.HIDDEN, Map.of(), Set.of(), -1);
     }
@@ -181,7 +187,7 @@ final class WayWords {
     String verdict = broken == null ? outcome(right) : Evidence.brief(broken, run);
     boolean twice = Milestone.choosesTwice(run);
     verdict = twice ? "Two values were chosen" : verdict;
-    if (twice && run.notes() == null) { // Two rules tell this, each in its own steps.
+    if (twice && run.notes() == null) { // Two rules detect this, each with different steps.
       cause.forEach(step -> steps.put(step.index(), step.words()));
       Proposal.breaches(run).forEach((index, words) -> add(steps, index, words));
     } else if (broken != null) {
@@ -194,7 +200,7 @@ final class WayWords {
     Set<Integer> proof = Set.copyOf(steps.keySet().stream().filter(red).toList());
     if (broken != null && (twice || Milestone.choosesTwice(other.run()))) {
       RunSummary.addDecisions(steps, run, 0);
-      // One value that is chosen is no mistake, and neither is what a mistake ignores.
+      // The first chosen value isn't an error, and neither is the report that a bug ignores.
       int last = Collections.max(steps.keySet());
       int made = proof.stream().filter(i -> !twice || i < last).reduce(Math::max).orElse(last);
       proof = Set.copyOf(List.of(made, twice ? last : made));
@@ -216,7 +222,10 @@ final class WayWords {
     return RunSummary.of(title, verdict, ending, steps, proof, goal == null ? -1 : goal.index());
   }
 
-  /** Adds the end of a late message that comes after all steps, unless it outdates the table. */
+  /**
+   * Adds the fate of a late message that arrives after all steps, unless it would outdate the
+   * table.
+   */
   RunSummary withEnd(RunSummary tale) {
     Optional<Arrow> last = idle().filter(a -> tale.events().stream().allMatch(i -> i < a.end()));
     last = last.filter(a -> !a.isHeard() || way.refusal(a).isPresent() || !changes(a));
@@ -227,29 +236,34 @@ final class WayWords {
     return ends().filter(this::isOwn).filter(this::isIdle).findFirst();
   }
 
-  /** The chosen message, and its copy if it has one. */
+  /** The chosen message, and its duplicate if it has one. */
   private Stream<Arrow> ends() {
     return chosen == null ? Stream.empty() : run.arrows().leaving(chosen.start());
   }
 
-  /** True for a message that ends late, or as a copy, because somebody has chosen that. */
+  /** True for a message that the user's choice delayed or duplicated. */
   private boolean isOwn(Arrow message) {
     return message.end() >= 0 && way.choice() == (message.copy() ? Kind.TWICE : Kind.DELAY);
   }
 
-  /** True for one that is no step: it comes long after the milestone, or would crowd a proof. */
+  /**
+   * True for a message that gets no step, because it arrives after the milestone or would crowd a
+   * proof.
+   */
   private boolean isIdle(Arrow message) {
     if (message.copy()) {
       return run.trace().failure().isPresent() && !run.isPaxosAlone() && !changes(message);
     }
-    // The table of faulty peers would be a guess by then.
+    // By then, the table of buggy peers would be a guess.
     boolean right = other.run().trace().failure().isEmpty() || run.trace().failure().isPresent();
     return !(message.isHeard() && run.isPaxosAlone() && right)
         && goal != null
         && goal.index() < message.end();
   }
 
-  /** Where the other run is right as well, the milestone tells the two apart. */
+  /**
+   * The verdict of a run without a violation. If the other run is correct too, it is the milestone.
+   */
   private String outcome(boolean right) {
     if (right && goal == null) {
       return other.goal() == null ? "No violation" : Wording.asHeadline(other.goal().never());
@@ -257,14 +271,14 @@ final class WayWords {
     return right && goal != null ? goal.words() : HIDDEN;
   }
 
-  /** Each number needs a step of its own in the picture. */
+  /** Adds a caption unless its step has one, because each number needs its own step. */
   private void add(Map<Integer, String> steps, int index, String words) {
     if (steps.keySet().stream().noneMatch(told -> run.column(told) == run.column(index))) {
       steps.put(index, words);
     }
   }
 
-  /** By their events: the milestone, and what leads there in the chosen message's place. */
+  /** Captions by event index: the milestone, and the events that replace the chosen message. */
   private Map<Integer, String> toGoal() {
     Map<Integer, String> steps = new HashMap<>();
     int sent = chosen == null ? way.parting() : chosen.start();
@@ -272,7 +286,7 @@ final class WayWords {
       boolean timed = way.delay(other) != 0 && way.retry(other).isEmpty(); // A retry has the time.
       steps.put(goal.index(), (timed ? after(goal.index()) : "") + goal.step());
     }
-    // Where a mistake has lost a value, a promise is how that value lives on.
+    // When a bug has lost a value, a promise is how that value survives.
     way.proposal()
         .filter(p -> other.goal() == null && p.index() >= way.parting() && !p.reports().isEmpty())
         .ifPresent(one -> add(steps, one.index(), one.stillReported(way.parting())));
@@ -281,7 +295,7 @@ final class WayWords {
         .or(() -> way.proposal().filter(p -> p.adopts() && p.index() > sent))
         .ifPresent(one -> add(steps, one.index(), one.words()));
     way.sibling(other).ifPresent(sibling -> addSibling(steps, sibling));
-    // An entry that a server has missed may cost it an election, or its leader a search.
+    // A missed entry may cost a server an election, or make its leader search the log.
     int end = way.choice() == null || goal == null ? 0 : goal.index();
     for (Arrow asks : run.arrows()) {
       boolean meanwhile = asks.start() >= way.parting() && asks.isHeard() && asks.end() < end;
@@ -320,7 +334,7 @@ final class WayWords {
     }
   }
 
-  /** A new leader says more than the election that a timeout begins. */
+  /** Captions a retry. A new leader is more informative than the election that a timeout starts. */
   private void addRetry(Map<Integer, String> steps, Arrow retry) {
     Milestone next = way.successor().orElse(null);
     if (next != null && !run.isClient(retry.from()) && way.repeat().isEmpty()) {
@@ -339,7 +353,7 @@ final class WayWords {
     return "After " + VirtualTime.of(way.took(index)) + ", ";
   }
 
-  /** The end of a message that was delayed or copied. */
+  /** Describes the fate of a delayed or duplicated message. */
   private String end(Arrow message) {
     String to = run.laneName(message.to());
     boolean stopped = run.killedAt(message.to()) < message.end();
@@ -372,7 +386,7 @@ final class WayWords {
     return Refusal.of(asks, way.instance(), run).words();
   }
 
-  /** True if its receiver's log grows because of it. */
+  /** True if the message adds an entry to its receiver's log. */
   private boolean isLogged(Arrow message) {
     ServerLog log = ServerTable.of(run).log();
     return IntStream.range(message.end(), run.size())
@@ -380,14 +394,14 @@ final class WayWords {
         .anyMatch(i -> log.update(i, message.to()).action() == ServerLog.Action.ADDS);
   }
 
-  /** True if its receiver holds or says something new after it, or after a wait for the disk. */
+  /** True if the receiver stores or sends something new after the message, or after a disk wait. */
   private boolean changes(Arrow message) {
     int got = message.end();
     if (message.copy() && run.isPaxosAlone()) {
       IntFunction<Object> held = i -> Acceptors.of(run).at(i, way.instance(), message.to());
       return !held.apply(got - 1).equals(held.apply(run.lastOfStep(got)));
     }
-    // A log shows all that a copy could change.
+    // A log shows everything that a duplicate could change.
     return (Selection.of(run).all().get(got)
             && (!message.copy() || ServerTable.of(run).log().isEmpty()))
         || IntStream.range(got, run.size())

@@ -23,8 +23,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
 
 /**
- * A recorded run whose solution is at hand, or one by hand of peers that were just created; and the
- * branches that were played from it.
+ * A tree of what-if branches. Its root is a recorded run whose solution is available, or a manual
+ * run of new peers.
  */
 public final class WhatIf {
   private static final String REMEDY =
@@ -44,15 +44,15 @@ public final class WhatIf {
   }
 
   /**
-   * Plays a trace again, to see whether it is the same.
+   * Replays a trace to check that the solution reproduces it.
    *
-   * @param spec the solution, as for {@link SolutionFinder#find}; null for that of the trace
-   * @throws NoWhatIfException if there is no such solution, or it plays another run
+   * @param spec the solution, as for {@link SolutionFinder#find}; null for the trace's own
+   * @throws NoWhatIfException if there is no such solution, or it produces a different run
    */
   public static WhatIf of(Trace trace, @Nullable String spec, Path root) throws NoWhatIfException {
     String wanted = spec == null ? trace.header().solution() : spec;
     if (wanted == null && Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))) {
-      // The runs of the gallery don't say whose they are.
+      // Gallery traces don't name their solution.
       wanted = "reference";
     }
     if (wanted == null) {
@@ -73,13 +73,13 @@ public final class WhatIf {
     return of(trace, solution, Scenario.of(trace.header(), solution));
   }
 
-  /** The same for a run of a scenario that its header doesn't name. */
+  /** Like {@link #of(Trace, Solution)}, for a scenario that the header doesn't name. */
   public static WhatIf of(Trace trace, Solution solution, Scenario scenario)
       throws NoWhatIfException {
     Trace again = scenario.play(trace);
     Optional<TraceDiff.Difference> difference =
         TraceDiff.first(new Trace(again.header(), List.of(), trace.events(), List.of()), again)
-            // A search notes choices of its own, which nobody makes again.
+            // A search records extra choices, which a replay doesn't repeat.
             .filter(d -> d.part() == TraceDiff.Part.EVENT)
             .filter(d -> d.leftId() != TraceEvent.NONE || trace.header().omitted().events() == 0);
     if (difference.isPresent()) {
@@ -88,7 +88,7 @@ public final class WhatIf {
       String why = "No what-if: %s produces another run, from event %d on";
       throw new NoWhatIfException(why.formatted(solution.name(), event) + REMEDY);
     }
-    // Lines and log lines may have moved; else the recorded run is as good, and has its findings.
+    // Source and log lines may have moved. If not, keep the recorded run's violations.
     boolean same = again.events().equals(trace.events());
     List<Finding> findings = same ? trace.findings() : again.findings();
     return new WhatIf(
@@ -99,7 +99,7 @@ public final class WhatIf {
     return branches.get(0);
   }
 
-  /** All runs, each right below the one that it parts from, those of one parent in order. */
+  /** All runs in depth-first order, with siblings in order of creation. */
   public List<Branch> tree() {
     return below(original()).toList();
   }
@@ -108,17 +108,17 @@ public final class WhatIf {
     return Stream.concat(Stream.of(run), children(run).flatMap(this::below));
   }
 
-  /** The runs that part from one, in the order in which they were played. */
+  /** The direct children of a run, in order of creation. */
   public Stream<Branch> children(Branch run) {
     return branches.stream().filter(other -> other.parent().equals(Optional.of(run)));
   }
 
-  /** Plays on from a run, with one of its changes. May take seconds: not for a window's thread. */
+  /** Creates a branch by applying a change. May take seconds, so don't call it on the UI thread. */
   public Branch play(Branch from, Change change) {
     if (!from.isByHand()) {
       return keep(from, change);
     }
-    // A delayed message comes when time passes; of several each takes a microsecond.
+    // A delayed message arrives when time passes. In a batch, each message takes a microsecond.
     boolean all = change.message() == TraceEvent.NONE;
     long takes = change.kind() == Kind.DELAY ? 0 : all ? from.at(0).waiting().size() : 1;
     return keep(from, change.until(now(from) + takes));
@@ -139,9 +139,9 @@ public final class WhatIf {
     return scenario.play(new Trace(original().trace().header(), made, List.of(), List.of()));
   }
 
-  // ---- by hand ----
+  // ---- manual runs ----
 
-  /** Creates peers, of which somebody decides all that happens. */
+  /** Starts a manual run of new peers, in which the user decides every step. */
   public static WhatIf begin(Solution solution, int peers) throws NoWhatIfException {
     if (!solution.refusals().isEmpty()) {
       throw new NoWhatIfException(
@@ -167,7 +167,7 @@ public final class WhatIf {
    * Lets virtual time pass until the next timer or timeout; empty if there is none within an hour.
    */
   public Optional<Branch> passToNext(Branch run) {
-    // Not the longest at once: peers that try again and again do much in an hour.
+    // Grow the wait gradually, because peers that keep retrying do a lot in an hour.
     for (long wait = FIRST_WAIT; wait <= LONGEST_WAIT; wait *= 60) {
       Change change = Change.of(run, Kind.WAIT, "", "", Map.of()).until(now(run) + wait);
       Stream<TraceEvent> added =

@@ -12,18 +12,17 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * A rule of Paxos that a lecturer can switch off, to show why it is there. Only the staff's tree
- * has them: each stands for a known fault of the reference.
+ * A rule of Paxos that a lecturer can switch off, to show why it is needed. Each one is a seeded
+ * bug in the reference solution, so only the staff's tree has them.
  *
  * @param rule the rule's id
- * @param fault the name of the fault that breaks it
- * @param steps a prepared schedule in which that leads to two chosen values: the titles of its
- *     branches
+ * @param fault the name of the seeded bug that violates it
+ * @param steps the branch titles of a prepared schedule that leads to two chosen values
  */
 public record WithoutRule(String rule, String fault, List<String> steps) {
   private static final Path FAULTS = Path.of("reference-solution", "src", "faults");
 
-  /** All of them, in the order of the file; none in a student's tree. */
+  /** All rules that can be switched off, in file order; none in a student's tree. */
   public static List<WithoutRule> all(Path root) {
     Path file = root.resolve(FAULTS).resolve("without.txt");
     if (!Files.isRegularFile(file)) {
@@ -43,7 +42,7 @@ public record WithoutRule(String rule, String fault, List<String> steps) {
     return new WithoutRule(head[0], head[1], lines.subList(1, lines.size()));
   }
 
-  /** The rule with this id; if it can't be switched off, the exception says which can. */
+  /** The rule with this id. If it can't be switched off, the exception lists those that can. */
   public static WithoutRule find(String id, Path root) throws NoWhatIfException {
     List<WithoutRule> all = all(root);
     if (all.isEmpty()) {

@@ -22,7 +22,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * One frame of the cluster view: the ring with its messages, and beside it the logs and the latest
- * events. It scales with the frame. Draw it once; afterwards it can tell what is at a point.
+ * events. It scales with the frame. Draw it once, and then use it for hit testing.
  */
 public final class ClusterDrawing {
   /** The size at which it is drawn without scaling. */
@@ -208,7 +208,7 @@ public final class ClusterDrawing {
     return newsRows.keySet().stream().filter(point::overlaps).findFirst().map(newsRows::get);
   }
 
-  /** The message at a point of the frame, if it is still under way. */
+  /** The message at a point of the frame, if it is still in flight. */
   public Optional<Flight> messageAt(double x, double y) {
     return drawn == null
         ? Optional.empty()

@@ -30,12 +30,12 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
     return new Flight(arrow, start, start + takes, takes, routine);
   }
 
-  /** True if it ends in a cross: it is lost, or nobody receives it. */
+  /** True if the message ends in a cross, because it is dropped or nobody receives it. */
   boolean dies() {
     return arrow.end() >= 0 && !arrow.isHeard();
   }
 
-  /** True if it stops halfway for a while. */
+  /** True if the message pauses halfway. */
   boolean waits() {
     return end - start > crossing;
   }
@@ -56,7 +56,7 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
     return Math.min(end, start + HALF * crossing);
   }
 
-  /** The share of its way that it has covered, from 0 to 1. */
+  /** The fraction of its path that the message has covered, from 0 to 1. */
   double share(double now) {
     double time = Math.min(now, end);
     double covered = (time - start) / crossing;

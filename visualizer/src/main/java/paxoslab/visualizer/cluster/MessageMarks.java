@@ -95,7 +95,7 @@ final class MessageMarks {
     }
   }
 
-  /** The message under way whose label or head is at a point. */
+  /** The in-flight message whose label or head is at a point. */
   Optional<Flight> at(Point point) {
     return placed.stream()
         .filter(message -> message.flight().isUnderWay(now) && distance(message, point) < REACH)

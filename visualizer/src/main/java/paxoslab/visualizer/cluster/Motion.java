@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 
-/** What moves at each moment of a run, and how long that takes on the screen. */
+/** Computes the moving messages and waits at each moment of a run, and their duration on screen. */
 public final class Motion {
   /** Screen seconds for a message to cross the ring. */
   private static final double FLIGHT = 1.4;
@@ -134,7 +134,7 @@ public final class Motion {
     return pace.seconds(moment.micros());
   }
 
-  /** The moment after so many seconds on the screen. */
+  /** The moment at a given number of screen seconds. */
   public Moment atSecond(double seconds) {
     return atTime(pace.micros(seconds));
   }

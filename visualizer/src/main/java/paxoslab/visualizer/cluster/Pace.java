@@ -20,7 +20,7 @@ final class Pace {
 
   private final double[] seconds;
 
-  /** Between two virtual times, at most so many microseconds pass per screen second. */
+  /** A speed limit between two virtual times, in virtual microseconds per screen second. */
   record Limit(double from, double to, double speed) {}
 
   Pace(List<Limit> limits) {

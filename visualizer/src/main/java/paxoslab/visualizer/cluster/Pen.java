@@ -53,7 +53,7 @@ final class Pen {
     marks.add(new Mark.Ring(scaled(centre), radius * scale, width * scale, ink));
   }
 
-  /** A share of a circle, clockwise from its top. */
+  /** Draws a fraction of a circle, clockwise from the top. */
   void arc(Point centre, double radius, double share, double width, double dash, int ink) {
     List<Point> points = new ArrayList<>();
     for (int i = 0; i <= ARC_PIECES; i++) {
@@ -111,7 +111,7 @@ final class Pen {
     return text.substring(0, Math.max(1, length)).stripTrailing() + "…";
   }
 
-  /** Breaks a text into at most so many lines; the last one may end with an ellipsis. */
+  /** Wraps a text into at most {@code mostLines} lines. The last one may end with an ellipsis. */
   List<String> wrap(String text, Font font, double width, int mostLines) {
     List<String> lines = new ArrayList<>();
     String line = "";

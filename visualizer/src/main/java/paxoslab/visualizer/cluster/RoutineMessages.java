@@ -13,7 +13,10 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.MessageLabel.Kind;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Finds the messages that bring no news: heartbeats, periodic repetitions, and their replies. */
+/**
+ * Finds the messages that carry no new information: heartbeats, periodic repetitions, and their
+ * replies.
+ */
 final class RoutineMessages {
   private static final Set<Kind> ALWAYS = Set.of(Kind.HEARTBEAT, Kind.DONE, Kind.ACK);
 

@@ -10,7 +10,9 @@ import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.playback.state.FindingText;
 
-/** What the cluster view says about the violation that ends a run, as far as the course allows. */
+/**
+ * The cluster view's text on the violation that ends a run, limited by the course's hint setting.
+ */
 public record ViolationText(String headline, List<Section> sections) {
   /** A heading with a paragraph, which may be empty. */
   public record Section(String heading, String text) {}

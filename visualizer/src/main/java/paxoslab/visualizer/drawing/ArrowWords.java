@@ -25,11 +25,11 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** Which messages need a word in a picture, and which word. */
+/** Decides which message arrows need a label, and writes the label. */
 final class ArrowWords extends Marks {
   private static final String YES = "yes";
 
-  /** All messages of the picture: what is slow among these isn't among others. */
+  /** All drawn messages, because a message counts as slow only relative to them. */
   private final List<Arrow> drawn;
 
   /** The message fields on which the violation depends. */
@@ -45,7 +45,7 @@ final class ArrowWords extends Marks {
     this.drawn = drawn;
   }
 
-  /** A message's word, with what became of it if that explains the run. */
+  /** A message's label, with its fate if that explains the run. */
   String text(Arrow arrow) {
     return texts.computeIfAbsent(arrow, this::compose);
   }
@@ -53,7 +53,7 @@ final class ArrowWords extends Marks {
   private String compose(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     if (isMissed(arrow)) {
-      // A client's bar says already for what it asks.
+      // A client's bar already names the operation.
       if (!plan.isOfBar(arrow)) {
         return (isYes(arrow) ? YES : plan.label(arrow)) + ", lost";
       }
@@ -92,7 +92,7 @@ final class ArrowWords extends Marks {
           .map(field -> ", " + field.name() + " " + field.value())
           .collect(Collectors.joining("", label.name(), ""));
     } else if (label.kind() == MessageLabel.Kind.PROMISE && !label.value().isEmpty()) {
-      // The request says already what is promised; the value that comes with it is news.
+      // The request already shows the ballot, so only the reported value is new.
       return plan.instance(arrow) + "reports " + label.ballot() + " " + label.value();
     }
     // In a proof, a number in brackets would be taken for the reason.
@@ -117,7 +117,10 @@ final class ArrowWords extends Marks {
     return commits || fields.contains(field);
   }
 
-  /** The fields of a proof's request on which it depends; ribbons show the term. */
+  /**
+   * The fields of a proof's request on which the violation depends, except the term, which ribbons
+   * show.
+   */
   private List<Value.Field> provingFields(Arrow arrow) {
     boolean proves = plan.isOfSteps() || plan.proof().numbers().containsKey(arrow.end());
     String term = Roles.of(timeline).time();
@@ -154,7 +157,7 @@ final class ArrowWords extends Marks {
     return phased ? List.of(brief, brief.split("[ :,]", 2)[0]) : List.of(brief);
   }
 
-  /** A client's lost request stands for those after it that are lost, and aren't drawn. */
+  /** The label of a client's lost request, which also counts the undrawn losses that follow it. */
   private String lost(Arrow first) {
     Optional<ClientOperation> operation = Operations.of(timeline).at(first.start());
     long count =
@@ -171,7 +174,9 @@ final class ArrowWords extends Marks {
     return timeline.time(Math.max(arrow.start(), arrow.end())) - timeline.time(arrow.start());
   }
 
-  /** True for what took far longer than others do, so that the run went on without it. */
+  /**
+   * True for a message that took far longer than the others, so that the run continued without it.
+   */
   private boolean isSlow(Arrow arrow) {
     boolean late = arrow.isHeard() && micros(arrow) >= Pause.LEAST;
     if (!late || arrow.phase() == Phase.STORE) {
@@ -182,12 +187,15 @@ final class ArrowWords extends Marks {
     return micros(arrow) >= Pause.LONG * times[(times.length - 1) / 2];
   }
 
-  /** True if a lecture stops where another peer gets a message: then it has a word of its own. */
+  /**
+   * True if a lecture stops at the message's delivery to another peer, so that it needs its own
+   * label.
+   */
   boolean isMet(Arrow arrow) {
     return arrow.isHeard() && !arrow.loopback() && plan.isStop(arrow.end());
   }
 
-  /** True for what a sign beside the event says, and for what needs no word. */
+  /** True if an event's label already describes the message, or if it needs no label. */
   boolean isSaid(Arrow arrow) {
     boolean idle = arrow.end() >= 0 && timeline.isIdle(arrow.end());
     boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
@@ -199,9 +207,9 @@ final class ArrowWords extends Marks {
     return (idle && !arrow.rejected()) || named || polite || signed;
   }
 
-  /** True if the peer that tells a decision has the word at its sign. */
+  /** True if the peer that announces a decision already has it labelled at its symbol. */
   private boolean isNamed(Arrow arrow) {
-    // In a store's run without a lecture there may be no room for words at its signs.
+    // In a store's run without a lecture, the symbols may have no room for labels.
     boolean told = !protocol.relevance().isFolded(arrow) || look.stops() != null;
     int start = arrow.start();
     return told
@@ -219,15 +227,15 @@ final class ArrowWords extends Marks {
   }
 
   /**
-   * True for what decides how the run goes on: a promise that brings a value, and what a client
-   * waits for.
+   * True for a message that determines how the run continues: a promise with a value, or a loss
+   * that a client waits on.
    */
   boolean explains(Arrow arrow) {
     boolean missed = isMissed(arrow) && (timeline.hasClients() || look.isForClass());
     return missed || timeline.bringsValue(arrow.start()) || look.strip() != null;
   }
 
-  /** True for a lost message that needs a word: a cross says enough of what a peer asks others. */
+  /** True for a lost message that needs a label. A cross is enough for a peer's request. */
   private boolean isMissed(Arrow arrow) {
     return arrow.isLost() && (arrow.kind() == Kind.REPLY || timeline.isClient(arrow.from()));
   }

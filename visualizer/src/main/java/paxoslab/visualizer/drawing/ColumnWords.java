@@ -11,14 +11,17 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** On a narrow page: the servers' state, and below it the name of each column. */
+/**
+ * Draws the header of a narrow, vertical diagram: the servers' state, and below it the column
+ * names.
+ */
 final class ColumnWords extends Marks {
   /** The height of the names. */
   static final double HEAD = 44;
 
   private static final double ROW = 24;
 
-  /** So many columns of the table have room. */
+  /** The number of table columns that fit. */
   private static final int CELLS = 2;
 
   /** More servers' rows would leave the diagram no room. */
@@ -40,7 +43,7 @@ final class ColumnWords extends Marks {
     return empty ? 0 : ROW * (Math.min(run.peerLanes().size(), MOST_ROWS) + 1) + 8;
   }
 
-  /** The state stands at the top, because the foot of a phone's page is often out of sight. */
+  /** Draws the state at the top, because the bottom of a phone's page is often scrolled away. */
   void draw() {
     double table = page.px(tableHeight(timeline));
     page.box(new Box(0, 0, page.frame().width(), table + page.px(HEAD - 8)), 0, theme.ground());
@@ -99,7 +102,10 @@ final class ColumnWords extends Marks {
     }
   }
 
-  /** The servers with a row: of too many, first those that have a column in the diagram. */
+  /**
+   * The servers that get a row. If there are too many, those with a column in the diagram are
+   * preferred.
+   */
   private List<Integer> rows() {
     return timeline.peerLanes().stream()
         .sorted(Comparator.comparing(view::isFolded))

@@ -9,24 +9,23 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.playback.Phase;
 
 /**
- * Shows how much happens at each peer if steps are too narrow to be told apart. A bar stands on the
- * lane for every few pixels, with a part for each kind, always in the same order; below the lane
- * hangs what is lost.
+ * Draws each peer's activity as a histogram when the steps are too narrow to distinguish. Every few
+ * pixels get a bar, stacked by kind of event in a fixed order. Drops hang below the lane.
  */
 final class DenseMarks extends Marks {
   private static final double BAR = 4;
 
-  /** After the phases: what happens at the peer alone, such as calls and timers. */
+  /** The kind for local events, such as calls and timers. It follows the phases. */
   private static final int LOCAL = Phase.values().length;
 
-  /** Messages of this sender that are lost. */
+  /** The kind for a sender's dropped messages. */
   private static final int LOST = LOCAL + 1;
 
   DenseMarks(Plan plan) {
     super(plan);
   }
 
-  /** How many events of each kind happen at each lane, from the first one on. */
+  /** The number of events by lane and kind in one bar, which starts at event {@code first}. */
   private record Bar(double x, int first, int[][] counts) {}
 
   void draw() {

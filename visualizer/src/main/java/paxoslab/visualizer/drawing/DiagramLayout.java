@@ -13,12 +13,12 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Point;
 
-/** The lanes as they are drawn at one event, with the places of things for the mouse. */
+/** The diagram as drawn at one event, with the positions needed for hit testing. */
 public final class DiagramLayout {
-  /** So far from an event the mouse still points at it. */
+  /** The maximum distance at which the mouse points at an event. */
   private static final double NEAR = 28;
 
-  /** The same for a message. */
+  /** The maximum distance at which the mouse points at a message. */
   private static final double NEAR_ARROW = 8;
 
   /**
@@ -35,7 +35,7 @@ public final class DiagramLayout {
   private final List<Route> routes;
   private final List<Labels.Written> labels;
 
-  /** The places of the events in sight, by index. */
+  /** The positions of the visible events, by index. */
   private @Nullable Map<Integer, Point> events;
 
   DiagramLayout(Drawing drawing, Plan plan) {
@@ -66,17 +66,17 @@ public final class DiagramLayout {
     return view.laneHeight();
   }
 
-  /** Where the lanes begin. */
+  /** The x coordinate at which the lanes begin. */
   public double left() {
     return view.area().x();
   }
 
-  /** Where the lanes end. */
+  /** The x coordinate at which the lanes end. */
   public double right() {
     return view.area().right();
   }
 
-  /** The pan that was asked for, limited by the ends of the run. */
+  /** The requested pan, clamped to the ends of the run. */
   public double pan() {
     return view.pan();
   }

@@ -28,18 +28,18 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** Chooses the part of a run that a picture shows, and gives its events their places. */
+/** Chooses the part of a run that a diagram shows, and positions its events. */
 final class Framing {
   /** A run that needs more room than this, the width of a slide's lanes, is shown in part. */
   private static final double WIDE = 980;
 
-  /** Steps may be so much narrower if all that is kept is in sight then. */
+  /** Steps may shrink to this factor if that makes all kept events visible. */
   private static final double NARROWER = 0.75;
 
-  /** The same where a choice and what came of it have to be seen together. */
+  /** The minimum factor when a choice and its outcome must be visible together. */
   private static final double NARROWEST = 0.55;
 
-  /** The same where a step of a proof would be out of sight. */
+  /** The minimum factor when a proof step would otherwise be off screen. */
   private static final double PROOF = 0.35;
 
   /** In pixels: the least distance of two steps on an upright page. */
@@ -62,8 +62,8 @@ final class Framing {
   }
 
   /**
-   * If a rule breaks here, its proof is in sight, as far as steps so narrow can be told apart.
-   * While a class guesses, there is nothing to see on the right.
+   * The viewport at an event. At a violation it includes the proof, as long as the steps stay
+   * legible. During a quiz it shows nothing to the right.
    */
   Viewport view(DrawingOptions frame, Box lanes, int present, ViewFilter look) {
     Viewport view = viewOfLanes(frame, lanes, present, look);
@@ -106,14 +106,14 @@ final class Framing {
     if (placed != null && look.kept() != null) {
       view = view.without(Selection.of(timeline).idle(look.kept()));
     }
-    // Of three servers a cut has one alone, which gets a fence wherever it stands.
+    // Any partition of three servers isolates one, which is fenced off wherever its lane is.
     boolean uncut =
         few != null && view.cuts().stream().allMatch(c -> few.get(c.start(), c.end()).isEmpty());
     boolean three = view.lanes().size() == 3 && view.lanes().containsAll(timeline.peerLanes());
     return view.ribbon() > 0 && (three || uncut) ? view.inPlainOrder() : view;
   }
 
-  /** Where somebody chooses, lanes keep their order from run to run. */
+  /** The viewport of a what-if, whose lanes keep their order from run to run. */
   private Viewport strip(
       DrawingOptions frame, Box lanes, WhatIfLayout strip, @Nullable BitSet kept) {
     Viewport view = Viewport.of(strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
@@ -123,7 +123,7 @@ final class Framing {
     return few != null ? view.without(idle(strip.message(), few)) : view;
   }
 
-  /** The servers that have no part in a what-if: they are dead, or bystanders in a crowd. */
+  /** The servers that a what-if omits: dead ones, and bystanders in a crowded diagram. */
   private List<Integer> idle(int message, BitSet kept) {
     List<Integer> idle = new ArrayList<>(Protocol.of(timeline).relevance().optionalServers());
     boolean many = idle.size() > 3 || Selection.of(timeline).steps().isPresent();
@@ -134,7 +134,7 @@ final class Framing {
     return idle;
   }
 
-  /** Clients of which nothing is in sight have no lanes. */
+  /** Hides the lanes of clients that have no visible events. */
   private Viewport withoutIdleClients(Viewport view, @Nullable BitSet shown) {
     // Bars count all events, and have no messages.
     IntPredicate drawn = i -> shown == null || view.dense() || shown.get(i);
@@ -164,8 +164,8 @@ final class Framing {
   }
 
   /**
-   * The indexes of the events that are drawn; null for all. Those that somebody looks at are, even
-   * if they had no effect.
+   * The indexes of the drawn events; null for all. Selected events are drawn even if they had no
+   * effect.
    */
   @Nullable BitSet shown(int present, ViewFilter look) {
     BitSet kept = look.kept();
@@ -182,15 +182,12 @@ final class Framing {
     return shown;
   }
 
-  /** All of a run, if its steps need be only a little narrower for that. */
+  /** Zooms out to the whole run, if the steps need to shrink only to the factor {@code least}. */
   private static Viewport whole(Viewport view, DrawingOptions frame, double least) {
     return frame.zoom() == 1 && view.leastZoom() >= least ? view.whole() : view;
   }
 
-  /**
-   * Where a rule breaks and the proof is too far away to be seen as well, leaves out what has no
-   * part in it.
-   */
+  /** At a violation whose proof is too far away to be visible, filters out the unrelated events. */
   ViewFilter near(DrawingOptions frame, Box lanes, int present, ViewFilter look) {
     boolean plain = look.equals(ViewFilter.ALL) || look.equals(ViewFilter.ofProof(true));
     Set<Integer> proof = plain && frame.zoom() == 1 ? proof(present, look) : Set.of();
@@ -202,8 +199,8 @@ final class Framing {
     if (versions.size() == 1) {
       return look.keeping(versions.get(0));
     }
-    // Of a longer run the part in sight would begin in the middle of something else.
-    // A larger picture of the same run tells the same.
+    // The visible part of a longer run would begin in the middle of something else. The width is
+    // capped so that a larger diagram of the same run shows the same events.
     double width = Math.min(lanes.width(), WIDE * frame.scale());
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
     boolean seen = !timeline.hasClients() && view(frame.panned(0), least, present, look).isWhole();
@@ -213,13 +210,15 @@ final class Framing {
     return all ? few : look.keeping(versions.get(1));
   }
 
-  /** The events with a number, beside which words have to stand. */
+  /** The numbered events, which need room for a label. */
   private Set<Integer> numbered(int present) {
     Optional<Evidence> proof = Evidence.about(timeline, present).map(f -> Evidence.of(f, timeline));
     return Set.copyOf(proof.orElse(Evidence.NONE).steps().values());
   }
 
-  /** All events that prove a mistake, if they are wanted, or the present one is among them. */
+  /**
+   * The events that prove the violation, if the filter asks for them or the current event is one.
+   */
   Set<Integer> proof(int present, ViewFilter look) {
     Finding found = Evidence.about(timeline, present).orElse(null);
     Map<Integer, Integer> steps = found == null ? Map.of() : Evidence.of(found, timeline).numbers();

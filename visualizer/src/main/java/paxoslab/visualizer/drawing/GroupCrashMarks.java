@@ -14,8 +14,8 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
- * The crashes of servers that have no lanes of their own: on the lower edge of their group's box a
- * cross, and a line from there to the restart.
+ * Draws the crashes of servers that share their group's lane: a cross on the lower edge of the
+ * group's box, and a line from there to the restart.
  */
 final class GroupCrashMarks extends Marks {
   /** Half the width of a cross. */
@@ -88,7 +88,7 @@ final class GroupCrashMarks extends Marks {
     Font font = sketch.font(14, false);
     String text = String.join(", ", servers) + " crashed";
     double aside = sketch.width(text, font) / 2;
-    // Only inside the box: below it, the words would seem to be about the next group.
+    // Only inside the box, because a label below it would seem to belong to the next group.
     List<Point> centres = new ArrayList<>();
     for (double right : new double[] {0, aside, -aside}) {
       centres.add(at.plus(right, -size - 0.7 * font.size()));

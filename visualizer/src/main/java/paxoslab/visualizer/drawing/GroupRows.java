@@ -11,9 +11,9 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 
 /**
- * The heights in a picture of parts that move: a row for each client, and below them a box for each
- * group that ever had a part, with a place for each part that it ever had. The part that the
- * picture is about is the lowest, so that parts which move together don't cross.
+ * The vertical layout of a shard diagram: a row for each client, then a box for each group that
+ * ever owned a shard, with a slot for each of those shards. The violation's shard is lowest, so
+ * that shards which move together don't cross.
  */
 final class GroupRows {
   private static final double CLIENT = 54;
@@ -21,12 +21,15 @@ final class GroupRows {
   private static final double INSIDE = 12;
   private static final double STRAND = 10;
 
-  /** The height of a part that the picture is about, and of the line of words below it. */
+  /** The height of the violation's shard, and of the caption line below it. */
   private static final double WIDE = 36;
 
   private static final double NOTE = 26;
 
-  /** That of a line above another object, whose signs reach into it: type doesn't shrink. */
+  /**
+   * The minimum height of a caption line above another object, whose symbols reach into it. Fonts
+   * don't shrink with the layout.
+   */
   private static final double LEAST = 34;
 
   private static final double MOST = 1.5;
@@ -37,12 +40,12 @@ final class GroupRows {
   /** The height of one unit, in pixels. */
   private final double unit;
 
-  /** The pixels that a line of words above another object has beyond its units. */
+  /** The extra pixels, beyond its units, of a caption line above another object. */
   private final double more;
 
   private final List<Integer> clients;
 
-  /** By group the parts that it ever had. */
+  /** By group, the parts that it ever had. */
   private final List<TreeSet<Integer>> held = new ArrayList<>();
 
   /** By group, the objects that the diagram is about and that it ever had. */
@@ -93,7 +96,7 @@ final class GroupRows {
     return 2 * INSIDE + strands.get(group).size() * STRAND + rows * (WIDE + NOTE);
   }
 
-  /** The place of a group. */
+  /** The bounds of a group's box. */
   Box box(int group) {
     double y = area.y() + (clients.size() * CLIENT + APART) * unit;
     for (int above = 0; above < group; above++) {
@@ -128,7 +131,7 @@ final class GroupRows {
     return WIDE * unit;
   }
 
-  /** The height of the line of words below a part that the picture is about. */
+  /** The height of the caption line below the violation's shard. */
   double note() {
     return NOTE * unit;
   }
@@ -138,7 +141,7 @@ final class GroupRows {
     return STRAND * 0.3 * unit;
   }
 
-  /** The lanes that have a place, from the top; of a group its first server. */
+  /** The visible lanes from the top. A group is represented by its first server. */
   List<Integer> lanes() {
     IntStream shown = IntStream.range(0, held.size()).filter(this::isShown);
     Stream<Integer> servers = shown.mapToObj(group -> parts.groups().get(group).nodes().get(0));
@@ -150,7 +153,9 @@ final class GroupRows {
     return group < 0 ? clients.contains(lane) : isShown(group);
   }
 
-  /** The height of an event: where its group no longer has the part, in the place that it left. */
+  /**
+   * The y coordinate of an event. If its group no longer has the shard, it is in the vacated slot.
+   */
   double eventY(int lane, int index) {
     int group = parts.groupOf(lane);
     if (group < 0) {
@@ -165,7 +170,7 @@ final class GroupRows {
         : y(object, group) - (left ? 0 : wide() / 2);
   }
 
-  /** The height at which something happens on a lane: in a group at the part in question. */
+  /** The y coordinate of a lane's events. In a group, it is at the violation's shard. */
   double y(int lane) {
     int group = parts.groupOf(lane);
     if (group < 0) {

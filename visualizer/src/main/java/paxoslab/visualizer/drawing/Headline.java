@@ -16,8 +16,8 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 
 /**
- * Above a whole picture: which run it is, and one sentence, which says what broke, or else what
- * happens now. Below it a box for each step that proves it, or for each answer to a question.
+ * Draws the header of a full diagram: the run's title, and a sentence on the violation or else the
+ * current event. Below it is a box for each proof step, or for each answer to a question.
  */
 final class Headline extends Marks {
   private static final double TITLE = 30;
@@ -25,7 +25,7 @@ final class Headline extends Marks {
   private static final double LARGE = 28;
   private static final double SMALL = 16;
 
-  /** More boxes in a row are too narrow for words. */
+  /** Maximum number of boxes in a row; more would be too narrow for their text. */
   private static final int ROW = 4;
 
   private static final double GAP = 12;
@@ -39,9 +39,9 @@ final class Headline extends Marks {
   }
 
   /**
-   * The room that it needs at any event of a run, so that the lanes don't move.
+   * The height that the header needs at any event of a run, so that the lanes don't move.
    *
-   * @param slides of which one is shown at a time
+   * @param slides the slides, of which one is shown at a time
    */
   static double height(Sketch sketch, List<Slide> slides) {
     double boxes = slides.stream().mapToDouble(one -> rows(sketch, one.boxes())).max().orElse(0);
@@ -87,14 +87,14 @@ final class Headline extends Marks {
 
   private String place() {
     if (timeline.size() == 0 || MissedDeadline.endsAt(plan.present(), timeline)) {
-      return ""; // What never came has no time.
+      return ""; // A missing event has no time.
     }
     int id = timeline.event(plan.present()).id();
     String time = VirtualTime.precise(timeline.time(plan.present()));
     return "event %d, step %d of %d, %s".formatted(id, plan.present() + 1, timeline.size(), time);
   }
 
-  /** Writes it in one line of letters as small as it takes, or else in two. */
+  /** Writes the sentence on one line, shrinking the font as needed, or else on two. */
   private void sentence(String text, double left, double room, int ink) {
     Font font = sketch.font(LARGE, true);
     List<String> lines = sketch.lines(text, font, room);
@@ -126,7 +126,7 @@ final class Headline extends Marks {
     return sketch.lines(text, sketch.font(TEXT, false), wide - sketch.px(3 * PAD + 2 * DISC));
   }
 
-  /** The height of a box at scale 1: all are as high as the highest. */
+  /** The height of a box at scale 1. All boxes are as high as the highest. */
   private static double high(Sketch sketch, List<ProofPoint> boxes) {
     double wide = wide(sketch, boxes.size());
     int lines =

@@ -12,7 +12,7 @@ import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.wire.Value;
 
-/** A line below a peer's name about what its store or its disk holds. */
+/** A line below a peer's name that shows the contents of its store or disk. */
 record HeldLine(String kind, String text, boolean strong, boolean muted) {
 
   /**
@@ -51,7 +51,10 @@ record HeldLine(String kind, String text, boolean strong, boolean muted) {
     return lines;
   }
 
-  /** At most so many lines. A list that just ends would read as the whole disk. */
+  /**
+   * Truncates to {@code room} lines and marks the cut, because the list would otherwise read as the
+   * whole disk.
+   */
   static List<HeldLine> fit(List<HeldLine> all, int room) {
     if (room <= 0) {
       return List.of();
@@ -66,7 +69,7 @@ record HeldLine(String kind, String text, boolean strong, boolean muted) {
     return lines;
   }
 
-  /** A class reads of a disk only what is in the columns as well. */
+  /** True if a disk value is listed. A lecture lists only what the table's columns also show. */
   private static boolean isTold(Plan plan, Holdings holdings, @Nullable Value value) {
     return !plan.look().isForClass()
         || holdings instanceof Holdings.Declared

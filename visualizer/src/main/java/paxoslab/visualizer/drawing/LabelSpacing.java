@@ -23,23 +23,25 @@ import paxoslab.visualizer.playback.state.ObjectHistory.Held;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** Gives steps the room of the words that explain a run. */
+/** Widens the steps of a diagram so that the labels which explain the run fit. */
 record LabelSpacing(Timeline timeline, TextMeasure measure) {
-  /** More operations can't all have room. */
+  /** Maximum number of operations for which steps are widened. */
   private static final int MANY = 24;
 
   private static final int ROUNDS = 5;
 
-  /** The share of a word that its message needs; the rest lies over free room beside it. */
+  /**
+   * The fraction of a label's width that its arrow must span. The rest overhangs into free space.
+   */
   private static final double SHARE = 0.8;
 
   private static final double MARGIN = 40;
 
-  /** Between two words of the evidence. */
+  /** The gap between two evidence labels. */
   private static final double BESIDE = 24;
 
   /**
-   * The same view with wider steps, where words need them.
+   * A copy of the view with wider steps where labels need them.
    *
    * @param shown the indexes of the events that are drawn; null for all
    */
@@ -52,13 +54,13 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
       return view;
     }
     Viewport wide = view;
-    // Each makes the steps of the others narrower, as long as all are in sight.
+    // Iterate, because widening one step narrows the others while the whole run is visible.
     for (int round = 0; round < ROUNDS; round++) {
-      // The words of pauses give way to those of the operations.
+      // Operation labels take precedence over pause labels.
       Viewport next = wider(round == 0 ? withRoomForPauses(wide) : wide, operations, shown);
       next = view.isWhole() ? next.whole() : next;
       if (next.dense()) {
-        return wide; // Words are worth less than the steps themselves.
+        return wide; // Legible steps matter more than labels.
       }
       wide = next;
     }
@@ -98,7 +100,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
         : wide;
   }
 
-  /** The words of the evidence stand below its object, side by side. */
+  /** Makes room for the evidence labels, which sit side by side below their object. */
   private Viewport withRoomForProof(Viewport view, ShardHistory parts) {
     Viewport wide = view;
     Map<String, Map.Entry<Integer, String>> last = new HashMap<>();
@@ -116,7 +118,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     return measure.width(words, new Font(16 * view.scale(), true));
   }
 
-  /** The words of a group's first move stand before it. */
+  /** Makes room for the label of the first move, which sits to its left. */
   private Viewport withRoomForMoves(Viewport view, ShardHistory parts) {
     return parts.moves().stream()
         .findFirst()
@@ -125,7 +127,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
         .orElse(view);
   }
 
-  /** The last value of the object below the lanes has no more room than the picture's end. */
+  /** Makes room for the object's last value, which is limited by the end of the diagram. */
   private Viewport withRoomForObject(Viewport view) {
     List<Held> values = ObjectHistory.of(timeline).values();
     if (values.size() < 2) {
@@ -136,7 +138,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     return view.wider(last.from(), timeline.size(), needed);
   }
 
-  /** Says at the beginning of a cut who is cut off, before messages are lost there. */
+  /** Makes room for a partition's label, between its start and the first message that it drops. */
   private Viewport withRoomForCuts(Viewport view, BitSet shown) {
     Viewport wide = view;
     boolean told = Selection.of(timeline).areSteps(shown);
@@ -153,7 +155,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     return wide;
   }
 
-  /** The word of a start stands left of its sign, where no message leaves. */
+  /** Makes room for the label of a start call, left of its symbol where no message leaves. */
   private Viewport withRoomForStarts(Viewport view, BitSet shown) {
     double missing = 0;
     for (int i = shown.nextSetBit(0); i >= 0; i = shown.nextSetBit(i + 1)) {

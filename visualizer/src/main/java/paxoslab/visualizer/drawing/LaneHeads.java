@@ -22,16 +22,19 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/** Left of the lanes: whose they are, and what each peer has promised and accepted by now. */
+/**
+ * Draws the table left of the lanes: each node's name, and its current state, such as its promise
+ * and vote.
+ */
 final class LaneHeads extends Marks {
 
   private static final double NAME = 56;
   private static final double GROUPS = 100;
 
-  /** A narrower picture has room for names alone. */
+  /** A narrower diagram has room only for names. */
   private static final double NARROW = 640;
 
-  /** A picture so wide shows in whole words what is on a disk, which takes so much. */
+  /** A diagram wider than ROOMY lists disk contents in full, in a header of width DISK. */
   private static final double ROOMY = 800;
 
   private static final double DISK = 300;
@@ -44,7 +47,7 @@ final class LaneHeads extends Marks {
   /** A whole log may take this share of the width. */
   private static final double LOG_SHARE = 0.24;
 
-  /** So many events are searched for what a run has to show there. */
+  /** The number of initial events that are scanned to size the columns. */
   private static final int EARLY = 2_000;
 
   /** The width of a column that a lab declares. */
@@ -60,13 +63,13 @@ final class LaneHeads extends Marks {
 
   static final int VALUE = 14;
 
-  /** So far such a line may reach over the lanes, which begin with free room. */
+  /** The distance by which such a line may overlap the lanes, which start with free space. */
   private static final double BESIDE = 16;
 
-  /** Between the lines below a name. */
+  /** The spacing of the lines below a name. */
   private static final double LINE = 19;
 
-  /** So far below its lane the last of them may stand: the next name is lower still. */
+  /** The distance by which the last line may hang below its lane without touching the next name. */
   private static final double BELOW_LANE = 12;
 
   private final double width;
@@ -78,7 +81,7 @@ final class LaneHeads extends Marks {
   private final int columns;
   final LogBoxes entries;
 
-  /** The baseline of the next line below the name of a lane, and where there is no room for one. */
+  /** The baseline of the next line below a lane's name, and the limit for such lines. */
   private double next;
 
   private double bottom;
@@ -89,7 +92,7 @@ final class LaneHeads extends Marks {
     this.holdings = plan.holdings();
     this.instance = holdings.instance();
     this.moment = TableMoment.of(plan, holdings);
-    // Logs take the room of votes that are no part of a proof.
+    // The logs take the space of votes that aren't part of the proof.
     double own = width > sketch.px(GROUPS) ? logColumn(sketch, timeline) : 0;
     boolean votes =
         !plan.isOfSteps()
@@ -99,7 +102,9 @@ final class LaneHeads extends Marks {
     this.entries = new LogBoxes(plan, moment.index(), logs, width - sketch.px(14));
   }
 
-  /** How wide they are in a picture: names alone where there is little room, or nothing else. */
+  /**
+   * The width of the lane headers. They show only names if the diagram is narrow or has no table.
+   */
   static double width(Sketch sketch, Timeline timeline) {
     Holdings table = Protocol.of(timeline).holdings(0, -1);
     int columns = table.heads().size();
@@ -140,12 +145,12 @@ final class LaneHeads extends Marks {
     return sketch.frame().width() < sketch.px(NARROW);
   }
 
-  /** How wide they are with names alone. */
+  /** The width of the lane headers with names only. */
   static double names(Sketch sketch, Timeline timeline) {
     return sketch.px(ShardHistory.of(timeline).isPresent() ? GROUPS : Sizes.INSET + NAME + 4);
   }
 
-  /** Covers what stands out of the lanes, and writes the heads. */
+  /** Covers whatever sticks out of the lanes, and draws the headers. */
   void draw() {
     double top = view.area().y() - sketch.px(Sizes.STRIP);
     double height = view.area().bottom() + sketch.px(Sizes.RULER) - top;
@@ -159,7 +164,7 @@ final class LaneHeads extends Marks {
     for (int lane : view.lanes()) {
       double baseline = view.y(lane) + size * 0.36;
       if (baseline - size < free) {
-        continue; // Of so many lanes not all names have room.
+        continue; // With this many lanes, not all names fit.
       }
       free = baseline - size * 0.1;
       boolean cells = width > sketch.px(GROUPS) && !timeline.isClient(lane);
@@ -175,7 +180,7 @@ final class LaneHeads extends Marks {
     }
   }
 
-  /** True if words such as "forgotten" replace the ballots in every row. */
+  /** True if a status such as "forgotten" replaces the ballots in every row. */
   private boolean hasOnlyWords() {
     return holdings.hasBallots()
         && view.lanes().stream().allMatch(l -> timeline.isClient(l) || rowWords(l).isPresent());
@@ -183,10 +188,10 @@ final class LaneHeads extends Marks {
 
   private void titles(double wanted) {
     Font font = sketch.font(14, false);
-    // Near the upper edge they stand closer to their columns.
+    // Near the top edge, the headings move closer to their columns.
     double baseline = Math.max(font.size(), wanted);
     if (baseline > wanted + font.size() || hasOnlyWords()) {
-      return; // There is no room above so many lanes, or no row has ballots.
+      return; // There is no room above the lanes, or no row has ballots.
     }
     if (holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
       sketch.words(sketch.px(Sizes.INSET), baseline, "#" + instance, font, theme.second());
@@ -201,7 +206,7 @@ final class LaneHeads extends Marks {
     // A trace has no server's memory, so the columns say where their contents come from.
     double above = baseline - sketch.px(LINE);
     if (above - font.size() >= view.area().y() - sketch.px(Sizes.STRIP / 4) && !look.isForClass()) {
-      // A cut phrase would mislead.
+      // A truncated phrase would mislead.
       if (columns > 0 && sketch.width(holdings.source(), font) <= logs - firstColumn) {
         sketch.words(firstColumn, above, holdings.source(), font, theme.muted());
       }
@@ -211,12 +216,12 @@ final class LaneHeads extends Marks {
     }
   }
 
-  /** Where a column begins; the last one takes the rest. */
+  /** The x coordinate of a column. The last column takes the remaining width. */
   private double left(int column) {
     return column == columns ? logs : firstColumn + sketch.px(column * COLUMN);
   }
 
-  /** A value that the present event has changed stands on the ground of what happens now. */
+  /** Draws a server's cells, and highlights those that the current event changed. */
   private void row(int lane, double baseline) {
     // A term counts from the arrival that begins a step, so the vote beside it has to as well.
     boolean wholeStep = plan.focus().isPresent() && view.ribbon() > 0;
@@ -232,7 +237,7 @@ final class LaneHeads extends Marks {
       Font font = sketch.font(16, changed);
       boolean counts = holdings.heads().get(i).equals(Roles.of(timeline).time());
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
-      // In a picture of a whole run, its ribbon may have no room to say who leads.
+      // In a diagram of a whole run, the ribbon may have no room to name the leader.
       boolean leads = counts && role.leads() && (look.isForClass() || look.kept() == null);
       String held = cell + (leads ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
@@ -254,7 +259,7 @@ final class LaneHeads extends Marks {
   private void head(int lane, double baseline, double size, boolean cells) {
     double left = sketch.px(Sizes.INSET);
     double room = (cells ? firstColumn : width) - left - sketch.px(4);
-    // A group's box may stand in place of its servers' lanes.
+    // A group's box may replace its servers' lanes.
     Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
     String name = group == null ? timeline.laneName(lane) : group.name();
     sketch.fitted(left, baseline, room, name, new Font(size, true), theme.text());
@@ -267,10 +272,10 @@ final class LaneHeads extends Marks {
     next = baseline + sketch.px(look.isForClass() ? 20 : 22);
     double below = next;
     double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
-    // The last lane ends with the picture.
+    // The last lane ends with the diagram.
     double beyond = look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4;
     bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
-    // The name of the object may stand right below the lanes.
+    // The object's name may be right below the lanes.
     boolean crowded = plan.hasObject() && view.laneHeight() < sketch.px(ABOVE_OBJECT);
     if (group != null) {
       String servers = group.nodes().size() + " servers";
@@ -313,7 +318,7 @@ final class LaneHeads extends Marks {
       entries.draw(lane, baseline);
     }
     if (second && plan.present() >= protocol.listsDiskFrom(lane, plan::isKept)) {
-      // What the disk holds has a word below the name, too.
+      // The disk's lines also have a label below the name.
       next += crashed && next == below ? sketch.px(LINE) : 0;
       held(lane);
     } else if (second && !stopped && !look.isForClass() && look.strip() == null) {
@@ -327,7 +332,7 @@ final class LaneHeads extends Marks {
     return RowWords.of(plan, moment.index(), instance, lane);
   }
 
-  /** What a peer's store and disk hold, as far as there is room. */
+  /** Lists the contents of a peer's store and disk, as far as there is room. */
   private void held(int lane) {
     int room = (int) Math.ceil((bottom - next) / sketch.px(LINE));
     for (HeldLine one :
@@ -337,7 +342,7 @@ final class LaneHeads extends Marks {
   }
 
   /**
-   * Writes the next line below a name, if there is room for it: of a list as much as fits whole.
+   * Writes the next line below a name, if there is room. A list is cut after its last whole item.
    */
   private void line(String kind, String all, boolean strong, int ink) {
     if (next < bottom && !all.isEmpty()) {

@@ -7,9 +7,7 @@ import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/**
- * The common ground of all who draw a part of a picture: the plan, and what they need most of it.
- */
+/** Base class of the painters of a diagram's parts. Holds the plan and its most used members. */
 abstract class Marks {
   final Plan plan;
   final Sketch sketch;

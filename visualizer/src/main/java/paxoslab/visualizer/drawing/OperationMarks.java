@@ -20,20 +20,20 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerStores;
 
 /**
- * The clients' operations, as bars on their lanes, and below all lanes the object that they asked
- * about, as one machine would hold it. An answer that is wrong points back to the value it gave.
+ * Draws the client operations as bars on their lanes, and below the lanes the object's values in a
+ * sequential execution. A wrong result gets an arrow back to the value that it returned.
  */
 final class OperationMarks extends Marks {
 
   private static final double BAND = 40;
   private static final double PAD = 10;
 
-  /** Longer words are cut. */
+  /** The maximum width of a label. */
   private static final double LONG = 180;
 
   private static final int LETTERS = 10;
 
-  /** So far a bar covers the ends of its messages. */
+  /** The distance by which a bar extends past the ends of its messages. */
   private static final double OVER = 4;
 
   /** No result shows the first value, and a blank would read as an empty one. */
@@ -55,7 +55,7 @@ final class OperationMarks extends Marks {
     return Operations.of(timeline).all().stream().filter(this::isShown);
   }
 
-  /** From an operation that took effect more than once a line leads to each of these places. */
+  /** Draws a line from an operation that was executed more than once to each execution. */
   private void repeated(ClientOperation one) {
     for (int index : ServerStores.of(timeline).repeated(one)) {
       if (!plan.isHidden(index) && plan.isKept(index) && view.shows(index)) {
@@ -98,7 +98,7 @@ final class OperationMarks extends Marks {
     return !one.isPending() && one.result() <= plan.present();
   }
 
-  /** True once a client was told what no order of the operations allows. */
+  /** True once a client has received a result that no order of the operations allows. */
   private boolean isWrong(ClientOperation one) {
     return isAnswered(one)
         && plan.findings().stream()
@@ -107,7 +107,7 @@ final class OperationMarks extends Marks {
 
   private Box box(ClientOperation one) {
     double left = view.clamp(plan.left(one.call()) - sketch.px(OVER));
-    // The place of the end is kept free from the beginning on.
+    // Reserve the bar's final extent from the start.
     double end = view.area().right();
     double right = one.isPending() ? end : view.clamp(view.x(one.result()) + sketch.px(OVER));
     if (isAtOnce(one)) {
@@ -117,7 +117,7 @@ final class OperationMarks extends Marks {
     return new Box(left, view.y(one.client()) - high / 2, Math.max(2, right - left), high);
   }
 
-  /** True for one that asked nobody. */
+  /** True for an operation that completes in the step that calls it, without a request. */
   private boolean isAtOnce(ClientOperation one) {
     return !one.isPending() && timeline.column(one.call()) == timeline.column(one.result());
   }
@@ -138,7 +138,7 @@ final class OperationMarks extends Marks {
     boolean disc = !one.isPending() && plan.hasDisc(one.result());
     boolean begins = asks || plan.hasDisc(one.call()) || (disc && isAtOnce(one));
     double left = place.x() + sketch.px(PAD + (begins ? Sizes.DISC : 0));
-    // An open one ends now, or with its words.
+    // A pending bar ends at the current event, or after its label.
     double least = left + sketch.width(words, font) + sketch.px(PAD);
     double end = answered ? place.right() : Math.max(plan.until(place.right()), least);
     double wide = Math.min(place.right(), end) - place.x();
@@ -158,9 +158,9 @@ final class OperationMarks extends Marks {
     double tail =
         answered ? right : beforeDiscs(one, right, sketch.width(answer, strong) + sketch.px(PAD));
     double room = tail - left;
-    // Of a long answer the end is told; the words have at least half of the bar.
+    // A long result is cut to its end. The label gets at least half of the bar.
     double rest = room - Math.min(room / 2, sketch.width(words, font)) - sketch.px(2 * PAD);
-    // What the picture says of an open one stands there whole or not at all.
+    // A pending operation's remark is shown in full or not at all.
     boolean whole = answered || sketch.width(answer, strong) <= rest;
     String told = answer.equals("–") || !whole ? "" : fit(answer, strong, rest);
     double taken = told.isEmpty() ? 0 : sketch.width(told, strong) + sketch.px(2 * PAD);
@@ -169,7 +169,7 @@ final class OperationMarks extends Marks {
     sketch.words(tail - taken + sketch.px(PAD), baseline, told, strong, theme.text());
   }
 
-  /** The rightmost end, up to a limit, for words of this width that no disc on the bar covers. */
+  /** The rightmost end, up to a limit, for a label of this width that no disc on the bar covers. */
   private double beforeDiscs(ClientOperation one, double limit, double width) {
     double disc = sketch.px(Sizes.DISC);
     return plan.evidence().keySet().stream()
@@ -180,13 +180,13 @@ final class OperationMarks extends Marks {
         .reduce(limit, (end, x) -> x + disc > end - width ? Math.min(end, x - disc) : end);
   }
 
-  /** Of a long value the end tells most, unless it holds something twice. */
+  /** Abbreviates a long value to its end, or to the text that it contains twice. */
   private String fit(String value, Font font, double room) {
     boolean fits = sketch.width(value, font) <= room;
     return sketch.fitEnd(fits ? value : ServerStores.of(timeline).telling(value), font, room);
   }
 
-  /** So wide a bar has to be to hold its words. */
+  /** The width that a bar needs for its label and result. */
   static double needed(ClientOperation one, Timeline timeline, TextMeasure measure, double scale) {
     String answer = ObjectHistory.answer(timeline, one);
     String words = one.text(LETTERS) + (answer.equals("–") ? "" : answer);
@@ -197,13 +197,13 @@ final class OperationMarks extends Marks {
 
   // ---- the object ----
 
-  /** So wide a piece of the object has to be to hold its value. */
+  /** The width that a segment of the object needs for its value. */
   static double needed(Held held, TextMeasure measure, double scale) {
     double wide = measure.width(held.value(), new Font(18 * scale, true));
     return Math.min(LONG * scale, wide) + (2 * PAD + 2) * scale;
   }
 
-  /** Draws it in the room below the lanes. */
+  /** Draws the object's values below the lanes. */
   void drawObject(double top) {
     List<Held> values = object.values();
     Font name = sketch.font(20, true);
@@ -226,7 +226,10 @@ final class OperationMarks extends Marks {
     shown().filter(this::isWrong).forEach(one -> back(one, top));
   }
 
-  /** The values come from the clients' operations; after a violation, a server may hold others. */
+  /**
+   * The object's heading. The values come from the client operations, so after a violation a server
+   * may hold others.
+   */
   private String head() {
     String name = object.name().isEmpty() ? "value" : object.name();
     Finding finding = Findings.main(timeline.trace()).orElse(null);
@@ -280,7 +283,10 @@ final class OperationMarks extends Marks {
     }
   }
 
-  /** From a wrong answer back to the value that it gave, if the object ever held it. */
+  /**
+   * Draws an arrow from a wrong result back to the value that it returned, if the object ever held
+   * it.
+   */
   private void back(ClientOperation wrong, double top) {
     int place = object.source(timeline, wrong);
     Box bar = box(wrong);
@@ -288,7 +294,7 @@ final class OperationMarks extends Marks {
     String client = timeline.laneName(wrong.client());
     String got = protocol.received();
     if (place < 0 && !(wrong.isRead() && object.hasAllWrites(timeline))) {
-      return; // What it would have been told can't be pointed at.
+      return; // There is no value to point at.
     } else if (place < 0) {
       sketch.blame(from, new Point(from.x(), top - sketch.px(3)), 0);
       boolean only =

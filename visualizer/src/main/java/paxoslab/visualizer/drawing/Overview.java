@@ -22,8 +22,8 @@ import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 
 /**
- * A whole run in one strip: where it is cut, who stops, what is decided, what broke, where somebody
- * left a note, and the playhead.
+ * Draws a whole run as one strip: partitions, crashes, decisions, violations, notes and the
+ * playhead.
  */
 public final class Overview {
   private static final double INSET = 12;
@@ -39,7 +39,7 @@ public final class Overview {
     decisions = timeline.where(e -> e instanceof Result r && r.isChosen() && decided.add(r.seq()));
   }
 
-  /** The strip, with discs for the finding in focus, and flags at the indexes of some notes. */
+  /** Draws the strip, with discs for the current violation and flags at the notes' indexes. */
   public Drawing draw(DrawingOptions frame, int present, Set<Integer> notes) {
     Sketch sketch = new Sketch(frame, (text, font) -> text.length() * font.size() * 0.6);
     Theme theme = frame.theme();

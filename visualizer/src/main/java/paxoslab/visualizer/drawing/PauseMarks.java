@@ -13,19 +13,19 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Pause;
 
-/** Breaks the lanes where a long time passes, and says how long. */
+/** Draws a break in the lanes where a long time passes, labelled with its duration. */
 final class PauseMarks extends Marks {
   private static final double FONT = 14;
   private static final double ASIDE = 15;
 
-  /** What happened at a lane says more than that nothing did. */
+  /** The label's rank, which is low because events matter more than their absence. */
   private static final double RANK = 39;
 
   PauseMarks(Plan plan) {
     super(plan);
   }
 
-  /** So many pixels a pause takes. */
+  /** The width of a pause in pixels. */
   static double needed(Pause pause, Viewport view, TextMeasure measure) {
     Font font = new Font(FONT * view.scale(), false);
     return measure.width(pause.words(view.timeline()), font) + 3 * Sizes.DISC * view.scale();
@@ -39,7 +39,7 @@ final class PauseMarks extends Marks {
   void draw() {
     for (Pause pause : view.axis().pauses()) {
       if (view.shows(pause.before()) && view.shows(pause.after())) {
-        // Also before it is seen: in a lecture no word moves.
+        // Reserve the space before the pause is shown, so that no label moves during a lecture.
         double after = view.x(pause.after());
         double before =
             look.parts() ? after - Columns.PAUSE * view.columnWidth() : view.x(pause.before());
@@ -58,7 +58,7 @@ final class PauseMarks extends Marks {
   }
 
   private void draw(Pause pause, double middle) {
-    // A wait for an event that never came is the mistake itself.
+    // A wait for an event that never came is the violation itself.
     boolean last = pause.after() == timeline.size();
     Font font = sketch.font(last ? 16 : FONT, last);
     List<Point> places = new ArrayList<>();
@@ -69,7 +69,7 @@ final class PauseMarks extends Marks {
       double y = view.y(lane);
       sketch.box(cut(middle, lane), 0, theme.ground());
       sign(sketch, new Point(middle, y));
-      // On another lane words with a name would tell of the wrong peer.
+      // On another lane, a label with a name would seem to describe the wrong peer.
       if (lane == waits || last || passes) {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
@@ -90,7 +90,7 @@ final class PauseMarks extends Marks {
     }
   }
 
-  /** The sign of a message that is late. */
+  /** Draws the clock symbol of a late message. */
   static void clock(Sketch sketch, Point at, double radius, int ink) {
     sketch.add(new Mark.Disc(at, radius, sketch.theme().ground()));
     sketch.add(new Mark.Ring(at, radius, sketch.px(2), ink));
@@ -98,7 +98,9 @@ final class PauseMarks extends Marks {
     sketch.add(new Mark.Path(hands, sketch.px(2), 0, ink));
   }
 
-  /** Below and above a break, the nearest first, also a little aside. */
+  /**
+   * The label positions below and above a break, nearest first, including slightly shifted ones.
+   */
   private List<Point> beside(Point middle, Font font) {
     List<Point> places = new ArrayList<>();
     double first = sketch.px(10) + font.size() * 0.7;

@@ -13,10 +13,10 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
 
 /**
- * The words beside a peer's name that replace the dashes of an empty acceptor. Dashes would say
- * that the peer holds nothing, where that is wrong or not known.
+ * The text beside a peer's name that replaces the dashes of an empty acceptor, where dashes would
+ * wrongly suggest that the peer holds nothing.
  *
- * @param saysCrashed true if they say that the peer is down, so that its name needn't
+ * @param saysCrashed true if the text says that the peer is down, so that its name needn't
  */
 record RowWords(String text, int ink, boolean saysCrashed) {
 

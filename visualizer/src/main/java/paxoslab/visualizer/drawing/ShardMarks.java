@@ -19,12 +19,12 @@ import paxoslab.visualizer.playback.state.ShardHistory.Effect;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 
 /**
- * Parts of a service, such as a store's shards, as strands that flow from owner to owner. The part
- * that the run's finding is about is wide, and says what its object holds. From an operation a line
- * leads to each place where it took effect: two lines from one bar are the mistake.
+ * Draws the parts of a service, such as a store's shards, as strands that flow from owner to owner.
+ * The violation's part is wide and shows its object's values. A line leads from an operation to
+ * each of its executions, so two lines from one bar show the bug.
  */
 final class ShardMarks extends Marks {
-  /** A strand bends in so many pieces. */
+  /** The number of segments in a strand's bend. */
   private static final int PIECES = 24;
 
   private final ShardHistory parts;
@@ -38,7 +38,7 @@ final class ShardMarks extends Marks {
     this.difference = Difference.of(timeline, parts).filter(its -> its.index() <= plan.present());
   }
 
-  /** Draws what lies under the clients' operations. */
+  /** Draws the layer beneath the client operations. */
   void drawGroups() {
     for (int group = 0; group < parts.groups().size(); group++) {
       if (rows.isShown(group)) {
@@ -55,7 +55,7 @@ final class ShardMarks extends Marks {
         }
       }
     }
-    // They pass behind the strands of other objects.
+    // Draw these lines first, so that they pass behind the strands of other objects.
     parts.effects().stream()
         .filter(effect -> isSeen(effect) && !isWrong(effect))
         .forEach(e -> sketch.dashed(barAt(e), effectAt(e), 1.5, 3, past(e.index(), theme.muted())));
@@ -65,7 +65,7 @@ final class ShardMarks extends Marks {
     new GroupCrashMarks(plan, rows).draw();
   }
 
-  /** What is still to come is faint. */
+  /** Fades the colour of a future event. */
   private int past(int index, int ink) {
     return index <= plan.present() ? ink : theme.faint(ink, 0.35);
   }
@@ -75,7 +75,7 @@ final class ShardMarks extends Marks {
   /** A move that has begun, with the places between which the strand bends. */
   private record Bend(Move move, double left, double right) {}
 
-  /** A class sees a part where it was until it arrives. */
+  /** True if a move is still hidden. A lecture shows a part at its old owner until it arrives. */
   private boolean isLater(Move move) {
     return plan.isHidden(hasArrived(move) ? move.arrives() : move.leaves());
   }
@@ -93,8 +93,8 @@ final class ShardMarks extends Marks {
   }
 
   /**
-   * The middle of a part's strand from the left to the right, by its height in each group. It is
-   * interrupted where a group sends the part that wasn't the last one to get it.
+   * The centre line of a part's strand from left to right, given its y coordinate in each group. It
+   * is interrupted where a group other than the last owner sends the part.
    */
   private List<List<Point>> lines(int part, IntToDoubleFunction height) {
     List<List<Point>> lines = new ArrayList<>();
@@ -153,7 +153,7 @@ final class ShardMarks extends Marks {
     labels.line(middle);
   }
 
-  // ---- what the object held ----
+  // ---- the object's values ----
 
   /** A value that the object may have had at a group, from one event to just before another. */
   private record Held(
@@ -197,7 +197,7 @@ final class ShardMarks extends Marks {
     return held;
   }
 
-  /** A group that answers something else, or gets it, has another value than it should. */
+  /** Inserts the wrong value that a group returned or received. */
   private void replace(List<Held> held, Difference its) {
     for (int i = held.size() - 1; i >= 0; i--) {
       Held should = held.get(i);
@@ -312,7 +312,7 @@ final class ShardMarks extends Marks {
     return new Point(view.x(effect.index()), view.y(effect.operation().client()));
   }
 
-  /** Marks each place where an operation took effect, and what proves the fault. */
+  /** Marks each execution of an operation, and draws the proof of the violation. */
   void drawEffects() {
     for (Effect effect : parts.effects()) {
       if (isSeen(effect)) {
@@ -323,7 +323,7 @@ final class ShardMarks extends Marks {
         }
         int ink = isWrong(effect) ? theme.violation() : past(effect.index(), theme.text());
         sketch.add(new Mark.Disc(to, sketch.px(5), ink));
-        // Below the first object, words may hide the thin line to another one.
+        // Below the first object, labels may hide the thin line to another one.
         double end = isWrong(effect) ? to.y() : rows.top();
         labels.line(List.of(from, new Point(to.x(), end)));
       }
@@ -331,9 +331,9 @@ final class ShardMarks extends Marks {
     new ShardProofMarks(plan, rows).draw(difference);
   }
 
-  // ---- words ----
+  // ---- labels ----
 
-  /** Says below an object's strand which part it is, where it begins or arrives. */
+  /** Labels an object's strand with its part number, where it begins or arrives. */
   private void number(String object) {
     Font font = sketch.font(14, false);
     String words = parts.declared().word() + " " + parts.part(object);
@@ -347,7 +347,7 @@ final class ShardMarks extends Marks {
     labels.near(places, words, font, theme.second(), 0);
   }
 
-  /** Says who hands what to whom, and what doesn't go along. */
+  /** Labels a move with its sender, parts and receiver, or with the operations that it loses. */
   private void name(Move move) {
     if (isLater(move)) {
       return;

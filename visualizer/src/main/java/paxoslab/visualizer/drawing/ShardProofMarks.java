@@ -18,7 +18,10 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 import paxoslab.visualizer.playback.state.ShardHistory.Wait;
 
-/** The proof of a fault in parts that move: a wrong value and its cause, or who waits for whom. */
+/**
+ * Draws the proof of a violation in a shard diagram: a wrong value and its cause, or who waits for
+ * whom.
+ */
 final class ShardProofMarks extends Marks {
   private final ShardHistory parts;
   private final ShardCaptions words;
@@ -41,7 +44,10 @@ final class ShardProofMarks extends Marks {
     plan.findings().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(this::fail);
   }
 
-  /** Leads from a wrong answer to the value that it gave, and from a late message to its effect. */
+  /**
+   * Draws arrows from a wrong result to the value that it returned, and from a late message to its
+   * effect.
+   */
   private void prove(Difference its) {
     double half = rows.wide() / 2;
     double y = rows.y(its.object(), its.group()) - half;
@@ -58,7 +64,9 @@ final class ShardProofMarks extends Marks {
     }
   }
 
-  /** Leads from what an operation read to its bar, where the finding tells that. */
+  /**
+   * Draws an arrow from a read value to its operation's bar, if the violation captions that read.
+   */
   private void read(int index) {
     if (timeline.event(index) instanceof Reply reply
         && timeline.isClient(reply.to())
@@ -72,7 +80,7 @@ final class ShardProofMarks extends Marks {
     }
   }
 
-  /** Says what a server of the group knows from then on. */
+  /** Labels a reply that a group's server receives. */
   private void hear(int index) {
     int group = parts.groupOf(timeline.lane(index));
     Point at = new Point(view.x(index), rows.y(parts.object(), group) + rows.wide() / 2);
@@ -80,7 +88,7 @@ final class ShardProofMarks extends Marks {
     below(plan, at.plus(0, sketch.px(5)), words.hears(index), sketch.font(15, true), theme.text());
   }
 
-  /** Says below the edge of an object's strand what happened there. */
+  /** Writes a label below the edge of an object's strand. */
   static void below(Plan plan, Point edge, String words, Font font, int ink) {
     double wide = plan.sketch().width(words, font);
     Stream<Double> shifts = Stream.of(0.0, 0.25, -0.25, 0.5, -0.5);
@@ -88,12 +96,12 @@ final class ShardProofMarks extends Marks {
     plan.labels().over(places, words, font, ink, Labels.PROOF - 1);
   }
 
-  /** A client asks a group that refuses. */
+  /** Draws a client's request that a group rejects. */
   private void refuse(int index) {
     ask(((Reply) timeline.event(index)).to(), index);
   }
 
-  /** A server fails while it handles a client's request. */
+  /** Draws a client's request during which a server fails. */
   private void fail(int index) {
     if (timeline.event(index) instanceof Deliver request
         && timeline.isClient(request.from())
@@ -107,7 +115,7 @@ final class ShardProofMarks extends Marks {
     red(from, view.at(index, timeline.lane(index)), 0);
   }
 
-  /** An operation has one object, and asks another group for the other one in vain. */
+  /** Draws an operation that holds one object while another group denies it the second. */
   private void await(Wait wait) {
     for (String has : wait.operation().objects()) {
       if (!has.equals(wait.object()) && parts.objects().contains(has)) {
@@ -126,7 +134,7 @@ final class ShardProofMarks extends Marks {
     labels.line(List.of(from, tip));
   }
 
-  /** Says below a strand what happened to it. */
+  /** Writes a red caption below a strand. */
   private void note(String words, double at, boolean right, String object, int group) {
     Font font = sketch.font(15, true);
     double wide = sketch.width(words, font);

@@ -17,15 +17,15 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/** The few words beside the symbol of an event; their text is empty for most events. */
+/** The short label beside an event's symbol. Its text is empty for most events. */
 record StepLabel(Kind kind, String text) {
-  /** What the label says of a message, which then needs no label to say the same. */
+  /** What the label says about a message, so that the message's arrow needn't repeat it. */
   enum Kind {
-    /** The message that leaves there. */
+    /** The label names the message sent at the event. */
     MESSAGE,
-    /** That it repeats the message of a what-if. */
+    /** The label marks a retry of the what-if's message. */
     RETRY,
-    /** That the message of a what-if arrives late. */
+    /** The label marks the late arrival of the what-if's message. */
     LATE,
     OTHER
   }
@@ -43,10 +43,10 @@ record StepLabel(Kind kind, String text) {
     Timeline timeline = plan.timeline();
     Set<Integer> stops = plan.look().stops();
     TraceEvent event = timeline.event(index);
-    // In a run of Paxos a call says what it is beside its sign.
+    // In a Paxos run, a call already has a label beside its symbol.
     boolean call = event instanceof TraceEvent.Call called && !called.isStores();
     boolean numbered = plan.evidence().containsKey(index);
-    // Where two values are chosen, that says more than the rule which an acceptor breaks.
+    // Two chosen values are more informative than the rule that an acceptor violates.
     boolean proves =
         plan.proof().numbers().containsKey(index) && timeline.trace().failure().isPresent();
     if (plan.look().parts() && numbered && (!proves || Milestone.choosesTwice(timeline))) {
@@ -61,13 +61,16 @@ record StepLabel(Kind kind, String text) {
     if (!words.isEmpty() && plan.isBeforeThrow(index)) {
       return of(words + ", then throws");
     }
-    // A number at an answer stands for the step that it confirms.
+    // A number at a reply stands for the step that it confirms.
     int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
     boolean confirms = event instanceof TraceEvent.Reply;
     return of(asked < 0 || !confirms ? words : ServerTable.of(timeline).told(asked));
   }
 
-  /** The same for a step that is told beside the diagram: what is sent there says most. */
+  /**
+   * The label of a step that a comparison captions beside the diagram. It prefers the message sent
+   * there.
+   */
   private static StepLabel inComparison(int index, Plan plan) {
     Timeline timeline = plan.timeline();
     ViewFilter look = plan.look();
@@ -85,9 +88,9 @@ record StepLabel(Kind kind, String text) {
       return of(verb + ValueLabel.of(learned.value(), Wording.LABEL_VALUE, timeline));
     } else if (event instanceof TraceEvent.Call
         || (plan.focus().isEmpty() && event instanceof TraceEvent.Result)) {
-      return of(""); // These have words of their own.
+      return of(""); // These events have their own labels.
     }
-    // Beside a cluster that keeps the rule, the first offence says more than what it chooses.
+    // Beside a cluster with the rule, the first violation matters more than the chosen value.
     Set<Integer> wrong = look.isOfClusters() ? look.steps().wrong() : Set.of();
     boolean offends = wrong.contains(index) && wrong.stream().anyMatch(later -> later > index);
     return Milestone.decisions(timeline, Acceptors.of(timeline).instance(index)).stream()

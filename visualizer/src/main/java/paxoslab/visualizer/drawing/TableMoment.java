@@ -9,11 +9,11 @@ import paxoslab.visualizer.playback.state.Disks;
 import paxoslab.visualizer.playback.state.Holdings;
 
 /**
- * The moment that the table beside the lanes shows. At a violation it is the one that the cards
- * speak of, which needn't be the present event.
+ * The moment that the table beside the lanes shows. At a violation it is the moment that the
+ * proof's cards describe, which needn't be the current event.
  *
- * @param index of the event after which the state is shown
- * @param words for the legend; "" for the present event
+ * @param index the event after which the state is shown
+ * @param words a note for the legend; "" for the current event
  */
 record TableMoment(int index, String words) {
 

@@ -30,20 +30,20 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * The messages where somebody chooses how a run goes on. That of their choice is heavy, and has the
- * colour of words. One that others have overtaken waits beside its sender's lane: a straight way
- * would cross them all.
+ * Draws the message arrows of a what-if. The chosen message is thick and has the text colour. An
+ * overtaken message waits beside its sender's lane, because a straight arrow would cross all
+ * others.
  */
 final class WhatIfArrows extends Marks {
-  /** The first message waits so far from its lane, and each further one half as much farther. */
+  /** The distance of the first waiting message from its lane. Each further one adds half of it. */
   private static final double TRACK = 14;
 
-  /** The share of the last gap between lanes that lies ahead of what hasn't arrived. */
+  /** The fraction of the last gap between lanes that an undelivered arrow stops short by. */
   private static final double AHEAD = 0.4;
 
   private static final double CROSS = 7;
 
-  /** The rank of a word that matters: it chooses early, but hides no other message. */
+  /** The rank of an important label: it is placed early, but hides no other message. */
   private static final double TELLS = 2 * Labels.PROOF - 2;
 
   private final WhatIfLayout strip;
@@ -53,10 +53,13 @@ final class WhatIfArrows extends Marks {
   private final BitSet proposals = timeline.where(Call.class::isInstance);
   private final Map<Arrow, Wait> waits = new HashMap<>();
 
-  /** Messages of one ballot that say the same have one word. */
+  /** Messages of one ballot with the same text share one label. */
   private final Map<Word, List<Line>> words = new LinkedHashMap<>();
 
-  /** The dotted line of what leaves a place, and where that sets out to its receiver. */
+  /**
+   * The dotted line of a waiting message, from its send to the point where it turns to its
+   * receiver.
+   */
   private record Wait(Point start, Point end, Line line) {}
 
   private record Word(
@@ -72,7 +75,7 @@ final class WhatIfArrows extends Marks {
 
   void draw() {
     int earlier = 0;
-    double edge = view.area().x() + view.columnWidth(); // Of an arrow, only a head has room there.
+    double edge = view.area().x() + view.columnWidth(); // Left of it, only an arrowhead fits.
     Predicate<Arrow> drawn = a -> isSeen(a.start()) && !a.loopback() && !view.isFolded(a.to());
     List<Arrow> seen = timeline.arrows().stream().filter(drawn).toList();
     for (Arrow arrow : seen.stream().filter(a -> a.start() != strip.asked()).toList()) {
@@ -87,7 +90,7 @@ final class WhatIfArrows extends Marks {
         stops(arrow);
       }
     }
-    // The sign of the question keeps off all other messages, so it comes last.
+    // The question mark must avoid all other messages, so it is placed last.
     seen.stream().filter(a -> a.start() == strip.asked()).forEach(this::asked);
     words.forEach(this::write);
     if (earlier > 0) {
@@ -102,7 +105,7 @@ final class WhatIfArrows extends Marks {
     return index >= 0 && plan.isKept(index) && !plan.isHidden(index);
   }
 
-  /** By hand every message is somebody's choice, so none stands out. */
+  /** True for the highlighted message. In a manual run the user chooses them all, so none is. */
   private boolean isChosen(Arrow arrow) {
     return plan.isChosen(arrow) && !look.isByHand();
   }
@@ -114,20 +117,20 @@ final class WhatIfArrows extends Marks {
   private int ink(Arrow arrow) {
     boolean own = isChosen(arrow) || arrow.start() == strip.asked();
     int ink = own ? theme.text() : palette.arrow(arrow);
-    // A yes after a majority would make a knot, and another loss would be taken for the choice.
+    // Fade surplus votes, which clutter, and other losses, which look like the user's choice.
     boolean yes = arrow.phase() != Phase.STORE && !arrow.rejected() && isSeen(arrow.end());
     boolean spare = yes && Round.isSpare(timeline, arrow);
     return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.7) : ink;
   }
 
-  // ---- ways ----
+  // ---- paths ----
 
   private void asked(Arrow arrow) {
     double ahead = strip.middle() - view.axis().at(plan.present());
     Point to = view.at(plan.present(), arrow.to()).plus(ahead * view.columnWidth(), 0);
     Point from = setsOut(arrow, to.x());
     Line line = point(arrow, from, tip(arrow, from, to, 0), 3, 6);
-    // Requests part towards their receivers, and replies meet there.
+    // Requests fan out towards their receivers, and replies converge there.
     double share = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
     Point best = to.toward(from, arrow.kind() == Kind.REPLY ? 1 - share : share);
     double disc = sketch.px(Sizes.DISC);
@@ -137,13 +140,16 @@ final class WhatIfArrows extends Marks {
     FindingMarks.disc(sketch, sign, "?", Sizes.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
     Font large = sketch.font(18, true);
-    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS; // By hand, it would hide its own head.
+    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS; // Else it would hide its arrowhead.
     double apart = look.isByHand() ? disc : 1.8 * disc;
     List<Line> way = List.of(line);
     labels.atOrBeside(sign, apart, Side.AFTER, way, name(arrow), large, theme.text(), rank);
   }
 
-  /** By hand it points to its receiver, unless it only confirms a decision, or crowds a proof. */
+  /**
+   * Draws a message in flight. In a manual run it points to its receiver, unless it only confirms a
+   * decision or would crowd a proof.
+   */
   private void underWay(Arrow arrow) {
     boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
     int sent = arrow.start();
@@ -159,7 +165,7 @@ final class WhatIfArrows extends Marks {
     } else if (fate == Fate.LOST || fate == Fate.LATE || putOff) {
       stops(arrow);
     } else if (fate != null || (!look.isByHand() && !look.parts() && tells)) {
-      name(arrow, point(arrow, from, to, 2, 4), ""); // The run may go on with it.
+      name(arrow, point(arrow, from, to, 2, 4), ""); // The run may continue with this message.
     } else if (waits && Round.isSpare(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
       sketch.line(from, tip, 1.5, theme.muted()); // Whether it arrives makes no difference.
@@ -168,7 +174,7 @@ final class WhatIfArrows extends Marks {
     }
   }
 
-  /** The chosen message arrives after all that is drawn, in a step of its own. */
+  /** Draws the chosen message arriving in its own step, after all drawn events. */
   private void late(Arrow arrow) {
     double disc = sketch.px(Sizes.DISC);
     Point end = new Point(view.area().right() - disc, view.y(arrow.to()));
@@ -184,9 +190,9 @@ final class WhatIfArrows extends Marks {
     nameChosen(arrow, wait.line());
   }
 
-  /** A message that is lost ends at a cross, and one that is still late at a clock. */
+  /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
   private void stops(Arrow arrow) {
-    // Unless it is played by hand, its way parts from those of the messages that arrive.
+    // Except in a manual run, its path diverges from those of the delivered messages.
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
     boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
     next |= arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
@@ -252,7 +258,7 @@ final class WhatIfArrows extends Marks {
     return isChosen(arrow) ? 4.5 : arrow.kind() == Kind.REQUEST ? 2.5 : 2;
   }
 
-  /** Draws a line with a head; it has dashes of some length, or none. */
+  /** Draws a line with an arrowhead. A dash length of 0 gives a solid line. */
   private Line point(Arrow arrow, Point from, Point tip, double width, double dash) {
     double angle = from.angleTo(tip);
     sketch.dashed(from, Sketch.back(tip, angle, sketch.px(width)), width, dash, ink(arrow));
@@ -265,33 +271,35 @@ final class WhatIfArrows extends Marks {
     return labels.line(List.of(from, to));
   }
 
-  /** The head of a message stays outside of a sign of some radius, and of a client's bar. */
+  /**
+   * The position of an arrowhead, outside a symbol of the given radius and outside a client's bar.
+   */
   private Point tip(Arrow arrow, Point from, Point lane, double radius) {
     Point edge = lane.plus(0, Math.signum(from.y() - lane.y()) * bar(arrow));
     double sign = sketch.px(radius);
     return sign < bar(arrow) ? edge : Sketch.back(lane, from.angleTo(lane), sign);
   }
 
-  /** The end of a message that doesn't get to its receiver's lane in a column. */
+  /** The end point of a message that stops short of its receiver's lane. */
   private Point shortOf(Arrow arrow, Point from, double column) {
     Point lane = new Point(column, view.y(arrow.to()));
     double ahead = AHEAD * (view.laneHeight() - bar(arrow)) + bar(arrow);
     double high = Math.abs(lane.y() - from.y());
-    // Everybody knows where a peer's reply goes, so it crosses no other lane.
+    // The receiver of a peer's reply is obvious, so the arrow crosses no other lane.
     boolean brief = arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
     return lane.toward(from, (ahead + (brief ? Math.max(0, high - view.laneHeight()) : 0)) / high);
   }
 
-  /** So far a client's bar, or the ribbon of a term, reaches from the receiver's lane. */
+  /** The distance that a client's bar, or a term's ribbon, extends from the receiver's lane. */
   private double bar(Arrow arrow) {
     return (timeline.isClient(arrow.to()) ? OperationMarks.height(sketch, view) : view.ribbon())
         / 2;
   }
 
-  /** The point from which a message goes straight to a column: after its wait, if it has one. */
+  /** The point from which a message goes straight to its receiver, after its wait if it has one. */
   private Point setsOut(Arrow arrow, double column) {
     Point start = view.at(arrow.start(), arrow.from());
-    // In the outcome of a what-if, a wait would be taken for the delay that somebody has chosen.
+    // In the outcome of a what-if, a wait would be mistaken for the delay that the user chose.
     boolean straight = look.parts() && !look.isByHand() && !arrow.isDelayed(timeline);
     straight |= column - start.x() <= Columns.PROMPT * view.columnWidth();
     return straight ? start : waits(arrow, view.clamp(column - view.columnWidth() / 2)).end();
@@ -315,9 +323,12 @@ final class WhatIfArrows extends Marks {
     return waits.computeIfAbsent(arrow, any -> new Wait(start, way.get(2), labels.line(way)));
   }
 
-  // ---- words ----
+  // ---- labels ----
 
-  /** Outside the lanes a word crosses nothing, so requests and reports have theirs there. */
+  /**
+   * Places a label. Requests and reported values are labelled outside the lanes, where they cross
+   * nothing.
+   */
   private void write(Word word, List<Line> lines) {
     Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
     Point at = way.points().get(0);
@@ -329,7 +340,7 @@ final class WhatIfArrows extends Marks {
     if (fan && look.isByHand() && at.y() > view.y(0) && at.y() < way.end().y()) {
       labels.ahead(at, word.text(), font, word.ink(), word.rank());
     } else if (report || fan) {
-      // The word of the call stands on the left of a ballot's first messages.
+      // The call's label is on the left of a ballot's first messages.
       boolean first = fan && word.label().kind() == MessageLabel.Kind.PREPARE && look.isByHand();
       Side side = way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
       at = at.plus(first ? sketch.px(2 * TRACK) : 0, 0);
@@ -340,7 +351,7 @@ final class WhatIfArrows extends Marks {
   }
 
   private void say(Point at, Side side, String fate) {
-    // By hand, a word that covers another message would be taken for its fate.
+    // In a manual run, a label over another message would be mistaken for that one's fate.
     double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS + 1;
     Font letters = look.isByHand() ? font : strong;
     if (!fate.isEmpty()) {
@@ -348,7 +359,7 @@ final class WhatIfArrows extends Marks {
     }
   }
 
-  /** The word of a message that has waited stands at its wait, near its sender. */
+  /** Labels a message. One that has waited is labelled at its wait, near its sender. */
   private void name(Arrow arrow, Line way, String fate) {
     Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
     String text = name(arrow);
@@ -357,15 +368,15 @@ final class WhatIfArrows extends Marks {
             || timeline.bringsValue(arrow.start())
             || arrow.copy()
             || (look.parts() && isTwin(arrow));
-    // The words on terms and steps come before those on replies.
+    // Labels of terms and steps take precedence over labels of replies.
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
     if (isChosen(arrow)) {
       nameChosen(arrow, line);
     } else if (!fate.isEmpty() || !isSaid(arrow)) {
       int ballot = timeline.matter().ballot(arrow.start());
-      // In its message's colour, a word isn't taken for that of a neighbour.
+      // A label in its message's colour isn't mistaken for a neighbour's.
       int ink = theme.words(palette.arrow(arrow));
-      // Where it leaves, a turn may have a word already; by hand, that is enough.
+      // A turning point may already label the send. In a manual run, that is enough.
       boolean free =
           strip.steps().turns().keySet().stream().noneMatch(i -> plan.isWith(i, arrow.start()));
       boolean asks =
@@ -384,7 +395,10 @@ final class WhatIfArrows extends Marks {
     }
   }
 
-  /** True if a choice, a number, a refusal's sign or a bar has its word, or if it needs none. */
+  /**
+   * True if the choice, a number, a rejection's symbol or a bar already labels the message, or it
+   * needs no label.
+   */
   private boolean isSaid(Arrow arrow) {
     int sent = arrow.start();
     int own = look.isByHand() ? strip.asked() : strip.message();
@@ -394,7 +408,7 @@ final class WhatIfArrows extends Marks {
     boolean told =
         isNamedAtNumber(arrow)
             || plan.labelsAtNumber(sent).anyMatch(step -> step.kind() == StepLabel.Kind.RETRY);
-    // With a second proposer, a dot says enough of a vote.
+    // With a second proposer, a dot is enough for a vote.
     boolean plain =
         arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent) && !reportsNothing(arrow);
     boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
@@ -403,7 +417,7 @@ final class WhatIfArrows extends Marks {
     return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
   }
 
-  /** Its word stands where it leaves, unless a client's bar has it. */
+  /** Labels the chosen message at its send, unless a client's bar already names it. */
   private void nameChosen(Arrow arrow, Line line) {
     boolean said = isNamedAtNumber(arrow);
     if (!arrow.copy() && !said && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
@@ -418,7 +432,7 @@ final class WhatIfArrows extends Marks {
     }
   }
 
-  /** True if the number where a message leaves has its label already. */
+  /** True if the numbered step that sends a message already has its label. */
   private boolean isNamedAtNumber(Arrow arrow) {
     StepLabel same = new StepLabel(StepLabel.Kind.MESSAGE, MessageLabel.of(arrow, timeline).text());
     boolean reworded = arrow.copy() || arrow.kind() == Kind.REPLY;
@@ -442,7 +456,7 @@ final class WhatIfArrows extends Marks {
     return request != null && ServerTable.of(timeline).isHeartbeat(request);
   }
 
-  /** True for another message that takes the chosen one's way at the same time. */
+  /** True for another message with the same sender, receiver and step as the chosen one. */
   private boolean isTwin(Arrow arrow) {
     return plan.isWith(strip.message(), arrow.start())
         && timeline.arrows().leaving(strip.message()).anyMatch(chosen -> chosen.to() == arrow.to());
@@ -454,7 +468,7 @@ final class WhatIfArrows extends Marks {
 
   private String original(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
-    // The label of a promise may stand at another lane, so it names its sender.
+    // The label of a promise may be placed at another lane, so it names its sender.
     String sender = plan.instance(arrow) + timeline.laneName(arrow.from());
     if (ServerTable.of(timeline).isAck(arrow.start())) {
       return answersHeartbeat(arrow) ? "heartbeat ack" : "ack";

@@ -16,13 +16,13 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.wire.Messages;
 
-/** Where somebody chooses how a run goes on: its votes and turns, and what it shares. */
+/** Draws the symbols of a what-if: votes, decisions and turning points. */
 final class WhatIfMarks extends Marks {
   static final double VOTE = 6.5;
 
   private static final double RING = 12;
 
-  /** The word of a turn chooses its place early, but hides no message. */
+  /** The rank of a turning point's label: it is placed early, but hides no message. */
   private static final double TURN = 2 * Labels.PROOF - 1;
 
   private final WhatIfLayout strip;
@@ -36,7 +36,7 @@ final class WhatIfMarks extends Marks {
     timeline.arrows().stream().filter(this::isVote).forEach(this::vote);
     List<Arrow> chosen = timeline.arrows().leaving(strip.message()).toList();
     if (strip.steps().fate() == WhatIfLayout.Fate.TWICE && chosen.size() == 1) {
-      // The run has ended before the copy arrives.
+      // The run ended before the duplicate arrived.
       Point from = view.at(strip.message(), chosen.get(0).from());
       Point to = from.plus(view.columnWidth(), (view.y(chosen.get(0).to()) - from.y()) / 3);
       sketch.dashed(from, to, 3, 4, theme.text());
@@ -52,12 +52,12 @@ final class WhatIfMarks extends Marks {
     }
   }
 
-  /** Names a step that has no number, on the side of its lane that is away from the middle. */
+  /** Labels an unnumbered step, on the side of its lane that faces away from the middle. */
   private void turn(int index, String words, boolean refuses) {
     boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
     if (seen && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
-      // Among terms and logs, only the words of numbered steps stand out.
+      // Among terms and logs, only the labels of numbered steps are emphasized.
       boolean loud = view.ribbon() == 0;
       if (!loud) {
         sketch.add(new Mark.Disc(at, sketch.px(4), theme.second()));
@@ -85,7 +85,9 @@ final class WhatIfMarks extends Marks {
     return counts && yes && !protocol.relevance().isFolded(reply) && !plan.isHidden(reply.start());
   }
 
-  /** A proposer's own vote stands where it asks the others, or beside the sign of its start. */
+  /**
+   * Draws a vote. A proposer's own vote is at its request, or beside the symbol of its start call.
+   */
   private void vote(Arrow reply) {
     int got = Origins.trigger(timeline, reply.start());
     boolean own = reply.loopback() && got >= 0 && (look.isByHand() || !plan.isKept(got));
@@ -98,7 +100,9 @@ final class WhatIfMarks extends Marks {
     }
   }
 
-  /** The acceptances that make a majority: no peer knows of that yet, so no sign says it. */
+  /**
+   * Marks the acceptance that completes a majority. No peer knows of it yet, so no event shows it.
+   */
   private void decision(Milestone chosen) {
     int index = chosen.index();
     boolean seen = plan.isKept(index) && !plan.isHidden(index) && view.shows(index);

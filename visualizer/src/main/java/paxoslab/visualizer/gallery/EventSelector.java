@@ -53,15 +53,16 @@ final class EventSelector {
     return found;
   }
 
-  /** A selector with all that is true of an event. */
+  /** A selector with all terms of an event. */
   String whole(int index) {
     return String.join(" ", terms.get(index));
   }
 
   /**
-   * A short selector of an event that matches no event outside some; null if there is none.
+   * A short selector for an event that matches only events in {@code allowed}; null if there is
+   * none.
    *
-   * @param named values that it keeps even if this run doesn't need them, as another may
+   * @param named values to keep even if this run doesn't need them, because another run may
    */
   @Nullable String within(int index, BitSet allowed, List<String> named) {
     List<String> kept = new ArrayList<>(terms.get(index));

@@ -9,17 +9,16 @@ import paxoslab.rules.StoreRules;
 import paxoslab.solution.SolutionFinder;
 
 /**
- * One execution of the gallery. Its folder's page, which is written by hand, says what to see in
- * it.
+ * One run of the gallery. The page in the gallery's folder, which isn't generated, explains it.
  *
- * @param name of its files, beginning with its place
- * @param duel the peers of which some propose until two disagree, or null if there is a scene
- * @param breaks the rule that is seen to be broken, as a mistake was put into the peers; empty if
- *     none is
- * @param peers the correct solution that plays it, or that the mistake was put into
+ * @param name the base name of its files, starting with its number
+ * @param duel the scope of a search in which proposers compete until two peers disagree; null if a
+ *     scene scripts the run
+ * @param breaks the id of the rule that a seeded bug violates; empty for none
+ * @param peers the correct solution that runs it, or that the bug is seeded into
  */
 record Exhibit(String name, String title, @Nullable Scope duel, String breaks, String peers) {
-  /** The gallery, relative to the project. */
+  /** The gallery's folder, relative to the project root. */
   static final String FOLDER = "docs/gallery";
 
   private static final String REFERENCE = "reference";
@@ -38,12 +37,12 @@ record Exhibit(String name, String title, @Nullable Scope duel, String breaks, S
     return new Exhibit(name, title, duel, Rules.AGREEMENT.id(), REFERENCE);
   }
 
-  /** True if a solution with a mistake plays it, and not a correct one. */
+  /** True if the run uses a solution with a seeded bug. */
   boolean mistaken() {
     return !breaks.isEmpty();
   }
 
-  /** All of them, in the order of a lecture. */
+  /** All exhibits, in lecture order. */
   static final List<Exhibit> ALL =
       List.of(
           played("01-one-proposer", "One proposer"),

@@ -21,7 +21,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code lab gallery}: records the lesson gallery again. */
+/** {@code lab gallery}: records the gallery's runs again, or adds one. */
 @Command(
     name = "gallery",
     description = "Record the runs for class again, or add one of your own.",
@@ -74,7 +74,7 @@ public final class GalleryCommand implements Callable<Integer> {
   @ArgGroup(exclusive = false, multiplicity = "0..*")
   private List<Said> said = new ArrayList<>();
 
-  /** A stop of the lecture. */
+  /** The options for one stop of the lecture. */
   static final class Said {
     @Option(
         names = "--show",
@@ -141,7 +141,7 @@ public final class GalleryCommand implements Callable<Integer> {
     out.printf("%-50s %4d events%n", root.relativize(file), run.events().size());
   }
 
-  /** Adds a run of a lesson. */
+  /** Adds a run of a test. */
   private int add(ScriptedRuns scripted, String lesson, PrintWriter out) throws IOException {
     Written written = scripted.add(new Script(lesson, fault, title.strip(), stops()));
     Moments moments = written.moments();
@@ -154,7 +154,9 @@ public final class GalleryCommand implements Callable<Integer> {
     return tell(written.file(), Shell.ofProcess().path(script) + " ", out);
   }
 
-  /** The lecture, which always ends with a stop: with a fault, where that breaks a rule. */
+  /**
+   * The lecture's stops. There is always a last one, which is at the violation if a bug is seeded.
+   */
   private List<Stop> stops() {
     List<Stop> stops = new ArrayList<>();
     List<String> event = new ArrayList<>();

@@ -23,20 +23,20 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.Code;
 
 /**
- * Where the runs for class of a lab lie.
+ * The folders of a lab's gallery.
  *
- * @param runs the folder of its traces, with their notes and pictures
- * @param scripts the folder of the scripts from which they are recorded; students don't get it
+ * @param runs the folder of its traces, with their notes and images
+ * @param scripts the folder of the scripts that record them, which students don't get
  */
 record GalleryFolders(Path runs, Path scripts) {
   private static final String TRACE = ".jsonl";
   private static final String SCRIPT = ".json";
   private static final String LAST = "yours-";
 
-  /** More of them need a larger picture. */
+  /** More lanes than this need a larger image. */
   private static final int MANY_LANES = 5;
 
-  /** That of a lab; null stands for Paxos, whose runs come from the course. */
+  /** The folders of a lab. Null stands for Paxos, whose scripted runs are the course's own. */
   static GalleryFolders of(@Nullable InstalledLab lab, Path root) {
     return lab == null
         ? new GalleryFolders(
@@ -45,12 +45,12 @@ record GalleryFolders(Path runs, Path scripts) {
             lab.folder().resolve("gallery"), lab.folder().resolve("hidden/gallery"));
   }
 
-  /** Its scripts, in the order of their names. */
+  /** The script files, sorted by name. */
   List<Path> scriptFiles() throws IOException {
     return files(scripts, SCRIPT);
   }
 
-  /** The runs, in the order of their names. */
+  /** The trace files, sorted by name. */
   List<Path> runFiles() throws IOException {
     return files(runs, TRACE);
   }
@@ -72,7 +72,7 @@ record GalleryFolders(Path runs, Path scripts) {
     return scripts.resolve(name + SCRIPT);
   }
 
-  /** The name of a file without its ending. */
+  /** A file's name without its extension. */
   static String name(Path file) {
     return file.getFileName().toString().replaceFirst("\\.jsonl?$", "");
   }
@@ -92,12 +92,12 @@ record GalleryFolders(Path runs, Path scripts) {
       }
     }
     int number = 1 + runFiles().stream().mapToInt(GalleryFolders::number).max().orElse(0);
-    // Lectures follow the names, and those without a number come after all with one.
+    // Lectures are ordered by name, and unnumbered ones come after all numbered ones.
     boolean unnumbered = runFiles().stream().anyMatch(run -> number(run) == 0);
     return (unnumbered ? LAST : "") + "%02d-%s".formatted(number, inFileNames(title));
   }
 
-  /** That in a file's name; 0 if it has none. */
+  /** The number in a file's name; 0 if it has none. */
   static int number(Path file) {
     String digits =
         file.getFileName().toString().replaceFirst("^(?:" + LAST + ")?(\\d{0,6}).*", "$1");
@@ -110,10 +110,7 @@ record GalleryFolders(Path runs, Path scripts) {
     return words.replaceAll("^-|-$", "");
   }
 
-  /**
-   * Writes a run, and as a picture the end of the lecture on it; each file is either complete or
-   * what it was before.
-   */
+  /** Writes a run, and an image of its lecture's last stop. Each file is replaced atomically. */
   static void write(Path file, Trace run) throws IOException {
     TraceWriter.write(file, run);
     int scale = run.header().nodes().size() > MANY_LANES ? 120 : 80;

@@ -17,13 +17,13 @@ import paxoslab.visualizer.branch.Scenario;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** The runs of the gallery, which don't say who played them. */
+/** Finds the solution and scenario behind a gallery run, whose trace doesn't name its solution. */
 public final class GalleryRuns {
   private GalleryRuns() {}
 
   /**
-   * Gets a run ready to be branched: one of a gallery with the scene and the peers that it was
-   * recorded with, any other as {@link WhatIf#of(Trace, String, Path)} does.
+   * Prepares a run for branching. A gallery run gets the scene and the peers that recorded it, and
+   * any other run goes to {@link WhatIf#of(Trace, String, Path)}.
    */
   public static WhatIf whatIf(Trace trace, @Nullable String solution, Path root)
       throws NoWhatIfException, IOException {
@@ -44,7 +44,7 @@ public final class GalleryRuns {
         : WhatIf.of(trace, peers, recorded -> Recorder.again(peers, duel, recorded));
   }
 
-  /** A run of a lab's gallery, with the lesson and the fault of its script. */
+  /** Prepares a run of a lab's gallery, with the test and the seeded bug of its script. */
   private static WhatIf scripted(Trace trace, InstalledLab lab, Path root)
       throws NoWhatIfException, IOException {
     GalleryFolders shelf = GalleryFolders.of(lab, root);

@@ -18,8 +18,9 @@ import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.narration.Captions;
 
 /**
- * The moments of a script in one run. A script names each by an {@link EventSelector}. The words of
- * an event's sentence are accepted too, from a command line and from older scripts.
+ * Locates a script's stops and marks in one run. A script names each event by an {@link
+ * EventSelector}. Part of an event's caption is accepted too, from a command line and from older
+ * scripts.
  */
 final class Moments {
   /** Wording that saved scripts and traces may still have, and its current form. */
@@ -43,20 +44,20 @@ final class Moments {
 
   private final EventSelector selector;
 
-  /** The script with selectors in the place of words, as far as the run has its moments. */
+  /** The script with selectors instead of caption text, as far as the run has its events. */
   private final Script resolved;
 
-  /** The notes on the run, by the numbers of their events, as far as it has their moments. */
+  /** The notes by event id, as far as the run has their events. */
   private final Map<Integer, Note> notes = new TreeMap<>();
 
-  /** The words of the first moment that the run lacks; null if it has all. */
+  /** The selector or text of the first event that the run lacks; null if it has all. */
   private @Nullable String missing;
 
   /**
-   * Looks for each stop after the one before, and from there back for its marks, which may also
-   * follow it.
+   * Searches for each stop after the previous one, and from there backwards for its marks, which
+   * may also follow it.
    *
-   * @param trace has at least one event
+   * @param trace a run with at least one event
    */
   Moments(Script script, Trace trace) {
     run = new Timeline(trace);
@@ -95,7 +96,7 @@ final class Moments {
             selector.within(index, having(words), List.of(words.split("\\W+"))), words);
   }
 
-  /** Those of all events, in order. */
+  /** The normalized captions of all events, in order. */
   private List<String> sentences() {
     Captions captions = new Captions(run);
     return run.cached(
@@ -115,7 +116,7 @@ final class Moments {
     return missing;
   }
 
-  /** The sentences of the run that have most of the missing words; or the same for a selector. */
+  /** The captions, or for a selector the event terms, that are closest to the missing event's. */
   List<String> nearest(int most) {
     String lacking = Objects.requireNonNullElse(missing, "");
     boolean terms = EventSelector.isSelector(lacking);
@@ -132,12 +133,12 @@ final class Moments {
     return best.map(sentence -> sentence.replaceFirst("\\.$", "")).toList();
   }
 
-  /** The sentence of an event, as the window shows it. */
+  /** An event's caption, as the visualizer shows it. */
   String sentence(int event) {
     return new Captions(run).at(run.indexOf(event));
   }
 
-  /** The last such sentence up to an index, or else the first after it. */
+  /** The last matching event up to an index, or else the first after it. */
   private int near(int index, String words) {
     int before = having(words).previousSetBit(index);
     return before >= 0 ? before : Math.max(0, after(index, words));
@@ -149,7 +150,7 @@ final class Moments {
     return missing == null ? next : index;
   }
 
-  /** The indexes of the events that a selector matches, or whose sentences have some words. */
+  /** The indexes of the events that match a selector, or whose captions contain a text. */
   private BitSet having(String words) {
     if (EventSelector.isSelector(words)) {
       return selector.matches(words);
@@ -159,12 +160,15 @@ final class Moments {
     return run.where(event -> sentences.get(run.indexOf(event.id())).contains(wanted));
   }
 
-  /** Where a rule breaks, or else the end. */
+  /** The index of the violation, or else of the last event. */
   private int conclusion() {
     return run.trace().failure().map(run::indexOf).orElse(run.size() - 1);
   }
 
-  /** In a JSON file and on a command line, quotes are hard to write. */
+  /**
+   * Normalizes a caption. Quotes are removed, because they are hard to write in JSON and in a
+   * shell.
+   */
   private static String plain(String sentence) {
     String plain = sentence.replace("\"", "").toLowerCase(Locale.ROOT);
     for (Map.Entry<String, String> phrase : RENAMED) {

@@ -14,19 +14,19 @@ import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /**
- * A course's own runs for class: a folder beside the lab's, which the window shows as well.
+ * A course's own gallery runs, in a folder beside the built-in ones. The visualizer shows both.
  *
- * @param warnings is told what is wrong with a run that is added, as far as it can be read
+ * @param warnings receives the problems of an added trace that is only partly readable
  */
 record OwnExhibits(Path root, Consumer<String> warnings) {
-  /** Relative to the project. */
+  /** Relative to the project root. */
   static final String FOLDER = Exhibit.FOLDER + "/yours";
 
   /**
    * Adds a run with its notes.
    *
-   * @param text what to see in it, told where a rule breaks, else at its end; may be empty
-   * @param ask a question for the class, asked there after the text; may be empty
+   * @param text a caption, shown at the violation or else at the end; may be empty
+   * @param ask a question for the class, asked there after the caption; may be empty
    * @return the new trace
    * @throws UserError if the run's notes have a question there, or another run has the title
    */
@@ -46,14 +46,14 @@ record OwnExhibits(Path root, Consumer<String> warnings) {
       notes.put(one.getKey(), one.getValue());
     }
     Exhibit exhibit = Exhibit.played(name, title);
-    // The picture shows what the lab says of its servers.
+    // The image needs the lab's declarations about its servers.
     Labs.use(played.header(), root);
     GalleryFolders.write(added, Recorder.shown(exhibit, played));
     writePage();
     return added;
   }
 
-  /** The notes on a run, and what was said of it when it was added. */
+  /** The run's notes, merged with the caption and the question from the command line. */
   private static Map<Integer, Note> words(Notes given, Trace played, String text, String ask) {
     Map<Integer, Note> words = given.all();
     int last = played.events().get(played.events().size() - 1).id();
@@ -71,7 +71,10 @@ record OwnExhibits(Path root, Consumer<String> warnings) {
     return words;
   }
 
-  /** Tells of all runs: titles are in the traces, texts and questions in the notes. */
+  /**
+   * Writes the README of all runs, with titles from the traces and texts and questions from the
+   * notes.
+   */
   void writePage() throws IOException {
     GalleryFolders shelf = GalleryFolders.of(null, root);
     StringBuilder page = new StringBuilder("# Runs of this course\n");
@@ -85,7 +88,7 @@ record OwnExhibits(Path root, Consumer<String> warnings) {
       String title = TraceFile.header(file).title();
       String name = GalleryFolders.name(file);
       page.append("\n## %d. %s\n\n".formatted(GalleryFolders.number(file), title));
-      // The picture shows the answer.
+      // The question comes first, because the image shows the answer.
       page.append(ask.isEmpty() ? "" : "**Ask:** " + ask + "\n\n");
       page.append("![%s](%s.png)\n\n".formatted(title, name));
       page.append(text.isEmpty() ? "" : text + "\n\n");

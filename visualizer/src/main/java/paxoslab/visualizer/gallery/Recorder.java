@@ -33,10 +33,11 @@ import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceReader;
 
-/** Plays the exhibits. Needs the staff's tree: the reference, and the faults of some exhibits. */
+/** Records the exhibits. Needs the staff's tree, for the reference solution and the seeded bugs. */
 record Recorder(Path root) {
   /**
-   * Names the fault behind each exhibit; it lies beside the faults, which students must not see.
+   * The file that names each exhibit's seeded bug. It is kept with the bugs, which students must
+   * not see.
    */
   private static final String CHOSEN = "gallery.txt";
 
@@ -50,8 +51,8 @@ record Recorder(Path root) {
   }
 
   /**
-   * An exhibit as it happens, without what tells of the code that plays it. A duel is played with
-   * the choices that its file has: a search once found them.
+   * Runs an exhibit and removes all references to the code. A duel replays the choices in its file,
+   * which a search once found.
    */
   Trace record(Exhibit exhibit, Path file) throws IOException {
     Solution solution = solution(exhibit);
@@ -63,7 +64,7 @@ record Recorder(Path root) {
     }
   }
 
-  /** The peers that play an exhibit. */
+  /** The solution that runs an exhibit. */
   Solution solution(Exhibit exhibit) throws IOException {
     if (!exhibit.mistaken()) {
       return SolutionFinder.find(exhibit.peers(), root);
@@ -76,8 +77,8 @@ record Recorder(Path root) {
   }
 
   /**
-   * Plays a duel with the choices of a trace, and under its title. The search looked for two
-   * reported values only; another course of the run is judged by all rules.
+   * Replays a duel with a trace's choices and title. The search looked only for two reported
+   * values, but a run that goes differently is checked against all rules.
    */
   static Trace again(Solution broken, Scope duel, Trace recorded) {
     try (CarrierPool pool = new CarrierPool()) {
@@ -92,28 +93,30 @@ record Recorder(Path root) {
     }
   }
 
-  /** The class asks whether two values are chosen, and only then which mistake led there. */
+  /**
+   * Sorts two chosen values first, because a class asks about that before it asks for the cause.
+   */
   private static List<Finding> twoValuesFirst(List<Finding> findings) {
     return findings.stream()
         .sorted(Comparator.comparing(one -> !one.rule().equals(Rules.ONE_CHOICE.id())))
         .toList();
   }
 
-  /** The run of an exhibit: nothing in it tells of the code that played it. */
+  /** An exhibit's trace for publication, without any reference to the code that produced it. */
   static Trace shown(Exhibit exhibit, Trace trace) {
-    // A mistake may break more rules than the one that the class looks at.
+    // A bug may violate more rules than the one that the exhibit is about.
     Predicate<Finding> meant = f -> !exhibit.mistaken() || f.rule().equals(exhibit.breaks());
     List<Finding> findings = trace.findings().stream().filter(meant).toList();
     Header played = trace.header();
-    // Another lab's parameters name it, and its groups.
+    // Another lab's parameters hold its name and its groups.
     Map<String, String> params = played.lab().isEmpty() ? Map.of() : played.params();
     Header header = header(played, exhibit.name().substring(0, 2), exhibit.title(), params);
-    // A scene makes its choices again; those of a search are all that leads back to its run.
+    // A scene regenerates its choices, but a search's run can only be replayed from them.
     List<Choice> choices = exhibit.duel() == null ? List.of() : trace.choices();
     return shown(new Trace(header, choices, trace.events(), findings), "");
   }
 
-  /** A run of a lesson for class: nothing in it tells of the code that played it. */
+  /** A test's trace for publication, without any reference to the code that produced it. */
   static Trace shown(Trace run, String title) {
     Header played = run.header();
     String named = title.isEmpty() ? played.title() : title;
@@ -124,14 +127,14 @@ record Recorder(Path root) {
         run.findings().stream().map(Finding::withoutLines).toList());
   }
 
-  /** A header that doesn't tell which code played the run. */
+  /** A header that doesn't name the solution. */
   private static Header header(
       Header played, String scenario, String title, Map<String, String> params) {
     long timeout = played.rpcTimeoutMicros();
     return new Header(scenario, title, played.seed(), params, played.nodes(), null, null, timeout);
   }
 
-  /** The event without the line of the code. */
+  /** The event without its source line. */
   private static TraceEvent bare(TraceEvent event) {
     if (event instanceof Send s) {
       return new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), null);

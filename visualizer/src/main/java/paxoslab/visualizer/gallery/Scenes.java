@@ -17,7 +17,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
 import paxoslab.runner.LessonMethod;
 
-/** The scenes of the exhibits that are no duels, by their names. */
+/** The scripts of all exhibits except the duels. Each test's id is its exhibit's name. */
 final class Scenes {
 
   static LessonMethod of(Exhibit exhibit) {
@@ -45,7 +45,7 @@ final class Scenes {
     cluster.awaitDecided(0, 2);
   }
 
-  /** So that p1's accepts arrive just after p0 has begun again. */
+  /** Makes p1's accepts arrive just after p0 has started a new ballot. */
   private static final Duration LATE = Duration.ofNanos(164_000_000);
 
   @Lesson(id = "05-duel")
@@ -127,7 +127,7 @@ final class Scenes {
 
   @Lesson(id = "13-race")
   void race(@Servers(value = 3, clients = 2) Store store) {
-    // c1 hears nothing of s0, and turns to s1 just when c0 asks s0.
+    // c1 gets no reply from s0, and switches to s1 just when c0 calls s0.
     store.rule(requests(AppendArgs.class).from(store.node("c1")).to(0).lost());
     store.client(1).append("k", "b");
     store.run(Duration.ofMillis(500));
@@ -197,7 +197,7 @@ final class Scenes {
 
   @Lesson(id = "18-early-reply")
   void earlyReply(@Peers(3) Cluster cluster) {
-    // As soon as its answer has left; a sync takes two milliseconds.
+    // Crash as soon as the reply has left. A sync takes two milliseconds.
     cluster.rule(repliesTo(AcceptArgs.class).from(1).crash(Duration.ofMillis(3)));
     cluster.partition("0 1 | 2");
     cluster.peer(0).start(0, "first");

@@ -18,14 +18,14 @@ import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.playback.file.Notes.Note;
 
 /**
- * A run for class as its author describes it: the lesson that plays it, and what to say at which
- * moment. An {@link EventSelector} stands for each moment, so a script fits the run that is
- * recorded tomorrow as well, in which the events have other numbers.
+ * The author's description of a gallery run: the test to run, and the notes to show at its events.
+ * An {@link EventSelector} identifies each event, so a script still fits a new recording with
+ * different event ids.
  *
- * @param lesson the id of the lesson that plays it
- * @param fault the known fault of the servers that play it; empty for the staff's solution
- * @param title of the run; empty for the lesson's
- * @param notes the stops of the lecture, in the order of the run
+ * @param lesson the id of the test
+ * @param fault the seeded bug to apply; empty for the reference solution
+ * @param title the run's title; empty for the test's
+ * @param notes the stops of the lecture, in run order
  */
 record Script(String lesson, String fault, String title, List<Stop> notes) {
 
@@ -33,12 +33,12 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
       "use a selector such as \"kind=kill node=s0\", or words of the event's sentence";
 
   /**
-   * A stop.
+   * A stop of the lecture.
    *
-   * @param event the selector of its event, after those of earlier events where these are needed to
-   *     tell it from others; empty for the place where a rule breaks, or else the end
-   * @param said what the class reads there, without marks
-   * @param marks the moments that an answer points to
+   * @param event its event's selector, preceded by those of any earlier events needed to identify
+   *     it; empty for the violation, or else the end
+   * @param said the note that the class reads there, without marks
+   * @param marks the selectors of the events that an answer points to
    */
   record Stop(List<String> event, Note said, List<String> marks) {
 
@@ -58,7 +58,7 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
   /**
    * Reads a script.
    *
-   * @throws UserError with a line for each mistake: its place, and the remedy
+   * @throws UserError with one line per error, giving its position and the remedy
    */
   static Script read(Path file) throws IOException {
     String text = DecodedText.of(Files.readAllBytes(file)).text();
@@ -91,7 +91,7 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
     return Objects.requireNonNullElse(fields.text(name), "");
   }
 
-  /** Writes a script as a command line tells it: without choices and marks. */
+  /** Writes a script from the command line, which has no choices or marks. */
   void write(Path file) throws IOException {
     record Saved(String lesson, @Nullable String fault, @Nullable String title, JsonArray notes) {}
     JsonArray stops = new JsonArray();

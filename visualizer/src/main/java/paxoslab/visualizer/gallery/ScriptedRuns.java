@@ -31,33 +31,33 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /**
- * The runs for class that are recorded from scripts: those of all labs, and a course's own.
+ * Records the scripted gallery runs of all labs, and a course's own.
  *
- * @param progress is told what is being played
+ * @param progress receives the name of the test and seed being run
  */
 record ScriptedRuns(Path root, Consumer<String> progress) {
-  /** The search for a seed gives up after so many short runs, or fewer long ones. */
+  /** The search for a seed gives up after this many short runs, or fewer long ones. */
   private static final long MOST_SEEDS = 1_000;
 
   private static final long MOST_EVENTS = 200_000;
 
-  /** So many sentences are suggested for words that no run has. */
+  /** The number of captions suggested for a text that no run contains. */
   private static final int NEAREST = 5;
 
   /**
    * A run that was written.
    *
    * @param file its trace
-   * @param script the file of its script
-   * @param moments those of the script, in the run
+   * @param script its script file
+   * @param moments the script's events, as located in the run
    */
   record Written(Path file, Path script, Moments moments) {}
 
   /**
-   * Records the runs of all scripts again, each with its present seed if that still shows all.
+   * Records all scripts again. Each keeps its seed if that still produces all of its events.
    *
-   * @param written gets each run as soon as it is there
-   * @param failed is told why there is none for a script
+   * @param written receives each run as soon as it is written
+   * @param failed receives the reason for each script that can't be recorded
    */
   void recordAll(Consumer<Written> written, Consumer<String> failed) throws IOException {
     List<@Nullable InstalledLab> labs = new ArrayList<>();
@@ -75,7 +75,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     }
   }
 
-  /** Adds a run: plays the script, and keeps it for the next time. */
+  /** Records a new script's run, and saves the script for later recordings. */
   Written add(Script script) throws IOException {
     LessonMethod lesson = lesson(script.lesson(), null);
     GalleryFolders shelf = GalleryFolders.of(lesson.lab(), root);
@@ -95,7 +95,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     return new Written(trace, file, moments);
   }
 
-  /** Writes a script's run to a file, with its notes and its picture beside it. */
+  /** Writes a script's run to a file, with its notes and its image beside it. */
   Moments record(Script script, @Nullable InstalledLab lab, Path trace) throws IOException {
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
     Moments moments = play(script, lesson(script.lesson(), lab), seed);
@@ -104,7 +104,10 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     return moments;
   }
 
-  /** The lesson with this id: of a lab, or for null of Paxos, the project or any lab. */
+  /**
+   * The test with this id in a lab. For a null lab, searches Paxos, the course's tests and all
+   * labs.
+   */
   LessonMethod lesson(String id, @Nullable InstalledLab lab) {
     List<LessonMethod> all =
         new ArrayList<>(lab == null ? Part.all() : LessonMethod.withScenes(lab));
@@ -124,11 +127,10 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   }
 
   /**
-   * Plays a script's lesson under one seed after another, until the run has all moments of the
-   * script.
+   * Runs a script's test with one seed after another, until a run has all of the script's events.
    *
-   * @param first the seed to begin with: if it still does, the run stays the same
-   * @throws UserError if no run has all moments
+   * @param first the seed to try first, so that the run stays the same if it still fits
+   * @throws UserError if no run has all events
    */
   Moments play(Script script, LessonMethod lesson, long first) throws IOException {
     String fault = script.fault();
@@ -154,7 +156,10 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     throw none(script, lesson, seeds - 1, nearest);
   }
 
-  /** The failing run as a report tells it, unless a moment is lost there. */
+  /**
+   * The shortened failing run that a report would show, unless shortening loses one of the script's
+   * events.
+   */
   private static Moments told(
       Script script, LessonRunner runner, LessonMethod lesson, SeedRun failing) {
     LessonResult whole = runner.run(lesson, new RunOptions(0, failing.seed(), true));
@@ -187,7 +192,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
                 Shell.ofProcess().path(all)));
   }
 
-  /** The staff's solution, with a fault unless its name is empty. */
+  /** The reference solution, with the named seeded bug unless the name is empty. */
   Solution solution(String fault, LessonMethod lesson) {
     InstalledLab lab = lesson.lab();
     Assignment assignment =

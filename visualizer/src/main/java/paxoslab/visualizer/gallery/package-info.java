@@ -1,8 +1,8 @@
 /**
- * The lesson gallery: recorded executions for class, with a picture, what to see, and a question.
+ * The gallery: recorded runs for teaching, each with an image, a caption and a question.
  *
- * <p>Some are played by the reference solution, step by step; the others are the shortest runs in
- * which a known fault makes two peers disagree.
+ * <p>Some are scripted runs of the reference solution. The others are the shortest runs in which a
+ * seeded bug makes two peers disagree.
  *
  * <p>Imports {@code check}, {@code cli.common}, {@code config}, {@code explore}, {@code faults},
  * {@code graded}, {@code host}, {@code intake}, {@code junit}, {@code lab}, {@code report}, {@code

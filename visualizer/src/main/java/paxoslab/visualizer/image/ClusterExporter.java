@@ -19,7 +19,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Writes the cluster view of a run as an image or an animation; needs no screen. */
+/** Exports the cluster view of a run as an image or an animation. It needs no display. */
 public record ClusterExporter(
     Timeline run, @Nullable ViolationText violation, SnapshotOptions options) {
   public static final Set<ExportKind> KINDS =
@@ -33,10 +33,10 @@ public record ClusterExporter(
   private static final int SAMPLES = 12;
 
   /**
-   * Writes a file of one of the {@link #KINDS}, whole or not at all.
+   * Atomically writes a file of one of the {@link #KINDS}.
    *
-   * @param percent is told how much of an animation is done
-   * @throws IllegalArgumentException if the options choose no events, or too many
+   * @param percent receives an animation's progress
+   * @throws IllegalArgumentException if the options select no events, or too many
    */
   public void write(ExportKind kind, Path file, IntConsumer percent) throws IOException {
     Moment still = Motion.of(run).atEvent(index(options.at(), end()));

@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * Some events of a run, one after the other.
+ * A range of consecutive events in a run.
  *
  * @param from the id of the first event; {@link TraceEvent#NONE} for the run's first
  * @param until the id of the last event; {@link TraceEvent#NONE} for the run's last
@@ -19,18 +19,18 @@ import paxoslab.visualizer.playback.Timeline;
 public record EventRange(int from, int until) {
   public static final EventRange ALL = new EventRange(TraceEvent.NONE, TraceEvent.NONE);
 
-  /** Of what is too much, so large a part lies after the event that it is about. */
+  /** When an excerpt is truncated, the fraction of it that follows the focus event. */
   private static final double AFTER = 0.1;
 
   /**
-   * The events of this range that something takes: all, or if those are too many, those around the
-   * event that matters, with as much of what proves a finding as there is room for.
+   * Selects the events of this range for an export with a size limit. If there are too many, it
+   * keeps those around the focus event, with as much of a violation's proof as fits.
    *
-   * @param most how many it takes
-   * @param at the id of the event that matters; {@link TraceEvent#NONE} for the first finding of
-   *     the range, or without one for its end where it has one, else its beginning
-   * @param what takes them, as in {@code a page}
-   * @throws IllegalArgumentException if there are none
+   * @param most the maximum number of events
+   * @param at the id of the focus event; {@link TraceEvent#NONE} for the range's first violation
+   *     or, without one, its end (its start if only that was given)
+   * @param what the export's name for the truncation notice, such as {@code a page}
+   * @throws IllegalArgumentException if the range is empty
    */
   Excerpt excerpt(Timeline timeline, int most, int at, String what) {
     int first = from == TraceEvent.NONE ? 0 : timeline.run().atOrBefore(from - 1) + 1;
@@ -44,7 +44,7 @@ public record EventRange(int from, int until) {
       return new Excerpt(first, end, first, Optional.empty());
     }
     Place place = place(timeline, first, end, at);
-    // In the middle; if the place is too long, its end, and a little of what follows.
+    // Centre the focus. If it is too long, keep its end and a little of what follows.
     int spare = most - (place.last - place.first + 1);
     int centred = place.first - spare / 2;
     int cut = place.last + 1 + (int) (most * AFTER) - most;
@@ -55,7 +55,7 @@ public record EventRange(int from, int until) {
     return new Excerpt(begin, begin + most, place.last, Optional.of(note));
   }
 
-  /** The events that matter, by index, and why these. */
+  /** The index range that an excerpt should show, and the reason for choosing it. */
   private record Place(int first, int last, String why) {}
 
   private Place place(Timeline timeline, int first, int end, int at) {
@@ -80,8 +80,8 @@ public record EventRange(int from, int until) {
   }
 
   /**
-   * The index of the event at which a finding shows. What never came is missed at the end, but the
-   * end doesn't show why.
+   * The index of the event at which a violation occurs. A missed deadline is detected at the end of
+   * the run, but the end doesn't show its cause.
    */
   private static int shows(Timeline timeline, Finding finding) {
     int at = timeline.indexOf(finding.at());
@@ -93,12 +93,12 @@ public record EventRange(int from, int until) {
   }
 
   /**
-   * Events of a run that are shown.
+   * The exported events of a run.
    *
-   * @param first the index of the first
-   * @param end one more than the index of the last
-   * @param focus the index of the event that they are about
-   * @param leftOut which they are, of how many, and why; empty if all that were asked for
+   * @param first the first index, inclusive
+   * @param end the last index, exclusive
+   * @param focus the index of the event that the excerpt is built around
+   * @param leftOut a notice on which events are shown and why; empty if nothing was truncated
    */
   record Excerpt(int first, int end, int focus, Optional<String> leftOut) {
     List<Integer> indexes() {

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A form in which a run can be written for something that is not the lab. */
+/** An output format for exporting a run. */
 public enum ExportKind {
   PNG,
   SVG,
@@ -14,18 +14,18 @@ public enum ExportKind {
   SHIVIZ,
   MMD;
 
-  /** The kind that a file's name asks for by its end; empty if it is none of them. */
+  /** The format that matches a file name's extension, if any. */
   public static Optional<ExportKind> of(String fileName) {
     String name = fileName.toLowerCase(Locale.ROOT);
     return Stream.of(values()).filter(kind -> name.endsWith(kind.suffix())).findFirst();
   }
 
-  /** How names of such files end, with the dot. */
+  /** The file extension, with the dot. */
   private String suffix() {
     return "." + name().toLowerCase(Locale.ROOT);
   }
 
-  /** All ends of names, as in {@code .png, .svg or .mmd}. */
+  /** All extensions, as in {@code .png, .svg or .mmd}. */
   public static String suffixes() {
     List<String> all = Stream.of(values()).map(ExportKind::suffix).toList();
     int last = all.size() - 1;

@@ -22,19 +22,22 @@ import javax.imageio.stream.ImageOutputStream;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
 
 /**
- * Writes an endless animation. All frames share 255 colours: the JDK would look for others in each
- * frame, which takes ten times as long as to draw it.
+ * Writes a looping GIF. All frames share one palette of 255 colours, because the JDK would
+ * otherwise compute one per frame, which takes ten times as long as drawing it.
  */
 final class GifWriter implements AutoCloseable {
   private static final String FORMAT = "javax_imageio_gif_image_1.0";
   private static final int SIZE = 255;
 
-  /** Of each part of a colour the bits that tell it apart: letters have edges of many greys. */
+  /**
+   * The significant bits of each channel. Similar colours are merged, because antialiased text has
+   * many greys.
+   */
   private static final int TELLING = 0xf8f8f8;
 
   private final IndexColorModel colours;
 
-  /** By colour, the number of the nearest that the animation has. */
+  /** Caches the nearest palette index of each colour. */
   private final Map<Integer, Byte> nearest = new HashMap<>();
 
   private final ImageWriter writer = ImageIO.getImageWritersByFormatName("gif").next();
@@ -44,9 +47,9 @@ final class GifWriter implements AutoCloseable {
   private byte[] previous = {};
 
   /**
-   * Begins an animation.
+   * Starts an animation.
    *
-   * @param examples images that have the colours of all frames
+   * @param examples images that contain the colours of all frames
    */
   GifWriter(OutputStream out, BufferedImage... examples) throws IOException {
     this.out = new MemoryCacheImageOutputStream(out);
@@ -58,7 +61,9 @@ final class GifWriter implements AutoCloseable {
     colours = new IndexColorModel(8, all.length, all, 0, false, rgb.length, DataBuffer.TYPE_BYTE);
   }
 
-  /** The colours that are seen most in some images; of those that are nearly alike the first. */
+  /**
+   * The most frequent colours in the images. Similar colours are represented by the first one seen.
+   */
   private static int[] mostSeen(BufferedImage... images) {
     Map<Integer, int[]> counts = new LinkedHashMap<>();
     for (BufferedImage image : images) {
@@ -80,7 +85,7 @@ final class GifWriter implements AutoCloseable {
     int[] from = pixels(image);
     byte[] to = ((DataBufferByte) painted.getRaster().getDataBuffer()).getData();
     for (int i = 0; i < to.length; i++) {
-      // Most pixels are like the one before.
+      // Most pixels equal the previous one.
       to[i] = i > 0 && from[i] == from[i - 1] ? to[i - 1] : nearest(from[i]);
     }
     return painted;
@@ -91,13 +96,15 @@ final class GifWriter implements AutoCloseable {
         rgb, any -> ((byte[]) colours.getDataElements(0xff000000 | rgb, null))[0]);
   }
 
-  /** Adds a frame, which is shown for a while. */
+  /** Adds a frame that is shown for the given time. */
   void frame(BufferedImage picture, int millis) throws IOException {
     previous = new byte[0];
     write(inTheseColours(picture), millis);
   }
 
-  /** The same, but stores only the pixels that have changed, which is smaller for smooth motion. */
+  /**
+   * Like {@link #frame}, but stores only the changed pixels, which is smaller for smooth motion.
+   */
   void changes(BufferedImage picture, int millis) throws IOException {
     BufferedImage image = inTheseColours(picture);
     byte[] pixels = ((DataBufferByte) image.getRaster().getDataBuffer()).getData();
@@ -121,7 +128,7 @@ final class GifWriter implements AutoCloseable {
     // Interlacing would break up the runs of transparent pixels.
     ((IIOMetadataNode) root.getElementsByTagName("ImageDescriptor").item(0))
         .setAttribute("interlaceFlag", "FALSE");
-    // Netscape's extension, which all readers follow: zero rounds mean no end.
+    // Netscape's extension, which all viewers support. A loop count of zero means forever.
     IIOMetadataNode loop = new IIOMetadataNode("ApplicationExtension");
     loop.setAttribute("applicationID", "NETSCAPE");
     loop.setAttribute("authenticationCode", "2.0");

@@ -40,28 +40,28 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.Code;
 
 /**
- * Writes a page that replays a run in a browser: the same drawings that the window shows, one for
- * each event, and nothing that must be loaded.
+ * Writes a self-contained page that replays a run in a browser, with the visualizer's drawing for
+ * each event.
  *
- * <p>From one event to the next most marks stay, so each mark is written once, and each drawing is
- * a list of numbers.
+ * <p>Most marks stay the same from one event to the next, so each mark is written once, and each
+ * drawing is a list of mark numbers.
  */
 final class HtmlExporter {
   private static final Pattern PLACE = Pattern.compile("@[A-Z]+@");
 
-  /** Writes angle brackets as escapes, so that no text of a student can end the script. */
+  /** Escapes angle brackets, so that no student's text can close the script element. */
   private static final Gson GSON = new Gson();
 
   private static final double WIDE = 840;
   private static final double LEAST = 540;
 
-  /** A lecture has its words above the picture, which takes the whole width. */
+  /** A lecture has its text above the diagram, which takes the whole width. */
   private static final double LECTURE = 1320;
 
   private static final double NARROW = 358;
   private static final double TALL = 620;
 
-  /** So many lanes have room in the usual picture. More get a larger one, with smaller letters. */
+  /** The number of lanes that fit the default diagram. More get a larger one, with smaller text. */
   private static final double LANES = 6;
 
   private static final double MOST = 1.2;
@@ -72,10 +72,13 @@ final class HtmlExporter {
   private final SnapshotOptions options;
   private final Stops stops;
 
-  /** By step its event. One at which a lecture asks has two steps: the question, and the answer. */
+  /**
+   * The event index of each step. An event with a lecture question has two steps: the question and
+   * the answer.
+   */
   private final List<Integer> indexes = new ArrayList<>();
 
-  /** The steps that ask. */
+  /** The steps that ask a question. */
   private final List<Integer> asks = new ArrayList<>();
 
   private final Map<String, Integer> marks = new LinkedHashMap<>();
@@ -90,12 +93,12 @@ final class HtmlExporter {
   /**
    * Prepares a page.
    *
-   * @param code the sources that were played
-   * @param shown the events that it shows, one step each
-   * @param options its proportions, and the event and theme at which it opens
+   * @param code the sources of the run
+   * @param shown the events to show, one step each
+   * @param options the page's proportions, and the event and theme at which it opens
    */
   HtmlExporter(Timeline timeline, Code code, Excerpt shown, SnapshotOptions options) {
-    // The staff's code is in no page that a student may get.
+    // Never embed the reference solution's code, because students may get the page.
     this.code = code.staffs() ? Code.NONE : code;
     this.timeline = timeline;
     this.shown = shown;
@@ -111,7 +114,7 @@ final class HtmlExporter {
     }
   }
 
-  /** The page's text; {@code percent} is told how much of it is done. */
+  /** The page's HTML. {@code percent} receives the progress. */
   String page(IntConsumer percent) throws IOException {
     List<List<Integer>> lanes = new ArrayList<>();
     List<List<Integer>> columns = new ArrayList<>();
@@ -120,7 +123,7 @@ final class HtmlExporter {
     List<Integer> sides = new ArrayList<>();
     boolean lecture = !stops.notes().isEmpty();
     Diagram diagram = new Diagram(timeline, SvgPainter.measure());
-    // The size of the picture beside the words; a narrow page has another one.
+    // The size of the diagram beside the text. A narrow page uses a separate diagram.
     double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
     double width = (lecture ? LECTURE : WIDE) * more;
     double height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
@@ -154,8 +157,8 @@ final class HtmlExporter {
     List<Integer> findings =
         timeline.findingIndexes().stream().map(indexes::indexOf).filter(i -> i >= 0).toList();
     IntPredicate isStop = step -> stops.notes().containsKey(indexes.get(step));
-    // The data for the page's script, most of it by step. Marks and words that many steps share
-    // stand once, and steps, heads and sides have their numbers.
+    // The data for the page's script, mostly by step. Shared marks and texts are stored once, and
+    // steps, heads and sides refer to them by number.
     Map<String, Object> page = new LinkedHashMap<>();
     page.put("marks", marks.keySet());
     page.put("steps", List.of(lanes, columns));
@@ -192,7 +195,7 @@ final class HtmlExporter {
     return filled("replay.html", texts);
   }
 
-  /** The id of the event at which it opens: where a lecture begins, or else where a rule breaks. */
+  /** The id of the event at which the page opens: a lecture's first stop, or else the violation. */
   private int first() {
     List<Integer> wanted = new ArrayList<>(stops.notes().keySet());
     Findings.main(timeline.trace()).map(timeline::indexOf).ifPresent(wanted::add);
@@ -200,7 +203,7 @@ final class HtmlExporter {
     return options.at() == TraceEvent.NONE ? timeline.event(usual).id() : options.at();
   }
 
-  /** The phase of the message that arrives at an event, or nothing. */
+  /** The phase of the message that arrives at an event, or "". */
   private String tick(int index) {
     if (!(timeline.event(index) instanceof TraceEvent.Deliver)) {
       return "";
@@ -213,7 +216,7 @@ final class HtmlExporter {
         .orElse("");
   }
 
-  /** By step: the numbers of what proves the finding that the run is about. */
+  /** The proof numbers of the run's main violation, by step. */
   private Map<Integer, Integer> proof() {
     Map<Integer, Integer> proof = new LinkedHashMap<>();
     Map<Integer, Integer> numbers = Evidence.of(timeline).numbers();
@@ -222,7 +225,7 @@ final class HtmlExporter {
     return proof;
   }
 
-  /** Most marks stay from one event to the next, so each is written once, and has a number. */
+  /** Draws a diagram and returns its mark numbers. Each distinct mark is stored once. */
   private List<Integer> numbers(
       double wide, double high, Function<DrawingOptions, Drawing> picture) {
     Drawing drawing = inks.draw(theme -> picture.apply(new DrawingOptions(wide, high, theme, 1)));
@@ -235,7 +238,7 @@ final class HtmlExporter {
     return marks.computeIfAbsent(PageInks.element(mark), any -> marks.size());
   }
 
-  /** A page with its texts, all at once: a text of the run may hold the name of another place. */
+  /** Fills a template in a single pass, because a run's text may contain a placeholder's name. */
   static String filled(String template, Map<String, String> texts) {
     return PLACE
         .matcher(resource(template))

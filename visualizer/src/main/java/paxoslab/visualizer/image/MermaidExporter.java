@@ -15,17 +15,19 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 
 /**
- * Tells a run as a sequence diagram in Mermaid's language, which many wikis draw. Such a diagram
- * knows no crossing messages: each stands where it arrives, or where it is lost.
+ * Exports a run as a Mermaid sequence diagram, which many wikis render. Such a diagram can't show
+ * crossing messages, so each message appears where it arrives or is lost.
  */
 record MermaidExporter(Timeline timeline) {
-  /** Mermaid takes a semicolon for the end of a line, and a hash for the begin of a character. */
+  /**
+   * Mermaid reads a semicolon as the end of a line, and a hash as the start of a character code.
+   */
   private static final Pattern SIGNS = Pattern.compile("[#;<>]");
 
   /**
-   * The diagram's text.
+   * The diagram's source.
    *
-   * @param shown the events that it tells
+   * @param shown the events to include
    */
   String text(Excerpt shown) {
     StringJoiner lines = new StringJoiner("\n  ", "", "\n").add("sequenceDiagram");
@@ -46,7 +48,7 @@ record MermaidExporter(Timeline timeline) {
     return lines.toString();
   }
 
-  /** True for a peer's answer to the application that is no decision. */
+  /** True for a peer's result to the application that isn't a decision. */
   private static boolean saysLittle(TraceEvent event) {
     return event instanceof TraceEvent.Result result && !result.isChosen() && !result.isStores();
   }
@@ -61,7 +63,7 @@ record MermaidExporter(Timeline timeline) {
     return note(finding.peer(), "VIOLATION " + finding.rule() + ": " + finding.text());
   }
 
-  /** A note over a lane, or for -1 over all. */
+  /** A note over one lane, or over all lanes for -1. */
   private String note(int lane, String text) {
     int last = timeline.laneNames().size() - 1;
     String over = lane >= 0 ? "n" + lane : last == 0 ? "n0" : "n0,n" + last;

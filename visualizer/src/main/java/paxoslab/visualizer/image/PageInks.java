@@ -11,14 +11,14 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 
 /**
- * The inks of the drawings on a page that has two themes. Both draw the same marks, each with inks
- * of its own; a mark names the pair, and the page's style says which of the two counts.
+ * Maps the colours of a page's drawings between its two themes. Both themes draw the same marks.
+ * Each mark names a pair of colours, and the page's style sheet picks one.
  */
 final class PageInks {
-  /** By an ink of the dark theme, that of the same mark in the light one. */
+  /** Maps each dark-theme colour to the same mark's light-theme colour. */
   private final Map<Integer, Integer> inks = new LinkedHashMap<>();
 
-  /** Draws in the dark theme, and if that has new inks in the light one, too. */
+  /** Draws in the dark theme, and also in the light one if new colours appear. */
   Drawing draw(Function<Theme, Drawing> picture) {
     Drawing dark = picture.apply(Theme.DARK);
     if (dark.marks().stream().anyMatch(mark -> !inks.containsKey(mark.ink()))) {
@@ -30,16 +30,16 @@ final class PageInks {
     return dark;
   }
 
-  /** A mark as SVG, with a class that gives it the ink of the theme. */
+  /** A mark as SVG, with a CSS class that selects the theme's colour. */
   static String element(Mark mark) {
     return SvgPainter.element(
         mark, (property, ink) -> " class=\"" + property.charAt(0) + Integer.toHexString(ink) + '"');
   }
 
   /**
-   * The page's style for all that was drawn.
+   * The style sheet for everything drawn so far.
    *
-   * @param themes rules with a place for the inks of the dark theme, and one for those of the light
+   * @param themes a format string with one placeholder for the dark colours and one for the light
    */
   String style(String themes) {
     String rule = "f%1$x{fill:var(--i%1$x)}.s%1$x{stroke:var(--i%1$x)}";
@@ -48,7 +48,7 @@ final class PageInks {
     return themes.formatted(colours(Map.Entry::getKey), colours(Map.Entry::getValue)) + classes;
   }
 
-  /** CSS writes a colour's opacity last, and an ink has it first. */
+  /** CSS puts the alpha channel last, whereas ARGB has it first. */
   private String colours(Function<Map.Entry<Integer, Integer>, Integer> ink) {
     return inks.entrySet().stream()
         .map(pair -> "--i%x:#%08x".formatted(pair.getKey(), Integer.rotateLeft(ink.apply(pair), 8)))

@@ -14,7 +14,7 @@ import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.source.Snippet;
 
-/** The words around a picture on a page, as HTML. */
+/** Renders the text around a page's diagram as HTML. */
 final class PageWords {
   private PageWords() {}
 
@@ -29,7 +29,7 @@ final class PageWords {
     return html.toString();
   }
 
-  /** The answers from which a reader chooses, or once that is done, with the right one marked. */
+  /** The answer choices as buttons or, once answered, with the correct one marked. */
   static String choices(Slide slide) {
     boolean waits = slide.kind() == Slide.Kind.ASKS;
     if (waits && slide.boxes().isEmpty()) {
@@ -44,7 +44,7 @@ final class PageWords {
   }
 
   /**
-   * The question that a broken rule leads to, the rule, and the line of the present event. A
+   * The side panel: the violation's question and rule, and the current event's source line. A
    * lecture asks its own questions.
    */
   static String side(Timeline timeline, Code code, int index) {
@@ -65,9 +65,9 @@ final class PageWords {
   }
 
   /**
-   * A few lines of the student's, as both pages show them.
+   * Renders a snippet of the student's code, for both kinds of page.
    *
-   * @param marked the class of those that the step is about
+   * @param marked the CSS class of the lines that the step refers to
    */
   static String code(Snippet snippet, String marked) {
     StringBuilder html = new StringBuilder("<ol class=\"code\">");
@@ -86,7 +86,7 @@ final class PageWords {
     }
   }
 
-  /** Text that may stand in an attribute, too. */
+  /** Escapes text so that it is also safe in an attribute. */
   static String escaped(String text) {
     return Markup.escape(SvgPainter.legal(text));
   }

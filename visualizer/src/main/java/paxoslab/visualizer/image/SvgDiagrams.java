@@ -12,7 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.Code;
 
-/** Draws runs for the pages of grades. */
+/** Draws runs for the grade pages. */
 public final class SvgDiagrams implements DiagramMaker {
   private static final int NARROWEST = 1100;
   private static final int WIDEST = 2200;

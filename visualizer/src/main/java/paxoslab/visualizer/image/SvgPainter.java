@@ -15,18 +15,18 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 
 /**
- * Writes a drawing as SVG: text without scripts, the same bytes everywhere. Coordinates are rounded
- * to tenths of a pixel.
+ * Writes a drawing as SVG, without scripts and with the same bytes on every machine. Coordinates
+ * are rounded to tenths of a pixel.
  */
 public final class SvgPainter {
   private static final String FILL = "fill";
 
-  /** The faces to ask for, widest first. */
+  /** The font families to request, widest first. */
   static final String FACES = "Verdana, DejaVu Sans, sans-serif";
 
   private static final double BOLD = 1.14;
 
-  /** By characters: their width at size 1 in Verdana and DejaVu Sans, rounded up. */
+  /** Character widths at size 1 in Verdana and DejaVu Sans, rounded up. */
   private static final Map<String, Double> GROUPS =
       Map.of(
           "ijl'", 0.3,
@@ -39,7 +39,9 @@ public final class SvgPainter {
           "ABCHKNRUVXZ", 0.76,
           "&DGMOQ#+<=>^w~·", 0.87);
 
-  /** By character, since a page asks for millions; all others are taken for the widest. */
+  /**
+   * Widths by character, because a page looks up millions. Other characters count as the widest.
+   */
   private static final double[] WIDTHS = new double['–' + 1];
 
   static {
@@ -54,8 +56,8 @@ public final class SvgPainter {
   private SvgPainter() {}
 
   /**
-   * Measures texts as this painter writes them. The reader chooses the face, so the widest counts.
-   * No font is asked, so a picture is the same everywhere.
+   * Measures text as this painter writes it. The viewer chooses the font, so the widest counts. No
+   * installed font is consulted, so an image is the same on every machine.
    */
   public static TextMeasure measure() {
     return (text, font) -> {
@@ -69,9 +71,9 @@ public final class SvgPainter {
   }
 
   /**
-   * The picture as a file's text.
+   * The drawing as an SVG document.
    *
-   * @param title what it shows, for those who can't see it
+   * @param title a description for screen readers
    */
   public static String paint(Drawing drawing, String title) {
     String width = number(drawing.width());
@@ -151,12 +153,12 @@ public final class SvgPainter {
     return BigDecimal.valueOf(Math.round(value * 10), 1).stripTrailingZeros().toPlainString();
   }
 
-  /** Text as XML allows it. */
+  /** Escapes text for XML. */
   static String escaped(String text) {
     return Markup.content(legal(text));
   }
 
-  /** Text with a symbol for each character that XML forbids or that a reader can't see. */
+  /** Replaces each invisible or XML-illegal character with the replacement character. */
   static String legal(String text) {
     return NO_TEXT.matcher(text).replaceAll("\ufffd");
   }

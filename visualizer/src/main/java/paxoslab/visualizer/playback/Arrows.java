@@ -20,22 +20,19 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Arrow.Outcome;
 
-/** The ways of all messages, in the order in which they leave. */
+/** The arrows of all messages in a run, in order of departure. */
 public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   private final Timeline timeline;
   private final List<Arrow> all = new ArrayList<>();
   private final Map<Integer, List<Arrow>> leaving;
 
-  /**
-   * By the event that it reaches, each arrow that ends later than all before: a search begins
-   * there.
-   */
+  /** Search index: each arrow that ends later than all earlier ones, keyed by its end event. */
   private final NavigableMap<Integer, Integer> firsts = new TreeMap<>();
 
-  /** Joins each message's departure to its arrival or loss; the copy that left first ends first. */
+  /** Pairs each message's departure with its arrival or loss. Duplicates end in FIFO order. */
   Arrows(Timeline timeline) {
     this.timeline = timeline;
-    // By the index of a departure: for each copy on its way, whether the network made it.
+    // By departure index: for each copy in flight, whether it is a duplicate made by the network.
     Map<Integer, Deque<Boolean>> underway = new HashMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
@@ -96,8 +93,8 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   }
 
   /**
-   * Those that leave at or before the event with index {@code last} and end at or after {@code
-   * first}, in order. One that never ends counts as ending where it leaves.
+   * The arrows that leave at or before event {@code last} and end at or after {@code first}, in
+   * order. An arrow that never ends counts as ending where it leaves.
    */
   public List<Arrow> crossing(int first, int last) {
     var begin = firsts.ceilingEntry(first);
@@ -107,24 +104,24 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
         .toList();
   }
 
-  /** Those that leave at an event: a message, and its copies. */
+  /** The arrows that leave at an event: a message and its duplicates. */
   public Stream<Arrow> leaving(int index) {
     return leaving.getOrDefault(index, List.of()).stream();
   }
 
-  /** Those that arrive, or are lost, at an event. */
+  /** The arrows that arrive or are lost at an event. */
   public Stream<Arrow> ending(int index) {
     return crossing(index, index).stream().filter(arrow -> arrow.end() == index);
   }
 
-  /** The indexes of the events at which some of them leave and end. */
+  /** The indexes of the start and end events of the matching arrows. */
   public BitSet events(Predicate<Arrow> which) {
     BitSet events = new BitSet();
     all.stream().filter(which).forEach(arrow -> arrow.addTo(events));
     return events;
   }
 
-  /** The same for some requests, and for the answers to those that arrive. */
+  /** Like {@link #events}, for the matching requests and the replies to those that arrive. */
   public BitSet withAnswers(Predicate<Arrow> requests) {
     BitSet events = events(requests);
     events.or(events(a -> a.kind() == Kind.REPLY && a.follows(events, timeline)));

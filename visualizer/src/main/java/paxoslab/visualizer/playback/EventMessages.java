@@ -10,9 +10,11 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** The subject of an event: the message that it sends, brings, loses or answers. */
+/**
+ * Looks up the message that an event sends, delivers, drops or replies to, and its Paxos fields.
+ */
 public record EventMessages(Timeline timeline) {
-  /** The instance that is called, reported on or spoken of; or -1. */
+  /** The Paxos instance of an event's call, result or message, or -1. */
   public int instance(int index) {
     Request<?> request = asked(index);
     TraceEvent event = timeline.event(index);
@@ -33,7 +35,7 @@ public record EventMessages(Timeline timeline) {
     return cause >= 0 && timeline.phase(cause) != null && instance(cause) == instance(result);
   }
 
-  /** The ballot that is asked for; or -1. */
+  /** The ballot of the event's request, or -1. */
   public int ballot(int index) {
     return request(index).map(Send::msg).map(Messages::ballot).orElse(-1);
   }
@@ -53,12 +55,12 @@ public record EventMessages(Timeline timeline) {
     return asked(index) instanceof ChooseArgs choose ? choose.v() : null;
   }
 
-  /** The request that an event is about, be it sent, lost or answered; or null. */
+  /** The request that an event sends, delivers, drops or replies to, or null. */
   public @Nullable Request<?> asked(int index) {
     return request(index).map(Send::msg).orElse(null);
   }
 
-  /** The event at which that request was sent. */
+  /** The send event of the request that an event concerns. */
   Optional<Send> request(int index) {
     return timeline.run().request(timeline.event(index));
   }
@@ -68,7 +70,7 @@ public record EventMessages(Timeline timeline) {
     return request(index).map(sent -> timeline.indexOf(sent.id())).orElse(-1);
   }
 
-  /** The answer that an event is about, as a peer gave it; null if it is about none. */
+  /** The reply that an event concerns, as the peer sent it, or null. */
   public @Nullable Record answer(int index) {
     return timeline.run().reply(timeline.event(index)).map(TraceEvent.Reply::msg).orElse(null);
   }

@@ -8,15 +8,15 @@ import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** Picks the finding that a run is about, and classifies findings. */
+/** Picks a run's main violation, and classifies violations. */
 public final class Findings {
   private static final Set<String> ANSWERS = Set.of(LabRules.ONCE.id(), LabRules.LINEARIZABLE.id());
 
   private Findings() {}
 
   /**
-   * The finding that a run is about: what made it fail, or else the first; empty without any. Where
-   * a client's answer shows a mistake, a picture shows the cause as well.
+   * The main violation: the one that failed the run, or else the first; empty if there is none. A
+   * wrong client result takes precedence, because its diagram also shows the cause.
    */
   public static Optional<Finding> main(Trace trace) {
     Stream<Finding> answers = trace.findings().stream().filter(one -> ANSWERS.contains(one.rule()));
@@ -24,14 +24,14 @@ public final class Findings {
   }
 
   /**
-   * False for a run that broke a rule between servers, or in which somebody waits in vain: what the
-   * clients' object held proves nothing there.
+   * False if the run violates an invariant between servers or makes no progress, because the value
+   * of the clients' object proves nothing there.
    */
   public static boolean isOfAnswers(Trace trace) {
     return main(trace).filter(finding -> !isOfAnswer(finding)).isEmpty();
   }
 
-  /** True for a finding that says that a client got a wrong answer. */
+  /** True if the violation is a wrong result returned to a client. */
   private static boolean isOfAnswer(Finding finding) {
     return finding.law() == null
         && finding.kind() != Finding.Kind.PROGRESS
@@ -55,7 +55,10 @@ public final class Findings {
     return main(trace).filter(one -> one.facts().expected().equals(List.of(result))).isPresent();
   }
 
-  /** True if a law tells the steps, or a lab's violation knows which of its steps has the bug. */
+  /**
+   * True if the violation explains itself: an invariant supplies steps, or a lab's violation names
+   * the step with the bug.
+   */
   public static boolean isWorded(Finding finding, Timeline run) {
     return finding.law() != null
         ? !finding.steps().isEmpty()

@@ -6,19 +6,19 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The places of the lanes, from the top: where the network is cut, each side stands together, so
- * that the cut is one line; and the side on which a rule breaks comes last.
+ * Orders the lanes from top to bottom. Each side of a partition is kept together, so that one line
+ * draws the partition, and the side with the violation comes last.
  *
- * @param ranks by lane its place, from 0; a lane without one keeps its own
+ * @param ranks each lane's position, from 0; a lane without an entry keeps its index
  */
 public record LaneOrder(List<Integer> ranks) {
-  /** Of more cuts no order does justice to all. */
+  /** Maximum number of partitions considered, because no order suits more of them. */
   private static final int MOST = 3;
 
-  /** The lanes as the run names them. */
+  /** The lanes in the order of the trace header. */
   public static final LaneOrder PLAIN = new LaneOrder(List.of());
 
-  /** The place of a lane, also of one that the run's header doesn't list. */
+  /** The position of a lane, including one that the trace header doesn't list. */
   public int rank(int lane) {
     return lane < 0 || lane >= ranks.size() ? lane : ranks.get(lane);
   }
@@ -33,7 +33,7 @@ public record LaneOrder(List<Integer> ranks) {
     List<int[]> cuts =
         timeline.cuts().stream()
             .filter(cut -> cut.groups().size() > 1)
-            // First comes the one during which the rule breaks, or else the latest before.
+            // Prefer the partition in which the violation occurs, or the latest earlier one.
             .sorted(Comparator.comparing(cut -> Math.abs(broken - cut.start())))
             .map(cut -> cut.sides(timeline))
             .limit(MOST)
@@ -49,9 +49,9 @@ public record LaneOrder(List<Integer> ranks) {
   }
 
   /**
-   * The lanes by their sides.
+   * Sorts the lanes by their side in each partition.
    *
-   * @param mirrored a bit for each cut whose last side comes first
+   * @param mirrored one bit per partition, set if its last side comes first
    */
   private static List<Integer> order(List<int[]> cuts, int mirrored, int lanes) {
     Comparator<Integer> order = Comparator.comparing(lane -> 0);
@@ -63,7 +63,10 @@ public record LaneOrder(List<Integer> ranks) {
     return IntStream.range(0, lanes).boxed().sorted(order).toList();
   }
 
-  /** How many lines it takes to draw the cuts, and whether the broken rule is far from the end. */
+  /**
+   * Scores an order by the lines needed to draw the partitions, plus a penalty if the violation's
+   * side isn't last.
+   */
   private static long cost(List<Integer> order, List<int[]> cuts, int broken) {
     long borders = 0;
     for (int place = 1; place < order.size(); place++) {

@@ -12,18 +12,18 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
- * What led to some events: the handling that each came of, and the message that began it; back to a
- * call of the application, or to the moment when a peer began again by itself. A vote comes with
- * those that its proposer had already, and with all comes who crashed and returned meanwhile.
+ * Computes the causes of events by following handlers and messages back to an application call, a
+ * timer or a timeout. A vote also brings in the votes that its proposer already had, and the result
+ * includes the crashes and restarts in between.
  */
 public final class Origins {
   private Origins() {}
 
-  /** The indexes of these events and of all that led to them. */
+  /** The indexes of the given events and all their causes. */
   public static BitSet of(Timeline timeline, Collection<Integer> events) {
     BitSet led = new BitSet();
     events.forEach(led::set);
-    // The requests on which a proposer counts votes, each with the proposer.
+    // The (proposer, request) pairs whose votes are being counted.
     Set<List<Object>> counted = new HashSet<>();
     for (int i = led.length() - 1; i >= 0; i--) {
       int proposer = timeline.lane(i);
@@ -42,12 +42,12 @@ public final class Origins {
     return led;
   }
 
-  /** True where a peer begins again by itself. */
+  /** True for a timer or timeout, where a peer acts on its own initiative. */
   public static boolean endsWait(TraceEvent event) {
     return event instanceof TraceEvent.Timer || event instanceof TraceEvent.Timeout;
   }
 
-  /** True where a peer stops or comes back. */
+  /** True for a crash or a restart. */
   public static boolean isCrash(TraceEvent event) {
     return event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart;
   }
@@ -61,7 +61,7 @@ public final class Origins {
     return cause;
   }
 
-  /** The request to which a proposer hears a promise or an acceptance; empty for all else. */
+  /** The request that a delivered promise or acceptance replies to; empty for other events. */
   private static Optional<Request<?>> votedFor(Timeline timeline, int heard) {
     boolean arrives = timeline.event(heard) instanceof TraceEvent.DeliverReply;
     boolean vote = arrives && Messages.isYes(timeline.matter().answer(heard));

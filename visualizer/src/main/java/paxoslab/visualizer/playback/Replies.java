@@ -15,7 +15,7 @@ import paxoslab.wire.Value;
 public final class Replies {
   private Replies() {}
 
-  /** True if a reply says ok, and for a request. */
+  /** True for a successful reply, and for any request. */
   public static boolean isOk(Record message) {
     if (message instanceof PrepareReply || message instanceof AcceptReply) {
       return Messages.isYes(message);
@@ -27,7 +27,7 @@ public final class Replies {
     return !StoreText.isRefusal(message);
   }
 
-  /** True for a lab's reply that says yes, and has no string that would say more. */
+  /** True for a lab's positive reply that has no string field to qualify it. */
   public static boolean isPlainYes(@Nullable Record message) {
     if (!(message instanceof LabReply reply)) {
       return false;
@@ -42,7 +42,7 @@ public final class Replies {
     return run.answer(arrival).filter(reply -> !isOk(reply.msg())).isPresent();
   }
 
-  /** True for an answer to prepare or accept. */
+  /** True for a reply to prepare or accept. */
   public static boolean isOfAcceptor(Record reply) {
     return reply instanceof PrepareReply || reply instanceof AcceptReply;
   }

@@ -11,13 +11,13 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
 /**
- * The answers that a server has when it hears the last of them: on these it acts.
+ * The replies to one request that a server has collected when it acts on them.
  *
- * @param asked the request that they answer
- * @param yes those that agree, one from each server; or if the finding marks what was heard, that
+ * @param asked the request
+ * @param yes the positive replies, one per server; or the replies that the violation marks, if any
  */
 public record Round(TraceEvent.Send asked, List<Arrow> yes) {
-  /** The one whose answer arrives at an event; empty if none does. */
+  /** The round of the reply that arrives at an event; empty if no reply arrives there. */
   public static Optional<Round> heard(int index, Timeline timeline, List<Integer> marks) {
     boolean arrives = index >= 0 && timeline.event(index) instanceof TraceEvent.DeliverReply;
     Optional<TraceEvent.Send> asked = arrives ? timeline.matter().request(index) : Optional.empty();
@@ -34,7 +34,7 @@ public record Round(TraceEvent.Send asked, List<Arrow> yes) {
     return reply.kind() == Arrow.Kind.REPLY && idle && 2 * yes > run.peerLanes().size();
   }
 
-  /** The peers of Paxos that have said yes to a request, by the step in which one answers it. */
+  /** The Paxos peers that have granted a request, up to the step in which one replies to it. */
   public static List<String> agreed(int index, Timeline timeline) {
     Object asked = timeline.matter().asked(index);
     return IntStream.rangeClosed(0, timeline.lastOfStep(index))

@@ -12,21 +12,21 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.Notes.Note;
 
 /**
- * The places at which a lecture on a run stops.
+ * The events at which a lecture pauses.
  *
- * @param noted all notes by the index of their events, mere bookmarks too
- * @param notes those that say something
+ * @param noted all notes by event index, including plain bookmarks
+ * @param notes the notes that have a text or a question
  */
 public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Note> notes) {
   public static final Stops NONE = new Stops(new TreeMap<>(), new TreeMap<>());
 
-  /** Those of a run that was opened with notes. */
+  /** The stops from the notes that the run was opened with. */
   public static Stops of(Timeline run) {
     Notes notes = run.notes();
     return notes == null ? NONE : of(notes, run);
   }
 
-  /** The notes whose events the run has. */
+  /** The stops for the notes whose events exist in the run. */
   public static Stops of(Notes written, Timeline run) {
     NavigableMap<Integer, Note> noted = new TreeMap<>();
     written.all().forEach((event, note) -> noted.put(run.indexOf(event), note));
@@ -42,8 +42,8 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
   }
 
   /**
-   * The last event that a stop shows. Once its question no longer waits, that includes what the
-   * peer did then, and what the answer points at; a refusal is seen to arrive.
+   * The last event that a stop shows. Once its question is answered, this covers the peer's whole
+   * step, the events that the answer marks, and the arrival of a rejection.
    */
   public static int shown(@Nullable Note note, int index, boolean waits, Timeline run) {
     if (waits || note == null || note.ask().isEmpty()) {
@@ -65,12 +65,12 @@ public record Stops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Not
     return view;
   }
 
-  /** True if a rule breaks where a note stands. */
+  /** True if a violation occurs at the note's event. */
   public boolean breaks(Note note, Timeline run) {
     return run.findingIndexes().stream().map(notes::get).anyMatch(note::equals);
   }
 
-  /** A note that says what breaks the rule, and points to it; empty without one. */
+  /** The note that explains a violation and marks its events, if there is one. */
   public static Optional<Note> naming(Finding finding, Timeline timeline) {
     return Optional.ofNullable(of(timeline).notes().get(timeline.indexOf(finding)))
         .filter(note -> note.names() && !note.marks().isEmpty());

@@ -143,7 +143,10 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     }
   }
 
-  /** Continues the live cluster whose diagram is open; false if that shows another kind of run. */
+  /**
+   * Continues the live cluster whose diagram is open; false if the diagram shows another kind of
+   * run.
+   */
   boolean continueOpenRun() {
     Trace open = window.run().timeline().trace();
     if (!window.watches() || !LiveCluster.isId(open.header().scenario())) {

@@ -12,9 +12,9 @@ import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 
-/** Does what keys, buttons and clicks in the picture ask for. */
+/** Handles keys, buttons and clicks in the diagram. */
 record Controls(LabPane window, RunFiles files) {
-  /** These keys type nothing, so they also work while a text field has the keyboard. */
+  /** These keys type nothing, so they also work while a text field has the focus. */
   private static final Set<KeyCode> REMOTE =
       Set.of(KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5, KeyCode.F11);
 
@@ -26,7 +26,7 @@ record Controls(LabPane window, RunFiles files) {
       return;
     }
     boolean remote = REMOTE.contains(key.getCode());
-    // A box that has the keyboard takes Enter itself.
+    // A focused box handles Enter itself.
     boolean presses = key.getCode() == KeyCode.ENTER && key.getTarget() instanceof HBox;
     boolean inTree =
         window.focusRing.isOn()
@@ -65,9 +65,11 @@ record Controls(LabPane window, RunFiles files) {
     }
   }
 
-  // ---- clicks in the picture ----
+  // ---- clicks in the diagram ----
 
-  /** Goes to the event at a point; without one, shows all events alike. */
+  /**
+   * Goes to the event at a point and highlights its causes. A click elsewhere clears the highlight.
+   */
   void click(double x, double y) {
     LanesView lanes = window.screens.desk.lanes;
     OptionalInt event = lanes.eventAt(x, y);
@@ -79,9 +81,9 @@ record Controls(LabPane window, RunFiles files) {
     window.focus();
   }
 
-  // ---- where to go ----
+  // ---- navigation ----
 
-  /** Walks through the lecture, or event by event where there is none. */
+  /** Steps through the lecture, or event by event if there is none. */
   void walk(boolean forwards) {
     SlideView slide = window.screens.slide;
     // As in slide shows, a key during an animation only ends it.
@@ -96,7 +98,7 @@ record Controls(LabPane window, RunFiles files) {
     }
   }
 
-  /** From an event of a client's operation to its instance, or back. */
+  /** Jumps from an event of a client's operation to its instance, or back. */
   void jump() {
     RunScreen run = window.run();
     int other = Operations.of(run.timeline()).counterpart(run.index());
@@ -123,7 +125,7 @@ record Controls(LabPane window, RunFiles files) {
     }
   }
 
-  /** Goes on with a run that is played by hand, or shows how to start one. */
+  /** Resumes a manual run, or shows how to start one. */
   void playByHand() {
     if (!window.cluster.continueOpenRun()
         && !window.branches.resume(window.starts())

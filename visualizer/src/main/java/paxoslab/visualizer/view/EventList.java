@@ -27,15 +27,15 @@ import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The events in words, below a search that narrows them down and keeps filters. */
+/** Lists the events with their captions, below a search field with saved filters. */
 final class EventList extends BorderPane {
   private static final double ROW = 28;
   private static final double EDGE = 9;
 
-  /** So many rows has a search, with the line to write in: none is cut in half. */
+  /** The height of a search in whole rows, including the input line. */
   private static final int FOUND = 7;
 
-  /** To look through so many events may take longer than somebody who types would wait. */
+  /** From this many events on, a search runs in the background so that typing stays responsive. */
   private static final int LONG = 50_000;
 
   private static final List<String> USUAL =
@@ -51,20 +51,18 @@ final class EventList extends BorderPane {
   private List<Integer> shown = List.of();
   private boolean following;
 
-  /** The result of the present text; null while that is being looked for, or if it asks nothing. */
+  /** The result of the current query; null while it is running, or if it is empty. */
   private @Nullable EventQuery found;
 
-  /** Looks through a long run. */
+  /** Searches long runs. */
   private final BackgroundRunner background =
       new BackgroundRunner("search", outcome::setText, outcome::setText);
 
-  /**
-   * The wish of whoever pressed Enter during a search: 1 for the next event, -1 for the previous.
-   */
+  /** The pending jump from Enter during a search: 1 for the next match, -1 for the previous. */
   private int goes;
 
   /**
-   * An empty list.
+   * Creates an empty list.
    *
    * @param home gets the focus when a search ends
    */
@@ -81,7 +79,7 @@ final class EventList extends BorderPane {
     field.textProperty().addListener((o, was, is) -> query());
     field.addEventFilter(KeyEvent.KEY_PRESSED, key -> onKey(key, home));
 
-    // Else it measures the rows above to know how far to scroll.
+    // Without a fixed size, scrolling measures all rows above.
     list.setFixedCellSize(ROW);
     list.setAccessibleText("Events");
     list.setCellFactory(view -> new EventCell());
@@ -101,11 +99,11 @@ final class EventList extends BorderPane {
 
   void search() {
     setTop(bar);
-    // After the key that asked for it was typed.
+    // Defer, so that the key that opened the search isn't typed into the field.
     Platform.runLater(field::requestFocus);
   }
 
-  /** True while only what a search finds is listed. */
+  /** True while the search is open. */
   boolean searches() {
     return getTop() != null;
   }
@@ -135,7 +133,7 @@ final class EventList extends BorderPane {
     }
   }
 
-  /** Goes where Enter asked to, once it is known what the text finds. */
+  /** Performs the pending jump once the result is known. */
   private void goOn() {
     if (found != null && goes != 0) {
       int to = goes > 0 ? found.next(run.index()) : found.previous(run.index());
@@ -146,7 +144,7 @@ final class EventList extends BorderPane {
     }
   }
 
-  /** Looks for what the text asks for; in a long run while the window goes on. */
+  /** Runs the query, in the background for a long run. */
   private void query() {
     background.forget();
     found = null;
@@ -165,7 +163,7 @@ final class EventList extends BorderPane {
     }
   }
 
-  /** Searches, and returns what shows the result. */
+  /** Searches, and returns the action that shows the result. */
   private Runnable search(String text, Timeline timeline) {
     try {
       EventQuery query = EventQuery.parse(text, timeline);
@@ -201,7 +199,7 @@ final class EventList extends BorderPane {
     follow();
   }
 
-  /** Marks the present event; if it isn't listed, the last one before it. */
+  /** Selects the current event or, if it isn't listed, the last one before it. */
   void follow() {
     if (list.getItems().isEmpty()) {
       return;
@@ -211,7 +209,7 @@ final class EventList extends BorderPane {
     following = true;
     list.getSelectionModel().select(row);
     following = false;
-    // The list knows how high it is after the next layout.
+    // The list's height is known only after the next layout.
     Platform.runLater(() -> list.scrollTo(Math.max(0, row - (int) (list.getHeight() / ROW) + 1)));
   }
 

@@ -9,19 +9,19 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The keys in groups, over the diagram; hidden until somebody asks for them, and by a click. */
+/** An overlay that lists the keyboard shortcuts. It opens on request, and a click closes it. */
 final class HelpPane extends StackPane {
   private static final double LARGEST = 15;
 
-  /** So many lines a column has with its headings, and so high is one, in sizes of its font. */
+  /** The number of lines in a column, including headings, and the line height in em. */
   private static final double LINES = 22;
 
   private static final double LINE = 1.75;
 
-  /** The width of both columns, in sizes of their font. */
+  /** The width of both columns, in em. */
   private static final double WIDTH = 74;
 
-  /** In groups, each with its name; a key and what it does are three spaces or more apart. */
+  /** The shortcuts in named groups. At least three spaces separate a key from its description. */
   private static final String KEYS =
       """
       Move
@@ -114,7 +114,7 @@ final class HelpPane extends StackPane {
     setOnMouseClicked(e -> setVisible(false));
     // Hidden labels would be styled with every new window and theme.
     visibleProperty().addListener((o, was, is) -> fill());
-    // All keys are to be seen, in a small window too.
+    // All keys must be visible, even in a small window.
     layoutBoundsProperty().addListener((o, was, is) -> fit());
   }
 

@@ -8,12 +8,12 @@ import paxoslab.visualizer.playback.selection.Followed.By;
 import paxoslab.visualizer.view.widgets.Copying;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 
-/** The window's keys. */
+/** The visualizer's keyboard shortcuts. */
 final class Keys {
 
   private Keys() {}
 
-  /** Does what a key asks for; false if it asks for nothing. */
+  /** Runs a key's action; false if it has none. */
   static boolean press(KeyEvent key, LabPane window) {
     Runnable plain = window.watches() ? typed(key, window) : anywhere(key, window);
     Runnable action = key.isShortcutDown() ? withControl(key, window) : plain;
@@ -104,10 +104,10 @@ final class Keys {
   }
 
   /**
-   * True for a character, which some keyboards have with Shift and others without.
+   * True if the key types a character, which needs Shift on some keyboards but not on others.
    *
-   * @param code its key on an American keyboard, for toolkits that tell no character
-   * @param shift whether that takes Shift
+   * @param code its key on an American keyboard, for toolkits that report no character
+   * @param shift whether it needs Shift there
    */
   private static boolean types(KeyEvent key, String character, KeyCode code, boolean shift) {
     return character.equals(key.getText()) || (key.getCode() == code && key.isShiftDown() == shift);

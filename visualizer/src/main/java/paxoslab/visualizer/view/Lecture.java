@@ -17,8 +17,8 @@ import paxoslab.visualizer.view.start.Chapters;
 import paxoslab.visualizer.view.widgets.Notice;
 
 /**
- * The notes on the run that is open; without a file there are none. Those that say something are
- * the lecture's stops, and the questions there wait for somebody's guess.
+ * Manages the notes of the open run, which has none without a file. Notes with a text or a question
+ * are the lecture's stops, and a question waits for an answer.
  */
 final class Lecture {
   private static final int FEW = 3;
@@ -34,7 +34,7 @@ final class Lecture {
   private @Nullable Turn turn;
   Stops stops = Stops.NONE;
 
-  /** The indexes of the stops whose answer is shown; it stays so after a what-if. */
+  /** The indexes of the stops whose answer is revealed. They stay revealed after a what-if. */
   final Set<Integer> answered = new HashSet<>();
 
   /** A move to an adjacent run, which is being opened. */
@@ -49,7 +49,7 @@ final class Lecture {
 
   // ---- notes ----
 
-  /** Opens the notes on the run; says what is wrong with them, if anything is. */
+  /** Loads the notes of a trace, and reports any problem with them. */
   void open(Path trace) {
     Timeline run = player.run().timeline();
     close();
@@ -59,7 +59,7 @@ final class Lecture {
       stops = Stops.of(notes, run);
       notes.doubts(run.trace()).stream().findFirst().ifPresent(notice::say);
     } catch (IOException e) {
-      // All mistakes in a long file would cover the run.
+      // Showing all errors of a long file would cover the run.
       whyNone = String.valueOf(e.getMessage()).lines().limit(FEW).collect(Collectors.joining("\n"));
       notice.say(whyNone);
     }
@@ -72,7 +72,7 @@ final class Lecture {
     stops = Stops.NONE;
   }
 
-  /** The notes to write into; null if no note can be kept, and then it says why. */
+  /** The notes to edit. If none can be saved, reports why and returns null. */
   @Nullable Notes forWriting() {
     if (notes == null) {
       notice.say(whyNone);
@@ -80,7 +80,7 @@ final class Lecture {
     return notes;
   }
 
-  /** Keeps a note, or removes it; says why that can't be done, if it can't. */
+  /** Saves or removes a note, and reports any failure. */
   void put(int event, @Nullable Note note) {
     if (notes == null) {
       return;

@@ -24,7 +24,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 final class NewsBar extends HBox {
   private static final Duration PERIOD = Duration.seconds(2);
 
-  /** What has changed on disk since the run was opened. */
+  /** The change on disk since the run was opened. */
   enum News {
     NONE(""),
     REWRITTEN("This test has run again and written a new trace."),

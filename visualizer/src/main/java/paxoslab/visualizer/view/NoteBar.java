@@ -13,7 +13,7 @@ import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The fields for a lecturer's note on an event; hidden until somebody asks for them. */
+/** The editor for a lecturer's note on an event. It opens on request. */
 final class NoteBar extends HBox {
   private final PlaybackController player;
   private final Lecture lecture;
@@ -48,7 +48,7 @@ final class NoteBar extends HBox {
     return Styles.growing(field);
   }
 
-  /** Asks for a note on the present event. */
+  /** Opens the editor for the current event. */
   void write() {
     RunScreen run = player.run();
     Notes notes = run.timeline().size() == 0 ? null : lecture.forWriting();
@@ -64,11 +64,11 @@ final class NoteBar extends HBox {
     ask.setText(before.ask());
     answer.setText(before.answer());
     Styles.shown(this, true);
-    // After the key that asked for it was typed.
+    // Defer, so that the key that opened the editor isn't typed into the field.
     Platform.runLater(field::requestFocus);
   }
 
-  /** The choices of a question, and what its answer points to, are written into the file alone. */
+  /** The note as edited. Its choices and marks can be edited only in the file. */
   private Note written() {
     String question = ask.getText().strip();
     Note kept = question.equals(before.ask()) ? before : new Note("");
@@ -88,7 +88,7 @@ final class NoteBar extends HBox {
     closed.run();
   }
 
-  /** Keeps what was written; null removes the note. */
+  /** Saves a note and closes the editor. Null removes the note. */
   private void keep(@Nullable Note note) {
     lecture.put(event, note);
     leave();

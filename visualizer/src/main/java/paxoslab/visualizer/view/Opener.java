@@ -16,26 +16,28 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.view.run.RunScreen;
 
 /**
- * Opens runs: a short one at once, a long one while the window goes on. All methods are called in
- * the window's thread, which alone sees the fields.
+ * Opens trace files: short ones immediately, and long ones in the background. Call all methods on
+ * the UI thread, which owns the fields.
  */
 final class Opener {
-  /** A larger file takes so long that the window would seem to hang. */
+  /** A larger file takes so long that the UI would seem to hang. */
   private static final long LONG_BYTES = 200_000;
 
   private final Target window;
   private final Executor background;
   private final Executor foreground;
 
-  /** The file that is being read; its thread looks whether it is still wanted. */
+  /** The file being read. The reading thread polls this to detect cancellation. */
   private volatile @Nullable Reading wanted;
 
-  /** Shows what was read. */
+  /** The UI that shows the opened run. */
   interface Target {
     /** Shows a run, at the event where its playhead is. */
     void show(RunScreen run);
 
-    /** The run that was shown last is this file's; {@code anywhere} if no event was asked for. */
+    /**
+     * Reports the file of the run just shown. {@code anywhere} is true if no event was requested.
+     */
     void opened(Path path, boolean anywhere);
 
     /** Shows a run beside the open one. */
@@ -55,18 +57,18 @@ final class Opener {
   }
 
   /**
-   * Opens a file; if it can't be read, says why, and what was open stays open.
+   * Opens a file. If it can't be read, reports why and keeps the current run.
    *
-   * @param at the id of the event to begin at; {@link TraceEvent#NONE} for the first stop of its
-   *     lecture, or else for where it fails
+   * @param at the id of the event to start at; {@link TraceEvent#NONE} for the first stop of its
+   *     lecture, or else for its violation
    */
   void open(Path path, int at) {
     start(path, at, false);
   }
 
   /**
-   * Reads a run to be shown beside the one that is shown, which must be whole; if it can't be read,
-   * says why, and nothing else is shown. {@link #stop} and {@link #open} end that, too.
+   * Reads a run to compare with the current one, which must be fully loaded. If it can't be read,
+   * reports why and changes nothing. {@link #stop} and {@link #open} cancel this too.
    */
   void openBeside(Path path) {
     if (wanted != null && !wanted.beside) {
@@ -78,7 +80,7 @@ final class Opener {
 
   private void start(Path path, int at, boolean beside) {
     stop();
-    // Of a file that isn't there reading it tells more.
+    // A missing file isn't checked here, because reading it gives a better error.
     Reading started = new Reading(path, path.toFile().length(), at, beside);
     wanted = started;
     if (started.isLong()) {
@@ -89,7 +91,7 @@ final class Opener {
     }
   }
 
-  /** Reads no more of a long file; false if none was being read. */
+  /** Cancels reading a long file; false if none was being read. */
   boolean stop() {
     Reading stopped = wanted;
     wanted = null;
@@ -119,7 +121,7 @@ final class Opener {
       RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes(path)));
       later(reading, () -> whole(reading, file, screen));
     } catch (CancellationException e) {
-      // stop() has said so.
+      // stop() has already reported this.
     } catch (IOException e) {
       String why = e.getMessage() == null ? "can't read " + path : e.getMessage();
       later(reading, () -> failed(why));
@@ -132,7 +134,10 @@ final class Opener {
     }
   }
 
-  /** The notes on a run; if they can't be read, the lecture tells why when it opens them. */
+  /**
+   * The notes on a run, or null if they can't be read. The lecture reports the error when it opens
+   * them.
+   */
   private static @Nullable Notes notes(Path trace) {
     try {
       return Notes.of(trace.toAbsolutePath());

@@ -9,7 +9,7 @@ import javafx.util.Duration;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.view.run.RunScreen;
 
-/** Plays a run, and moves about in it. Nothing moves while no run is open. */
+/** Controls playback of a run and moves its playhead. It does nothing while no run is open. */
 final class PlaybackController {
   private static final double EVENTS_A_SECOND = 1.5;
 
@@ -19,7 +19,7 @@ final class PlaybackController {
   private RunScreen run = RunScreen.NONE;
 
   /**
-   * A controller without a run.
+   * Creates a controller without a run.
    *
    * @param moved redraws the window
    * @param neighbour gives the index that a step forwards (1) or backwards (-1) leads to
@@ -53,7 +53,7 @@ final class PlaybackController {
     return clock.getStatus() == Animation.Status.RUNNING;
   }
 
-  /** Goes one event on; stops at the end. */
+  /** Advances by one event, and stops at the end. */
   void tick() {
     if (run.playhead().atEnd()) {
       clock.stop();
@@ -75,7 +75,7 @@ final class PlaybackController {
     moved.run();
   }
 
-  /** Stops at an event's index, or at the nearest end. */
+  /** Pauses at an event index, clamped to the run. */
   void goTo(int index) {
     move(playhead -> playhead.seek(index));
   }
@@ -84,7 +84,7 @@ final class PlaybackController {
     goTo(neighbour.applyAsInt(by));
   }
 
-  /** Stops playing, and goes where a playhead can go. */
+  /** Pauses, and applies a move to the playhead. */
   void move(Consumer<Playhead> how) {
     clock.pause();
     how.accept(run.playhead());

@@ -25,12 +25,14 @@ import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.Background;
 import paxoslab.visualizer.view.widgets.SaveDialog;
 
-/** Asks which run to open, and writes runs: as pictures, pages and traces. */
+/** Handles the file dialogs for opening runs, and exports runs as images, pages and traces. */
 record RunFiles(LabPane window, Settings settings, Path gallery) {
-  /** These take seconds, and the window goes on meanwhile. */
+  /** These formats take seconds, so they are written in the background. */
   private static final Set<ExportKind> SLOW = Set.of(ExportKind.GIF, ExportKind.HTML);
 
-  /** The likely place of traces: beside the one that is open, or was, or where tests write. */
+  /**
+   * The dialog's initial folder: that of the open or last trace, or else the tests' output folder.
+   */
   Path folder() {
     Path last = window.file;
     if (last == null) {
@@ -40,7 +42,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     return folder != null && Files.isDirectory(folder) ? folder : gallery.toAbsolutePath();
   }
 
-  /** Asks for a trace. */
+  /** Shows the dialog for opening a trace. */
   Optional<Path> ask(String title) {
     FileChooser chooser = new FileChooser();
     chooser.setTitle(title);
@@ -83,9 +85,9 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   }
 
   /**
-   * Writes the run in the form that the end of the name says, a picture at the present event.
+   * Exports the run in the format of the file's extension. An image shows the current event.
    *
-   * @param story true for a page that tells how a rule came to break
+   * @param story true for the page that explains the violation step by step
    */
   void export(Path file, boolean story) {
     RunScreen run = window.run();
@@ -106,7 +108,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     Supplier<String> writing =
         () -> {
           try {
-            // A timeline is for one thread.
+            // A timeline isn't thread-safe.
             Timeline own = new Timeline(run.timeline().trace(), run.timeline().notes());
             if (story) {
               WholeFile.write(file, StoryPage.text(own, run.quotable(), name));

@@ -14,7 +14,7 @@ import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The screens, one of which is shown: desk, class, two runs, or what there is to open. */
+/** Switches between the screens: desk, slides, comparison and start page. */
 final class Screens extends StackPane {
   final DeskView desk;
   final SlideView slide;
@@ -29,13 +29,13 @@ final class Screens extends StackPane {
   final Spotlight spotlight;
   private boolean presents;
 
-  /** A lecture that was opened begins on the screen for a class, whatever was shown before. */
+  /** True if opening a lecture switched to the slides, whatever was shown before. */
   private boolean lectures;
 
   /**
-   * The screens, with the desk in front.
+   * Creates the screens, with the desk in front.
    *
-   * @param switched runs after another screen is shown
+   * @param switched runs after each switch of screen
    */
   Screens(
       PlaybackController player,
@@ -66,7 +66,7 @@ final class Screens extends StackPane {
         });
   }
 
-  /** Another file is open: the screen for a class was for the last one, if that was a lecture. */
+  /** Called when another file is opened. Leaves presentation mode if a lecture had started it. */
   void opened() {
     presents &= !lectures;
     lectures = false;
@@ -78,13 +78,13 @@ final class Screens extends StackPane {
     spotlight.off();
   }
 
-  // ---- which one ----
+  // ---- switching ----
 
   Node shown() {
     return getChildren().get(0);
   }
 
-  /** Shows one of them, or what there is to open. */
+  /** Shows a screen. */
   void put(Node screen) {
     blank.setVisible(isBlank() && presents);
     controls.setVisible(false);
@@ -95,7 +95,7 @@ final class Screens extends StackPane {
     switched.run();
   }
 
-  /** The screen for a class, or for a desk. */
+  /** Returns to the slides when presenting, and otherwise to the desk. */
   void back() {
     put(presents ? slide : desk);
   }
@@ -109,7 +109,7 @@ final class Screens extends StackPane {
     return shown() == branches.screen();
   }
 
-  /** The other screen: for a class, or for a desk. Two runs stay, larger or smaller. */
+  /** Switches between slides and desk. A comparison stays, and only changes its size. */
   void togglePresent() {
     presents = !presents;
     lectures = false;
@@ -117,17 +117,17 @@ final class Screens extends StackPane {
     put(compares() ? shown() : presents ? slide : desk);
   }
 
-  /** True while the controls would only take room. */
+  /** True while a presentation uses the whole window, without controls. */
   boolean wantsAll() {
     return presents && (compares() || shown() == slide);
   }
 
-  /** The next event after which a class can guess, or else the first; empty if there is none. */
+  /** The next event with a quiz question, wrapping around; empty if there is none. */
   OptionalInt question() {
     return new Quiz(player.run().timeline()).next(player.index());
   }
 
-  /** Goes to where something can be asked, hides what comes next, and asks for it; or ends that. */
+  /** Starts a quiz at the next question, hiding what follows, or ends the quiz. */
   void toggleQuiz() {
     boolean asks = !(presents && slide.question() != null);
     OptionalInt next = question();
@@ -143,7 +143,7 @@ final class Screens extends StackPane {
     slide.quiz(asks);
   }
 
-  /** Shows a lecture that was opened as a class sees it. */
+  /** Shows a newly opened lecture as slides. */
   void lecture() {
     if (!presents) {
       togglePresent();
@@ -170,17 +170,17 @@ final class Screens extends StackPane {
     help.setVisible(!help.isVisible());
   }
 
-  /** Gives the keyboard to the run, or to what there is to open. */
+  /** Gives the focus to the current screen. */
   @Override
   public void requestFocus() {
-    // Nodes in a split or scroll pane join the window only now, and others can't get the keyboard.
+    // Nodes in a split or scroll pane join the scene only now, and can't get the focus before.
     if (!compares() && shown() != slide) {
       applyCss();
     }
     shown().requestFocus();
   }
 
-  // ---- how ----
+  // ---- display options ----
 
   /** Uses a control of the desk, if that is shown. */
   void atDesk(Consumer<DeskView> action) {
@@ -195,7 +195,7 @@ final class Screens extends StackPane {
     }
   }
 
-  /** Sees more of the run at once if negative, else less; 0 for steps that can be read. */
+  /** Zooms out if negative and in if positive. Zero resets to a legible step width. */
   void zoom(int by) {
     if (compares()) {
       branches.zoom(by);
@@ -214,7 +214,7 @@ final class Screens extends StackPane {
       branches.redraw(SlideView.share(this));
     } else if (presents) {
       if (!controls.isHover()) {
-        controls.setVisible(false); // Whoever walks with a key needs to see what is below them.
+        controls.setVisible(false); // Uncover the slide when a key is used.
       }
       slide.repaint();
     } else {

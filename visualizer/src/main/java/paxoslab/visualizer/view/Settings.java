@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import paxoslab.trace.WholeFile;
 
 /**
- * How somebody left the window (theme, panes, filters) and the runs opened last, in files of the
- * project's output. A file that can't be read is no settings: nothing is lost but habits.
+ * Stores the visualizer's preferences (theme, panes, filters) and recent runs in the project's
+ * output folder. An unreadable file counts as empty, because only preferences are lost.
  */
 final class Settings {
   private static final int MOST_RUNS = 8;
@@ -31,7 +31,7 @@ final class Settings {
     }
   }
 
-  /** A file of the project's output. */
+  /** A file in the project's output folder. */
   Path file(String name) {
     return folder.resolve(name);
   }
@@ -63,7 +63,7 @@ final class Settings {
   /** The runs opened last that still exist, the latest first. */
   List<Path> recent() {
     try (Stream<String> lines = Files.lines(file("recent.txt"))) {
-      // Another system may have written names that are no paths here.
+      // Another operating system may have written names that aren't valid paths here.
       return lines.map(File::new).filter(File::isFile).map(File::toPath).toList();
     } catch (IOException | UncheckedIOException e) {
       return List.of();

@@ -9,14 +9,14 @@ import javafx.util.Duration;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** On the screen for a class: what a mouse needs, for as long as it moves. */
+/** The mouse controls of the slide screen, which appear while the mouse moves. */
 final class SlideControls extends HBox {
   private final PauseTransition time = new PauseTransition(Duration.seconds(3));
 
   SlideControls(PlaybackController player, Runnable ask, Runnable gallery, Runnable leave) {
     getStyleClass().addAll("bar", "notice", "slide-controls");
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
-    // A lecture begins on the left: there they would hide it.
+    // On the left, the controls would hide the start of a lecture.
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
     StackPane.setMargin(this, new Insets(24));
 

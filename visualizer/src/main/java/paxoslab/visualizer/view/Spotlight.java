@@ -9,7 +9,7 @@ import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.Notice;
 
-/** Dims all but some events, in the picture for a desk and in that for a class. */
+/** Dims all but some events, in both the desk's and the slide's diagram. */
 record Spotlight(PlaybackController player, Notice notice, LanesView lanes, SlideView slide) {
   private void on(@Nullable BitSet events) {
     lanes.look(lanes.look().dimming(events));
@@ -25,17 +25,14 @@ record Spotlight(PlaybackController player, Notice notice, LanesView lanes, Slid
     return lanes.look().lit();
   }
 
-  /**
-   * Dims all but what the present event could know, and what could know of it; or nothing, if that
-   * is so.
-   */
+  /** Toggles dimming everything except the current event's causal past and future. */
   void toggleCauses() {
     RunScreen run = player.run();
     boolean off = lit() != null || run.timeline().size() == 0;
     on(off ? null : new HappenedBefore(run.timeline()).around(run.index()));
   }
 
-  /** Dims all that is not about the same as the present event; or nothing, if that is so. */
+  /** Toggles dimming the events that don't share the current event's instance, ballot or value. */
   void follow(Followed.By by) {
     RunScreen run = player.run();
     Followed thread = Followed.from(run.timeline(), run.index(), by).orElse(null);

@@ -17,7 +17,7 @@ import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Above all: which run is open, and what can be done with it. */
+/** The top bar, with the open run's title and its commands. */
 final class TopBar extends HBox {
   private static final double NARROW = 900;
 
@@ -28,7 +28,7 @@ final class TopBar extends HBox {
   private final Button present;
   private final String course;
 
-  /** Names the course while no run is shown. */
+  /** Creates the bar, which shows the course's name while no run is open. */
   TopBar(LabPane window, String course) {
     this.course = course;
     Controls controls = window.controls;
@@ -50,14 +50,14 @@ final class TopBar extends HBox {
     widthProperty().addListener((o, was, is) -> fit(is.doubleValue() >= NARROW, open));
   }
 
-  /** Icons have room where words have none. */
+  /** Shows only icons if the window is too narrow for labels. */
   private void fit(boolean wide, Button open) {
     ContentDisplay display = wide ? ContentDisplay.LEFT : ContentDisplay.GRAPHIC_ONLY;
     List.of(open, cluster, whatIf, present).forEach(button -> button.setContentDisplay(display));
     Styles.shown(about, wide);
   }
 
-  /** The keys' commands, for those who don't know the keys. */
+  /** A menu with the commands of the keyboard shortcuts. */
   private MenuButton more(LabPane window, Controls controls, Screens screens) {
     MenuButton menu = new MenuButton("", Icon.MORE.node());
     menu.setAccessibleText("More");
@@ -92,13 +92,13 @@ final class TopBar extends HBox {
     return menu;
   }
 
-  /** Names the run that is on the screen; or the course, where one chooses what to open. */
+  /** Shows the run's title, or the course's name on the start page. */
   void show(@Nullable Header header) {
     title.setText(header == null ? course : RunTitles.withId(header));
     about.setText(header == null ? "" : "seed " + header.seed() + ", " + nodes(header));
     Styles.shown(present, header != null);
     Styles.shown(cluster, header != null);
-    // One by hand needs no "what if".
+    // A manual run needs no "what if".
     boolean byHand = header != null && header.scenario().equals(LiveRun.SCENARIO);
     Styles.shown(whatIf, header != null && !byHand && Branches.canPlay(header));
   }

@@ -98,12 +98,12 @@ public final class ClusterCommands {
         .toList();
   }
 
-  /** The selected message, while it is under way. */
+  /** The selected message, while it is in flight. */
   public Optional<Flight> message() {
     return messages().stream().filter(flight -> flight.arrow().start() == message).findFirst();
   }
 
-  /** Selects a message, and pauses so that it doesn't get away. */
+  /** Selects a message, and pauses so that it stays in flight. */
   public void selectMessage(Flight flight) {
     message = flight.arrow().start();
     player.pause();

@@ -18,9 +18,9 @@ import paxoslab.visualizer.cluster.News;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * The playhead of the cluster view, in a recorded run or a live one. A live run is a trace that
- * reaches a few seconds past the playhead. After each command it is recomputed in the background,
- * while the old trace stays on the screen. All methods are for the window's thread.
+ * The playhead of the cluster view, in a recorded or a live run. A live run is a trace that reaches
+ * a few seconds past the playhead. After each command it is recomputed in the background, while the
+ * old trace stays on the screen. Call all methods on the UI thread.
  */
 public final class ClusterPlayer {
   /** A live run is computed this many virtual microseconds past the playhead. */
@@ -50,19 +50,19 @@ public final class ClusterPlayer {
   /** Null for a recorded run. */
   private @Nullable LiveSession session;
 
-  /** The session of {@link #run}; another than {@link #session} while a command is computed. */
+  /** The session of {@link #run}. It differs from {@link #session} while a command is computed. */
   private @Nullable LiveSession computed;
 
-  /** While a command is computed, the time up to which the old trace is still true enough. */
+  /** While a command is computed, the time up to which the old trace can still be shown. */
   private double validUntil;
 
   private boolean computing;
 
-  /** The window around a player. */
+  /** The UI that owns a player. */
   public interface Host {
     Executor background();
 
-    /** Runs work on the window's thread. */
+    /** Runs work on the UI thread. */
     Executor foreground();
 
     /** The playhead, the run or the state of the player has changed. */
@@ -246,7 +246,10 @@ public final class ClusterPlayer {
 
   // ---- commands ----
 
-  /** Does something once the last command shows, so that no key is lost or acts on old state. */
+  /**
+   * Runs an action once the last command is computed, so that no key press is lost or acts on old
+   * state.
+   */
   public void whenComputed(Runnable action) {
     waiting.add(action);
     runWaiting();
@@ -277,7 +280,7 @@ public final class ClusterPlayer {
     switchTo(next, micros());
   }
 
-  /** Takes the last command back, and with it returns the commands that it had discarded. */
+  /** Undoes the last command, and restores the commands that it had discarded. */
   public void undo() {
     whenComputed(
         () -> {
@@ -299,7 +302,7 @@ public final class ClusterPlayer {
     host.changed();
   }
 
-  /** One computation runs at a time. If a command comes meanwhile, its result is not used. */
+  /** Runs one computation at a time. If a command arrives meanwhile, the result is discarded. */
   private void compute() {
     LiveSession wanted = session;
     if (computing || wanted == null) {
@@ -310,7 +313,7 @@ public final class ClusterPlayer {
     host.background().execute(() -> host.foreground().execute(outcome(wanted, until)));
   }
 
-  /** Runs in the background, and returns what the window's thread has to do. */
+  /** Runs in the background, and returns the follow-up for the UI thread. */
   private Runnable outcome(LiveSession wanted, long until) {
     try {
       Trace trace = wanted.run(until);

@@ -103,7 +103,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
     return branch(now, run, script(now).next(step, now));
   }
 
-  /** Loses a message where it is now. */
+  /** Drops a message at its current position. */
   LiveSession dropping(TraceEvent sent, long now, Trace run) {
     return branch(now, run, new Choice(loss(sent, run).key(), now - sent.t() + 1));
   }
@@ -190,7 +190,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
     return LiveStep.request(client, text.strip());
   }
 
-  /** Runs from time zero up to a time, or up to a violation. Too slow for the window's thread. */
+  /** Runs from time zero up to a time, or up to a violation. Too slow for the UI thread. */
   public Trace run(long until) {
     Map<String, Long> values = new HashMap<>(choices);
     LiveScript.of(choices, cluster.nodes()).steps().stream()

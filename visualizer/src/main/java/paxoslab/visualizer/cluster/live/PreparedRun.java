@@ -28,7 +28,7 @@ import paxoslab.visualizer.playback.source.Code;
  * @param violation null if it has none
  */
 public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText violation) {
-  /** Analyses a run. Too slow for the window's thread. */
+  /** Analyses a run. Too slow for the UI thread. */
   public static PreparedRun of(Trace trace, Path root) {
     Timeline run = new Timeline(trace);
     Motion.of(run);
@@ -45,7 +45,9 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
     return new PreparedRun(run, last, text);
   }
 
-  /** The course's setting for a run. The window reports a broken course file when it opens. */
+  /**
+   * The course's hint setting for a run. The visualizer reports a broken course file at startup.
+   */
   public static Hints hints(Header header, Path root) {
     try {
       return CourseFile.in(root).hints(test(header, root));

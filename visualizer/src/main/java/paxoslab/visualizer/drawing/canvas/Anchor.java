@@ -7,7 +7,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a label belongs to, and so where it may go. Equal anchors give equal candidates. */
+/**
+ * The target of a label, which determines its candidate positions. Equal anchors give equal
+ * candidates.
+ */
 sealed interface Anchor {
   /** The gap between a label and a line, at scale 1. */
   double MARGIN = 3;
@@ -18,7 +21,7 @@ sealed interface Anchor {
   /** The gap between a label beside its message and any other message. */
   double OTHERS = 10;
 
-  /** Shares of a line's length, from its middle outwards, and then those between them. */
+  /** Fractions of a line's length, from its middle outwards, and then those between them. */
   List<Double> ALONG =
       List.of(
           0.5, 0.42, 0.58, 0.34, 0.66, 0.26, 0.74, 0.18, 0.82, 0.46, 0.54, 0.38, 0.62, 0.3, 0.7,
@@ -70,7 +73,7 @@ sealed interface Anchor {
       double aside = side[1] == 0 ? radius + area.px(APART) : flush ? 0 : -radius;
       double x = at.x() + side[0] * (size.width() / 2 + aside);
       double y = at.y() + side[1] * (radius + size.height() / 2 + area.px(APART));
-      // At an end of the lanes it still stays at its symbol.
+      // At either end of the lanes, keep the label at its symbol.
       double edge = area.px(MARGIN + 1);
       double most = Math.max(at.x(), area.bounds().right() - edge) - size.width() / 2;
       double least = area.bounds().x() + edge + size.width() / 2;
@@ -116,9 +119,9 @@ sealed interface Anchor {
   }
 
   /**
-   * In a stretch of a lane's ribbon.
+   * Inside a stretch of a lane's ribbon.
    *
-   * @param isDown true if time runs down, so that x and y change places
+   * @param isDown true if time runs downwards, so that x and y are swapped
    */
   record InRibbon(Line lane, Point start, double right, boolean isDown) implements Anchor {
     @Override
@@ -130,10 +133,10 @@ sealed interface Anchor {
   }
 
   /**
-   * Above or below such a stretch, or a little before it.
+   * Above or below a stretch of a ribbon, or slightly before it.
    *
-   * @param off how far from the lane
-   * @param others the stretches of the lane to which it would seem to belong if it stood there
+   * @param off the distance from the lane
+   * @param others the lane's other stretches, which the label must not seem to belong to
    */
   record BesideRibbon(InRibbon ribbon, double off, List<Box> others) implements Anchor {
     @Override
@@ -143,7 +146,7 @@ sealed interface Anchor {
       DoubleStream along =
           DoubleStream.iterate(0, x -> x <= ribbon.right() - start.x(), x -> x + step);
       DoubleStream before = DoubleStream.iterate(0, x -> -x < size.width() / 2, x -> x - step);
-      // If it can, it begins where the stretch does, and so doesn't reach over the one before.
+      // Prefer to start with the stretch, so that the label doesn't overhang the previous one.
       DoubleStream flush =
           DoubleStream.of(size.width() / 2).filter(x -> x <= ribbon.right() - start.x());
       return DoubleStream.concat(flush, DoubleStream.concat(along, before))
@@ -175,7 +178,7 @@ sealed interface Anchor {
 
   private static Spot along(Line line, double share, int side, Box size, Area area) {
     Line.Spot on = line.spot(share);
-    // Beside a slanted line it is a corner that has to be free of it.
+    // Beside a slanted line, the label's corner must clear the line.
     Box room = size.grown(area.px(MARGIN));
     double corner = (Math.abs(on.right()) * room.width() + Math.abs(on.down()) * room.height()) / 2;
     double off = side * (corner + area.px(APART - MARGIN));

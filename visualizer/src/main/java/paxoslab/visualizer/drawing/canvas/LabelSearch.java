@@ -19,13 +19,13 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
  * unless it is part of a proof: then a thin line leads to the nearest free place.
  */
 final class LabelSearch {
-  /** From this rank on a label is part of a proof, and has to be seen. */
+  /** From this rank on, a label is part of a proof and must be shown. */
   static final double PROOF = 100;
 
   /** The rank of a server's role, which comes before all labels outside a proof. */
   static final double ROLE = PROOF - 1.5;
 
-  /** More letters would hide their message, so they take two rows. */
+  /** Longer labels would hide their message, so they take two rows. */
   private static final int LONG = 36;
 
   private static final double ROW = 1.3;
@@ -33,7 +33,7 @@ final class LabelSearch {
   /** A label wraps after a comma, or before a quoted value. */
   private static final Pattern BREAK = Pattern.compile("(?<=,) | (?=\")");
 
-  /** A leader line is so many rows long at most, in one of so many directions. */
+  /** The maximum length of a leader line in rows, and the number of directions tried. */
   private static final int FARTHEST = 6;
 
   private static final int DIRECTIONS = 32;
@@ -44,12 +44,12 @@ final class LabelSearch {
   static final int MOST_LABELS = 1_000;
 
   /**
-   * A label, without its colours: they don't affect its place.
+   * A label without its colours, which don't affect its placement.
    *
-   * @param fallback what is written instead if this has no room
+   * @param fallback the label to write instead if this one has no room
    */
   record Label(String text, Font font, double rank, Anchor anchor, @Nullable Label fallback) {
-    /** The same with one more fallback, which is tried last. */
+    /** A copy with one more fallback, which is tried last. */
     Label orElse(String shorter, Anchor at) {
       Label next =
           fallback == null
@@ -60,10 +60,10 @@ final class LabelSearch {
   }
 
   /**
-   * Everything on which the places depend.
+   * All inputs of the placement.
    *
-   * @param edges outlines on which the label of a message must not lie half
-   * @param taken places to keep free
+   * @param edges outlines that a message's label must not straddle
+   * @param taken areas to keep free
    */
   record Input(
       Anchor.Area area, List<Label> labels, List<Line> lines, List<Line> edges, List<Box> taken) {}
@@ -105,7 +105,7 @@ final class LabelSearch {
   }
 
   private List<Placement> run() {
-    // Of equals the first one given comes first.
+    // Labels of equal rank keep their input order.
     Comparator<Integer> rank = Comparator.comparingDouble(i -> labels.get(i).rank());
     List<Integer> all =
         IntStream.range(0, labels.size())
@@ -188,7 +188,9 @@ final class LabelSearch {
     return unclear ? List.of(at.toward(edge, own.radius() / at.distance(edge)), edge) : List.of();
   }
 
-  /** Where no line may lead to it, a label that has to be seen hides as few messages as it can. */
+  /**
+   * Places a required label over as few messages as possible, where leader lines aren't allowed.
+   */
   private boolean cover(int index) {
     Label label = labels.get(index);
     if (area.leads() || label.rank() < 2 * PROOF) {
@@ -215,8 +217,8 @@ final class LabelSearch {
   }
 
   /**
-   * False where a label has no room, where a lane separates it from its message, where it hides the
-   * end of that or lies half on an edge, and where it seems to mean another message.
+   * False if a label has no room, is separated from its message by a lane, hides the message's end,
+   * straddles an edge, or seems to belong to another message.
    */
   private boolean fits(Form form, Spot spot) {
     Box box = form.size().at(spot.centre());
@@ -263,7 +265,7 @@ final class LabelSearch {
   /** Puts a label at the nearest free place, with a thin line to what it describes. */
   private boolean lead(int index) {
     Label label = labels.get(index);
-    // On a crossing nobody could tell which message the line leads to.
+    // At a crossing, it would be unclear which message the line leads to.
     Box crossing = new Box(0, 0, area.px(Anchor.MARGIN), area.px(Anchor.MARGIN));
     Stream<Spot> spots = label.anchor().spots(crossing, area).limit(Anchor.ALONG.size());
     Predicate<Spot> clear = at -> at.line() == null || isFree(crossing.at(at.meant()), at.line());

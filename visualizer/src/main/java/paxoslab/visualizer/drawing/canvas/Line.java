@@ -4,9 +4,9 @@ import java.awt.geom.Line2D;
 import java.util.List;
 import java.util.function.BiPredicate;
 
-/** A line of the picture, which no word of another covers. */
+/** A polyline in a diagram, which the labels of other lines must not cover. */
 public record Line(List<Point> points, Box around) {
-  /** So much of a message has to be seen beside a word on it. */
+  /** The length of an arrow that must stay visible beside a label on it. */
   private static final double SEEN = 75;
 
   static Line of(List<Point> points) {
@@ -37,14 +37,14 @@ public record Line(List<Point> points, Box around) {
   }
 
   /**
-   * A point on a line.
+   * A point on a line, with the upward unit normal there.
    *
-   * @param right how far to the right one gets who leaves it upwards at a right angle, and
-   * @param down how far down, on a way of length 1
+   * @param right the normal's x component
+   * @param down the normal's y component
    */
   record Spot(Point at, double right, double down) {}
 
-  /** The point at a share of its length. */
+  /** The point at a fraction of the line's length. */
   Spot spot(double share) {
     double rest = share * length();
     int piece = 1;
@@ -60,13 +60,13 @@ public record Line(List<Point> points, Box around) {
     return new Spot(at, (to.y() - from.y()) / forwards, (from.x() - to.x()) / forwards);
   }
 
-  /** True if most of it is seen with a word on it, and enough to follow it. */
+  /** True if a label on the line leaves most of it visible, and enough to follow it. */
   boolean isLongFor(Box word, double scale) {
     double hidden = Math.min(word.width() / around.width(), word.height() / around.height());
     return hidden < 0.5 && (1 - hidden) * length() > SEEN * scale;
   }
 
-  /** True for a lane, and for the wall between the sides of a cut. */
+  /** True for a lane, and for the wall between the sides of a partition. */
   boolean isLevel() {
     return Math.min(around.width(), around.height()) <= 1;
   }

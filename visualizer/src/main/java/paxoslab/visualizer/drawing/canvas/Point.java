@@ -1,13 +1,13 @@
 package paxoslab.visualizer.drawing.canvas;
 
-/** A place on a drawing, in pixels from its top left. */
+/** A point in a drawing, in pixels from its top left. */
 public record Point(double x, double y) {
-  /** The place {@code share} (0 to 1) of the way from here to there. */
+  /** The point at the fraction {@code share} (0 to 1) of the way from here to there. */
   public Point toward(Point there, double share) {
     return new Point(x + (there.x - x) * share, y + (there.y - y) * share);
   }
 
-  /** The place so far to the right and down. */
+  /** This point moved right and down. */
   public Point plus(double right, double down) {
     return new Point(x + right, y + down);
   }

@@ -4,8 +4,8 @@ import java.io.InputStream;
 import java.util.Objects;
 
 /**
- * The lab's own faces, IBM Plex under the SIL Open Font License. They come with it, so that texts
- * are as wide on every machine; their figures are of one width.
+ * The bundled typefaces, IBM Plex under the SIL Open Font License. They are bundled so that text
+ * has the same width on every machine. Their digits have equal widths.
  */
 public enum Typeface {
   TEXT("PlexSans-Regular.ttf", "IBM Plex Sans"),

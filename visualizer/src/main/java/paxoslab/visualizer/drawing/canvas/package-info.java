@@ -3,7 +3,7 @@
  *
  * <p>A {@link paxoslab.visualizer.drawing.canvas.Sketch} collects marks, and {@link
  * paxoslab.visualizer.drawing.canvas.Labels} finds free places for texts. The result is a {@link
- * paxoslab.visualizer.drawing.canvas.Drawing}, which the window and the exports paint.
+ * paxoslab.visualizer.drawing.canvas.Drawing}, which the visualizer and the exports paint.
  *
  * <p>Imports {@code visualizer.playback}, {@code wire}.
  *

@@ -11,13 +11,13 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.EventWords;
 
 /**
- * The places of events along the lanes, in widths of a column.
+ * The positions of events along the lanes, in column widths.
  *
- * @param middles by column, its middle
- * @param pauses where a long time takes no more room than a short one
+ * @param middles the centre of each column
+ * @param pauses the long waits, which take no more room than short ones
  */
 public record Axis(Timeline timeline, double[] middles, double length, List<Pause> pauses) {
-  /** Two steps at nearly one time are drawn so far apart. */
+  /** The minimum distance between two nearly simultaneous steps. */
   private static final double LEAST = 0.45;
 
   private static final double MARKED = 2.2;
@@ -25,21 +25,21 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
   /** A label with more letters is wider than its step. */
   private static final int LONG_LABEL = 20;
 
-  /** The width of a step that consists of an answer on which nobody acts. */
+  /** The width of a step that consists only of an ignored reply. */
   private static final double IDLE = 0.4;
 
-  /** Before a run that begins with a call there is room for its word. */
+  /** The room for the label of a run's initial call. */
   private static final double LEAD = 1;
 
-  /** The same with free columns after the last one. */
+  /** A copy with free columns after the last one. */
   public Axis until(double newEnd) {
     return new Axis(timeline, middles, newEnd, pauses);
   }
 
   /**
-   * Only the steps of some events, in order; the rest takes no room.
+   * An axis on which only the steps of the kept events take room.
    *
-   * @param marked the indexes of those that may get a number, which needs more
+   * @param marked the indexes of the events that may get a number, which need more room
    */
   public static Axis of(Timeline timeline, BitSet kept, Set<Integer> marked) {
     double[] middles = new double[timeline.columnCount()];
@@ -56,10 +56,10 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     }
     int last = kept.length() - 1;
 
-    // What leaves there needs room.
+    // A message sent at the last event needs room.
     double after = last >= 0 && timeline.carries(last) != null ? 1 : 0;
     after = MissedDeadline.of(timeline).isEmpty() ? after : MARKED;
-    // So do the words of the last step, if they are many.
+    // So does the last step's label, if it is long.
     boolean numbered = last >= 0 && marked.contains(last);
     boolean tells =
         numbered && EventWords.inShort(timeline.event(last), timeline).length() > LONG_LABEL;
@@ -68,12 +68,12 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     return new Axis(timeline, middles, length, Pause.among(kept, timeline, false));
   }
 
-  /** The same with free columns before the first one. */
+  /** A copy with free columns before the first one. */
   public Axis leading(double columns) {
     return moved(0, 1, columns);
   }
 
-  /** The same with more room from a column on, of which so many gaps get equal shares. */
+  /** A copy with extra room from a column on, spread evenly over the given number of gaps. */
   private Axis moved(int first, double gaps, double columns) {
     double[] moved = middles.clone();
     for (int c = first; c < moved.length; c++) {
@@ -82,7 +82,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     return new Axis(timeline, moved, length + columns, pauses);
   }
 
-  /** The same with more room between two events, if there are fewer columns than needed. */
+  /** A copy in which two events are at least the given number of columns apart. */
   public Axis wider(int from, int to, double columns) {
     double missing = columns - (at(to) - at(from));
     if (missing <= 0) {
@@ -93,7 +93,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     return moved(first + 1, Math.max(1, last - first), missing);
   }
 
-  /** Steps stand as far apart as they are in virtual time, except that none covers another. */
+  /** An axis that spaces steps by virtual time, except that none overlaps another. */
   public static Axis byTime(Timeline timeline) {
     double[] middles = new double[timeline.columnCount()];
     double unit = unit(timeline);
@@ -106,7 +106,7 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     return new Axis(timeline, middles, length, List.of());
   }
 
-  /** The time that is as wide as a column: such that half of all steps find more room. */
+  /** The time per column: the median gap between events. */
   private static double unit(Timeline run) {
     LongStream gaps = IntStream.range(1, run.size()).mapToLong(i -> run.time(i) - run.time(i - 1));
     long[] sorted = gaps.filter(gap -> gap > 0).sorted().toArray();

@@ -20,29 +20,34 @@ import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**
- * The places of events where somebody chooses, as in a textbook: the steps that different peers
- * take at once stand above each other, so messages that leave together arrive together.
+ * Lays out the events of a what-if as a textbook does. Simultaneous steps of different peers share
+ * a column, so messages that leave together arrive together.
  */
 public final class Columns {
-  /** A message that takes more columns has waited, and arrives in a column of its own. */
+  /** A message that takes more columns than this has waited, and arrives in its own column. */
   public static final double PROMPT = 2.2;
 
-  /** Two steps of one peer are so far apart. */
+  /** The distance between two steps of one peer. */
   private static final double NEXT = 0.6;
 
-  /** The replies to one request arrive closer together, and so cross little that leaves there. */
+  /**
+   * The distance between replies to one request. It is smaller, so that they cross few outgoing
+   * arrows.
+   */
   private static final double SECOND_REPLY = 0.28;
 
-  /** A step with a number needs so much room for its words. */
+  /** The width that a numbered step needs for its label. */
   private static final double NUMBERED = 1.5;
 
-  /** By hand, the messages of the last ballot that are still under way lie before a proposal. */
+  /**
+   * In a manual run, the gap before a proposal, which holds the last ballot's in-flight messages.
+   */
   private static final double NEW_BALLOT = 2.7;
 
-  /** The sign of a pause stands in the middle of so many columns. */
+  /** The width of a pause, whose symbol is centred in it. */
   public static final double PAUSE = 1.4;
 
-  /** In virtual microseconds: in an outcome, a shorter wait gets no sign. */
+  /** In virtual microseconds. In an outcome, a shorter wait gets no symbol. */
   private static final long WAIT = 50_000;
 
   private final Timeline run;
@@ -69,14 +74,14 @@ public final class Columns {
 
   private double floor;
 
-  /** The lanes reach at least so far. */
+  /** The minimum length of the lanes. */
   private double length;
 
   /**
-   * Places the steps of some events.
+   * Lays out the steps of the kept events.
    *
-   * @param marked the indexes of those that have a number
-   * @param choice how the run may go on; null for the outcome of a what-if
+   * @param marked the indexes of the numbered events
+   * @param choice the open choice; null for the outcome of a what-if
    */
   public Columns(
       Timeline run, BitSet kept, Set<Integer> marked, WhatIfLayout.@Nullable Choice choice) {
@@ -98,10 +103,10 @@ public final class Columns {
         step = kept.nextSetBit(run.lastOfStep(step) + 1)) {
       Arrow ends = run.arrows().ending(step).findFirst().orElse(null);
       double ahead = ahead(step, ends, before);
-      // Events that aren't drawn may still begin a term, or heal a cut.
+      // Events that aren't drawn may still start a term, or heal a partition.
       double between = before < 0 ? 0 : ahead > 0 && !byHand ? end + ahead / 2 : at(before);
       Arrays.fill(middles, before < 0 ? 0 : run.column(before) + 1, run.column(step), between);
-      // An outcome is in sight as a whole, so there a step may stand left of an earlier one.
+      // An outcome is visible as a whole, so a step may be placed left of an earlier one.
       floor = ahead > 0 || !outcome ? end + ahead : floor;
       place(step, ends);
       before = step;
@@ -115,21 +120,24 @@ public final class Columns {
     return new Axis(run, middles, Math.max(last, length), pauses);
   }
 
-  /** The same with only the last columns in sight, unless some steps have numbers. */
+  /** The axis with only the last columns visible, unless some steps are numbered. */
   public Axis last(int columns) {
     return axis().leading(numbered.isEmpty() ? -Math.max(0, Math.ceil(end - columns)) : 0);
   }
 
-  /** So many columns right of all steps a message would arrive, if it came next. */
+  /** The number of columns right of all steps at which a message would arrive if it came next. */
   public double ahead(Arrow message) {
     return arrival(message) - end;
   }
 
-  /** The columns by which a step lies right of all before it; 0 if it may stand among them. */
+  /**
+   * The number of columns by which a step must lie right of all earlier ones; 0 if it may share
+   * theirs.
+   */
   private double ahead(int step, @Nullable Arrow ends, int before) {
     boolean calls = run.event(step) instanceof TraceEvent.Call;
     if (before < 0) {
-      // The words of a leader need room before its first step, or they would seem to name that.
+      // A leader's label needs room before its first step, or it would seem to name that step.
       boolean leads = outcome && Roles.of(run).at(step, Math.max(0, run.lane(step))).leads();
       if (leads) {
         return 2.4;
@@ -150,9 +158,9 @@ public final class Columns {
     if (joins(step, origin(step))) {
       place = at(origin(step));
     } else if (ends == null || (byHand ? !ends.loopback() : !ends.isLost())) {
-      // Unless it is played by hand, a loss gets no place: it is drawn where the message leaves.
+      // Except in a manual run, a loss gets no column, because it is drawn at the send.
       int lane = ends == null ? run.lane(step) : ends.to();
-      // The word of a refusal needs as much room as that of a number.
+      // A rejection's label needs as much room as a numbered step's.
       boolean refused = outcome && ends != null && ends.refusal(run).isPresent();
       boolean number = refused || isNumbered(step) || origins.contains(run.column(step));
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
@@ -166,11 +174,11 @@ public final class Columns {
         place = lastNumber.values().stream().map(at -> at + apart).reduce(place, Math::max);
         lastNumber.put(lane, place);
       }
-      // A copy that changes nothing shall not seem to cause what the original does after it.
+      // A harmless duplicate must not seem to cause what the original does after it.
       last.put(lane, copy ? past(last, lane, 0) : place);
     }
     middles[run.column(step)] = place;
-    // A cross needs room, and so do the words of a number.
+    // A cross needs room, and so does a numbered step's label.
     double cross = outcome && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
     boolean told = outcome && isNumbered(step) && (hasBands || run.isClient(run.lane(step)));
     length = Math.max(length, told ? place + NUMBERED : 0);
@@ -188,7 +196,10 @@ public final class Columns {
     return own && !byHand && run.time(step) - run.time(cause) < Milestone.AT_ONCE ? cause : step;
   }
 
-  /** True if a step can stand at its origin: no other one lies between, nor two numbers there. */
+  /**
+   * True if a step can share its origin's column: no other step lies between, and no two numbers
+   * collide.
+   */
   private boolean joins(int step, int origin) {
     boolean copy = run.arrows().ending(origin).anyMatch(Arrow::copy);
     boolean drawn = kept.nextSetBit(run.firstOfStep(origin)) <= run.lastOfStep(origin);
@@ -208,7 +219,7 @@ public final class Columns {
   private double arrival(Arrow message) {
     double sent = at(message.start());
     double apart = message.kind() == Arrow.Kind.REPLY ? SECOND_REPLY : NEXT;
-    // A leader's new tries after two refusals would cross if they left at two places.
+    // A leader's retries after two rejections would cross if they left from two columns.
     double free = past(last, message.to(), message.rejected() && hasBands ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));

@@ -13,30 +13,29 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
- * A long time between two steps that stand side by side, or after the last one.
+ * A long time between two adjacent steps, or after the last one.
  *
  * @param before the index of the last event before it
  * @param after the index of the first event after it; the number of events if none comes
  */
 public record Pause(int before, int after) {
-  /** So many times as long as a usual step. */
+  /** A pause lasts at least this many times as long as a typical step. */
   public static final int LONG = 8;
 
-  /** Shorter ones, in microseconds, nobody notices. */
+  /** The minimum length of a pause, in microseconds. */
   public static final long LEAST = 10_000;
 
-  /** More of them would take the room from what happens. */
+  /** Maximum number of pauses; more would take the room from the events. */
   private static final int MOST = 3;
 
-  /** So many that last equally long are how the run goes, such as its timeouts. */
+  /** This many equally long pauses are the run's normal rhythm, such as its timeouts. */
   private static final int USUAL = 20;
 
   /**
-   * The longest pauses between some events; what concerns the whole network doesn't end one. Where
-   * a server is in charge, or has parts to hand over, the servers talk all the time: there only the
-   * time matters in which a client waits in vain.
+   * The longest pauses between the given events. Network-wide events don't end a pause. With a
+   * leader or with shards, the servers talk constantly, so only a client's futile wait counts.
    *
-   * @param any true if others matter there as well
+   * @param any true to count other pauses in those runs as well
    */
   static List<Pause> among(BitSet events, Timeline timeline, boolean any) {
     int[] steps = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
@@ -73,7 +72,7 @@ public record Pause(int before, int after) {
     return timeline.time(after) - timeline.time(before);
   }
 
-  /** How long the timer or the call that ends it has run. */
+  /** The duration of the timer or the timed-out call that ends the pause. */
   private long waited(Timeline timeline) {
     boolean isTimer = timeline.event(after) instanceof TraceEvent.Timer;
     int began = isTimer ? timeline.cause(after) : timeline.sent(after);
@@ -105,7 +104,7 @@ public record Pause(int before, int after) {
         : length(micros(timeline)) + " later";
   }
 
-  /** To the millisecond, also if it is seconds: a reader compares it with the ruler. */
+  /** Formats to the millisecond, even for seconds, because a reader compares it with the ruler. */
   private static String length(long micros) {
     return VirtualTime.precise(Math.round(micros / 1_000.0) * 1_000);
   }

@@ -15,19 +15,19 @@ import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
- * The part of a run that is shown.
+ * Selects the part of a run that is shown, and how.
  *
- * @param lit the indexes of the events that are not to be dimmed, or null for all
- * @param quiz true if a class guesses what comes next: that and what broke is hidden
- * @param kept the indexes of the events that are not left out, or null for all
- * @param marks the indexes of the events to number, or null for those that prove what broke
- * @param stops for a class, the indexes of the events that any stop of the lecture numbers: then
- *     all that is kept has one place from the first stop to the last, and nothing is drawn before
- *     it happens; null at a desk
- * @param named true if the words beside the picture name what is numbered; else it has no numbers
- * @param strip how it shares the screen with its future, or with another run; null if it doesn't
- * @param proof true to keep to what proves the mistake, false for the whole run; null for the first
- *     at the steps of the proof, and else the second
+ * @param lit the indexes of the events that aren't dimmed, or null for all
+ * @param quiz true if a class guesses the next event, which is hidden, as are violations
+ * @param kept the indexes of the events to draw, or null for all
+ * @param marks the indexes of the events to number, or null for the violation's proof
+ * @param stops in a lecture, the indexes of the events that any stop numbers; every kept event then
+ *     keeps its position across all stops, and nothing is drawn before it happens; null outside a
+ *     lecture
+ * @param named true if the text beside the diagram explains the numbers; otherwise none are drawn
+ * @param strip the what-if layout, or null outside a what-if
+ * @param proof true to show only the violation's proof, false for the whole run; null to show the
+ *     proof at its steps and the whole run elsewhere
  */
 public record ViewFilter(
     @Nullable BitSet lit,
@@ -38,33 +38,33 @@ public record ViewFilter(
     boolean named,
     @Nullable WhatIfLayout strip,
     @Nullable Boolean proof) {
-  /** More steps than this are too narrow to be read from the last row. */
+  /** More steps than this are too narrow to read from the back of a classroom. */
   public static final int STEPS = 30;
 
   public static final ViewFilter ALL =
       new ViewFilter(null, false, null, null, null, true, null, null);
 
-  /** The same, with all but these events dimmed. */
+  /** A copy that dims all events except these. */
   public ViewFilter dimming(@Nullable BitSet allBut) {
     return new ViewFilter(allBut, quiz, kept, marks, stops, named, strip, proof);
   }
 
-  /** The same, without what is to be guessed if a class guesses. */
+  /** A copy that hides what comes next if the class is guessing. */
   public ViewFilter asking(boolean guesses) {
     return new ViewFilter(lit, guesses, kept, marks, stops, named, strip, proof);
   }
 
-  /** These events alone, as if there were no others. */
+  /** A copy that shows only these events. */
   public ViewFilter keeping(@Nullable BitSet events) {
     return new ViewFilter(lit, quiz, events, marks, stops, named, strip, proof);
   }
 
-  /** A lecture's whole picture, with the events of one stop numbered. */
+  /** The diagram of a whole lecture, with the events of one stop numbered. */
   public ViewFilter lecture(Stops stops, @Nullable Note here, Timeline run) {
     Set<Integer> topic = Evidence.topic(stops, run);
     int last = run.lastOfStep(Collections.max(topic));
     BitSet events = Selection.of(run).lecture(topic, last, STEPS);
-    // A stop that points to nothing shows what proves the broken rule, if one breaks there.
+    // A stop without marks shows the proof of the violation there, if there is one.
     if (here == null || (here.marks().isEmpty() && stops.breaks(here, run))) {
       return new ViewFilter(lit, quiz, events, null, topic, true, strip, proof);
     }
@@ -72,7 +72,10 @@ public record ViewFilter(
         lit, quiz, events, Stops.marks(here, run), topic, here.names(), strip, proof);
   }
 
-  /** A run without notes for a class: all of it, or of a long one what leads to its mistake. */
+  /**
+   * The lecture view of a run without notes: the whole run or, for a long one, the causes of its
+   * violation.
+   */
   public ViewFilter forClass(Timeline run) {
     Set<Integer> topic = Evidence.of(run).numbers().keySet();
     BitSet few =
@@ -98,7 +101,10 @@ public record ViewFilter(
     return new ViewFilter(null, false, null, null, null, true, null, alone);
   }
 
-  /** For a stamp: a run's proof; or its lecture, as in a textbook unless bars need words. */
+  /**
+   * The filter for a thumbnail: a run's proof, or its lecture in the textbook layout unless bars
+   * need labels.
+   */
   public static ViewFilter ofStamp(Timeline run, boolean wordy) {
     Stops stops = Stops.of(run);
     Set<Integer> proof = Evidence.of(run).numbers().keySet();
@@ -107,7 +113,7 @@ public record ViewFilter(
           .keeping(proof.isEmpty() ? Selection.of(run).all() : Selection.of(run).alone(proof));
     }
     ViewFilter whole =
-        ALL.lecture(stops, null, run).marking(List.of()); // No words explain numbers.
+        ALL.lecture(stops, null, run).marking(List.of()); // No captions, so no numbers.
     BitSet kept = Objects.requireNonNull(whole.kept);
     kept.andNot(run.arrows().events(Arrow::loopback));
     Axis axis = new Columns(run, kept, Set.of(), null).axis();
@@ -121,17 +127,17 @@ public record ViewFilter(
     return new ViewFilter(lit, quiz, kept, marks, stops, named, newStrip, proof);
   }
 
-  /** True if the picture is about how the run parts from another. */
+  /** True if the diagram shows how the run diverges from another. */
   public boolean parts() {
     return strip != null && strip.parting() >= 0;
   }
 
-  /** The index at which the message leaves whose end is chosen, or was; -1 for none. */
+  /** The send index of the message whose fate is or was chosen; -1 for none. */
   public int message() {
     return strip == null ? -1 : strip.message();
   }
 
-  /** True if somebody decides about every message. */
+  /** True in a manual run, where the user decides the fate of every message. */
   public boolean isByHand() {
     return strip != null && strip.choice() != null && strip.choice().byHand();
   }
@@ -145,12 +151,12 @@ public record ViewFilter(
     return strip == null ? WhatIfLayout.Steps.NONE : strip.steps();
   }
 
-  /** True if nothing may move from one event to another. */
+  /** True in a lecture, where nothing may move from one event to the next. */
   public boolean isForClass() {
     return stops != null;
   }
 
-  /** True if nothing is drawn of what comes after the present event. */
+  /** True if events after the current one are hidden. */
   public boolean endsNow() {
     return isForClass() || quiz || parts() || (strip != null && strip.choice() != null);
   }

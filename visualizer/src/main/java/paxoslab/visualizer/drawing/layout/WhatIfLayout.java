@@ -6,26 +6,25 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a run is drawn where somebody chooses how it goes on: alone, or as one of two that have the
- * same columns until they part.
+ * The layout of a what-if run: alone, or as one of two runs that share their columns until they
+ * diverge.
  *
- * @param middle the place in sight, the same for both; at a question, where its message would
- *     arrive
- * @param message the index of the event at which the message leaves whose end is chosen, or was; -1
- *     for none
- * @param choice null unless the run may still go on in several ways: then its future isn't drawn
- * @param parting where words beside it tell how it parts from another run, the index of the first
- *     event that differs, or 0 if none does; else -1
- * @param steps there, those that the words tell
+ * @param middle the axis position to keep visible, the same for both runs; at a question, where its
+ *     message would arrive
+ * @param message the send index of the message whose fate is or was chosen; -1 for none
+ * @param choice the open choice, in which case the future isn't drawn; else null
+ * @param parting in a captioned comparison, the index of the first event that differs, or 0 if none
+ *     does; else -1
+ * @param steps the steps that the comparison captions
  */
 public record WhatIfLayout(
     Axis axis, double middle, int message, @Nullable Choice choice, int parting, Steps steps) {
   /**
-   * By the indexes of their events: the steps that have a part in a mistake, the words that a run
-   * can't find itself, and those for its turns, which need no sign.
+   * The steps of a comparison, by event index: those that are part of a bug, labels that can't be
+   * derived from the run, and labels of turning points, which need no symbol.
    *
    * @param outcome the index of the step that says how the run ends; -1 for none
-   * @param fate that of the chosen message, which the events in the picture may not tell
+   * @param fate the chosen message's fate, which the drawn events may not reveal
    */
   public record Steps(
       Set<Integer> wrong,
@@ -40,7 +39,10 @@ public record WhatIfLayout(
     }
   }
 
-  /** A message that comes LAST arrives in one more step, after all that is drawn. */
+  /**
+   * The fate of the chosen message. LAST means that it arrives in an extra step after all drawn
+   * events.
+   */
   public enum Fate {
     ARRIVES,
     LOST,
@@ -50,21 +52,20 @@ public record WhatIfLayout(
   }
 
   /**
-   * The choices of a run that may still go on in several ways.
+   * The open choice in a run that can continue in several ways.
    *
-   * @param asks true if the end of the message is still to be chosen
-   * @param byHand true if they decide about every message
-   * @param late the indexes of the events at which messages leave that they have put off, the last
-   *     first
+   * @param asks true if the message's fate is still to be chosen
+   * @param byHand true in a manual run, where the user decides about every message
+   * @param late the send indexes of the messages that the user delayed, latest first
    */
   public record Choice(boolean asks, boolean byHand, List<Integer> late) {}
 
-  /** One without words beside it. */
+  /** A layout without comparison captions. */
   public WhatIfLayout(Axis axis, double middle, int message, @Nullable Choice choice) {
     this(axis, middle, message, choice, -1, Steps.NONE);
   }
 
-  /** The index of the event at which the message leaves that is asked about; -1 for none. */
+  /** The send index of the message that the user is asked about; -1 for none. */
   public int asked() {
     return choice != null && choice.asks() ? message : -1;
   }

@@ -1,5 +1,5 @@
 /**
- * Which events of a run a diagram shows, and in which columns. Knows no pixels.
+ * Decides which events of a run a diagram shows, and in which columns. It doesn't deal in pixels.
  *
  * <p>Imports {@code trace}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.selection}, {@code

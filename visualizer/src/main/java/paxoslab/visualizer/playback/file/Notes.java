@@ -26,18 +26,17 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.WholeFile;
 
 /**
- * A lecturer's bookmarks and notes on a run, in a file beside its trace: {@code run.jsonl} has
- * {@code run.jsonl.notes.json}. The trace itself stays as it is, so its hash does.
+ * A lecturer's bookmarks and notes on a run, stored beside the trace: {@code run.jsonl} has {@code
+ * run.jsonl.notes.json}. The trace and its hash never change.
  *
- * <p>If that file is part of a lecture that came with the lab ({@code "lecture": true}), it stays
- * as it is too: what the lecturer writes goes to {@code run.jsonl.own-notes.json}, and both are
- * shown.
+ * <p>A notes file that ships with Paxos Lab ({@code "lecture": true}) is read-only too. The
+ * lecturer's edits then go to {@code run.jsonl.own-notes.json}, and both files are shown.
  */
 public final class Notes {
   private static final String FORMAT = "paxoslab-notes";
   private static final int VERSION = 1;
 
-  /** Those of a note. */
+  /** The JSON keys of a note. */
   private static final Set<String> FIELDS =
       Set.of("event", "text", "ask", "choices", "right", "answer", "marks", "view");
 
@@ -45,7 +44,7 @@ public final class Notes {
 
   private static final String TEXT = "use some text in quotes";
 
-  /** Values that a file leaves out. */
+  /** Empty values, which are omitted from the file. */
   private static final Set<String> EMPTY = Set.of("\"\"", "[]", "0");
 
   /** A way to draw a slide. */
@@ -100,8 +99,8 @@ public final class Notes {
     }
 
     /**
-     * This note with another one on the same event: both texts, and a question with its answer,
-     * which is the other one's if both ask.
+     * Merges two notes on the same event. Keeps both texts and one question with its answer,
+     * preferring the other note's.
      */
     public Note and(Note other) {
       Note told = other.ask.isEmpty() && !equals(new Note(text)) ? this : other;
@@ -116,12 +115,12 @@ public final class Notes {
           other.view == null ? view : other.view);
     }
 
-    /** True if it asks nothing, and says what its marks are. */
+    /** True if the note has no question and uses its choices as labels for its marks. */
     public boolean names() {
       return ask.isEmpty() && !choices.isEmpty();
     }
 
-    /** The words of a note in a file, which points to these events. */
+    /** Parses a note from its JSON fields, with the given marked events. */
     public static Note of(Fields note, List<Integer> marks) {
       note.only(FIELDS);
       List<String> choices = note.values("choices", TEXT, Optional::of);
@@ -140,7 +139,7 @@ public final class Notes {
           note.value("view", "write cluster or diagram", View::named));
     }
 
-    /** As a file has it: without what is empty. */
+    /** The note as JSON, without empty fields. */
     public JsonObject json(Object event) {
       JsonObject note = new JsonObject();
       note.add("event", ResultsFile.GSON.toJsonTree(event));
@@ -162,15 +161,15 @@ public final class Notes {
   private final Path file;
   private final TreeMap<Integer, Note> notes = new TreeMap<>();
 
-  /** By the events that notes name: where in the file. */
+  /** The line in the file of each event that a note names. */
   private final Map<Integer, Integer> lines = new HashMap<>();
 
   private boolean isLecture;
 
-  /** A warning about the letters, if they aren't in a known encoding. */
+  /** A warning if the file's encoding isn't recognized. */
   private String doubt = "";
 
-  /** The notes that came with the lab, which are never written; null if there are none. */
+  /** The read-only notes that ship with Paxos Lab, or null. */
   private @Nullable Notes lecture;
 
   private Notes(Path file) {
@@ -178,9 +177,9 @@ public final class Notes {
   }
 
   /**
-   * The notes on a trace; none where there is no such file.
+   * Reads the notes on a trace; empty if there is no notes file.
    *
-   * @throws IOException with a line for each mistake: its file and place, and the remedy
+   * @throws IOException with one line per error, giving the file, the position and the remedy
    */
   public static Notes of(Path trace) throws IOException {
     Notes notes = read(trace.resolveSibling(trace.getFileName() + ".notes.json"));
@@ -242,8 +241,8 @@ public final class Notes {
   }
 
   /**
-   * What isn't shown as it was meant, a line each. Notes on events that the run lacks are no
-   * mistake: it may have been recorded again.
+   * Warnings, one per line, about notes that can't be shown as intended. A note on a missing event
+   * isn't an error, because the run may have been recorded again.
    */
   public List<String> doubts(Trace run) {
     List<String> doubts = new ArrayList<>(lecture == null ? List.of() : lecture.doubts(run));
@@ -261,7 +260,7 @@ public final class Notes {
     return doubts;
   }
 
-  /** The file for what the lecturer writes. */
+  /** The file that receives the lecturer's edits. */
   public Path file() {
     return file;
   }
@@ -279,9 +278,9 @@ public final class Notes {
   }
 
   /**
-   * Keeps a note of the lecturer's own, and writes the file; it is either complete or what it was.
+   * Stores one of the lecturer's own notes and rewrites the file atomically.
    *
-   * @param note null removes it
+   * @param note null to remove the note
    */
   public void put(int event, @Nullable Note note) throws IOException {
     notes.compute(event, (any, before) -> note);
@@ -293,9 +292,9 @@ public final class Notes {
   }
 
   /**
-   * Writes notes by the ids of their events.
+   * Writes notes, keyed by event id.
    *
-   * @param lecture true if they come with the lab: then a lecturer's own go to another file
+   * @param lecture true if they ship with Paxos Lab, so that a lecturer's edits go to another file
    */
   public static void write(Path file, Map<Integer, Note> notes, boolean lecture)
       throws IOException {

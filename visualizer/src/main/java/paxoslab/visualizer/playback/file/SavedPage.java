@@ -11,7 +11,9 @@ import java.util.zip.GZIPInputStream;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 
-/** The trace inside a web page that shows it, with which the window opens the page. */
+/**
+ * Embeds a trace in an exported web page and extracts it, so that the visualizer can open the page.
+ */
 public final class SavedPage {
   private static final String BEGIN = "<template id=\"trace\">";
   private static final String END = "</template>";
@@ -25,10 +27,10 @@ public final class SavedPage {
   private SavedPage() {}
 
   /**
-   * The element that holds a run. Empty for a long run, and for one that names the code of somebody
-   * whose sources aren't at hand, or of the staff: a page may go to students.
+   * The HTML element that embeds a run. Empty for a long run, and for a run whose sources are
+   * unavailable or are the reference solution's, because students may receive the page.
    *
-   * @param own true if the sources are at hand, and are a student's
+   * @param own true if the sources are available and are a student's
    */
   public static String element(Trace run, boolean own) throws IOException {
 
@@ -47,12 +49,12 @@ public final class SavedPage {
   }
 
   /**
-   * The lines of the trace in a page.
+   * Opens the trace embedded in a page.
    *
-   * @throws IOException if it has none
+   * @throws IOException if the page has no trace
    */
   static InputStream open(Path page) throws IOException {
-    // A browser or an editor may have saved it in another encoding, and with other lines.
+    // A browser or an editor may have changed the encoding and the line breaks.
     String text = Files.readString(page, StandardCharsets.ISO_8859_1);
     int begin = text.lastIndexOf(BEGIN);
     int end = text.indexOf(END, Math.max(0, begin));

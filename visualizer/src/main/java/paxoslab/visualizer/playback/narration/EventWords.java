@@ -14,16 +14,14 @@ import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/** The few words that stand beside an event of the evidence in a picture. */
+/** Writes the short label beside an evidence event in a diagram. */
 public final class EventWords {
 
   private static final int VALUE = 10;
 
   private EventWords() {}
 
-  /**
-   * An event of the evidence in two words, such as {@code promises 4}; empty if that takes more.
-   */
+  /** A label of about two words, such as {@code promises 4}; empty if the event needs more. */
   public static String inShort(TraceEvent event, Timeline timeline) {
     if (event instanceof TraceEvent.Reply reply && Replies.isOfAcceptor(reply.msg())) {
       return vote(reply, timeline);
@@ -55,7 +53,10 @@ public final class EventWords {
     return told;
   }
 
-  /** The last label that a finding gives to an event's step; a lecture has words of its own. */
+  /**
+   * The last label that the violation gives to an event's step. Empty in a lecture, which has its
+   * own labels.
+   */
   private static Optional<String> labelled(int index, Timeline run) {
     if (!Stops.of(run).notes().isEmpty()) {
       return Optional.empty();
@@ -68,7 +69,7 @@ public final class EventWords {
         .reduce((earlier, later) -> later);
   }
 
-  /** An acceptor's answer; what a promise reports is told only where it is wrong. */
+  /** Labels an acceptor's reply. The value that a promise reports is shown only if it is wrong. */
   private static String vote(TraceEvent.Reply reply, Timeline timeline) {
     int ballot = MessageLabel.ballot(reply, timeline);
     if (!(reply.msg() instanceof PrepareReply promise) || !promise.ok()) {

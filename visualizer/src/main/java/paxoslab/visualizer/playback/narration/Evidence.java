@@ -18,23 +18,22 @@ import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.state.FindingText;
 
 /**
- * The events that a reader has to see to believe a finding. Those that it has words for are
- * numbered from 1 in the order of time. A number stands for one step of a peer: the request that
- * arrives and the reply to it share theirs.
+ * The events that prove a violation. Those with a caption are numbered from 1 in time order. A
+ * number covers one step of a peer, so a delivered request and its reply share one.
  *
- * @param numbers by the index of an event its number, or 0 if it isn't spoken of
- * @param verdict in a few words
- * @param words by the number of a step; by 0, a reason that belongs to none
+ * @param numbers each event's number by event index; 0 if it has no caption
+ * @param verdict a short statement of the violation
+ * @param words the captions by step number; key 0 holds a reason that belongs to no step
  */
 public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Integer, String> words) {
   public static final Evidence NONE = new Evidence(Map.of(), "", Map.of());
 
-  /** The evidence of the finding that a run is about; none without one. */
+  /** The evidence of the run's main violation, or {@link #NONE}. */
   public static Evidence of(Timeline run) {
     return Findings.main(run.trace()).map(finding -> of(finding, run)).orElse(NONE);
   }
 
-  /** The finding to speak of at an event: the last one that shows there or before. */
+  /** The latest violation detected at or before an event. */
   public static Optional<Finding> focus(Timeline timeline, int present) {
     return timeline.trace().findings().stream()
         .filter(finding -> timeline.indexOf(finding) <= present)
@@ -42,8 +41,8 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
   }
 
   /**
-   * The finding to speak of where all of a run is in sight, from its first event on: the one that
-   * shows at an event or that the event helps to prove, or else what the run is about.
+   * The violation to show when the whole run is visible: the one detected at the event, or one that
+   * the event helps to prove, or else the main violation.
    */
   public static Optional<Finding> about(Timeline timeline, int present) {
     List<Finding> findings = timeline.size() == 0 ? List.of() : timeline.trace().findings();
@@ -65,7 +64,7 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
     return of(finding, timeline).steps().containsValue(index);
   }
 
-  /** Each event of some steps with the place of its step, counted from 1; -1 stands for none. */
+  /** Maps each event to its step's position plus 1, so that a position of -1 gives 0. */
   private static Map<Integer, Integer> numbers(
       List<List<Integer>> steps, ToIntFunction<List<Integer>> place) {
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
@@ -73,7 +72,7 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
     return numbers;
   }
 
-  /** The evidence of a finding, as far as the trace holds it. */
+  /** The evidence of a violation, as far as the trace contains it. */
   public static Evidence of(Finding finding, Timeline timeline) {
     // A lecturer may change the notes while the run is open.
     Optional<Note> note = Stops.naming(finding, timeline);
@@ -88,7 +87,7 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
 
     Map<Integer, String> words = new TreeMap<>();
     if (note != null) {
-      // Its marks have the numbers, and the finding's events stay evidence.
+      // Number the note's marks. The violation's other events remain unnumbered evidence.
       List<Integer> marks = Stops.marks(note, timeline);
       var numbers =
           numbers(steps, step -> marks.stream().map(step::contains).toList().indexOf(true));
@@ -102,14 +101,14 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
     return new Evidence(numbers, new FindingText(finding, timeline).verdict(), words);
   }
 
-  /** The verdict for a narrow place: of a lecturer's note its first sentence. */
+  /** A short verdict for narrow spaces; for a lecturer's note, its first sentence. */
   public static String brief(Finding finding, Timeline timeline) {
     return Stops.naming(finding, timeline)
         .map(note -> note.text().split("\\.( |$)", 2)[0])
         .orElseGet(() -> new FindingText(finding, timeline).brief());
   }
 
-  /** By number, the index of the last event of that step. */
+  /** The index of each numbered step's last event, by step number. */
   public Map<Integer, Integer> steps() {
     TreeMap<Integer, Integer> steps = new TreeMap<>();
     numbers.forEach((index, number) -> steps.merge(number, index, Math::max));
@@ -117,7 +116,7 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
     return steps;
   }
 
-  /** The last event of each step that has a number, or that the finding marks. */
+  /** The last event of each step that is numbered or that the violation marks. */
   public static List<Integer> marked(Finding finding, Timeline timeline) {
     Map<Integer, Integer> numbers = of(finding, timeline).numbers();
     ProofSteps proof = new ProofSteps(finding, timeline);
@@ -127,7 +126,9 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
         .toList();
   }
 
-  /** The indexes of the events that the stops are about, and of those that they number. */
+  /**
+   * The indexes of the events at the lecture's stops, and of the events that those stops number.
+   */
   public static Set<Integer> topic(Stops stops, Timeline run) {
     Map<Integer, Note> notes = stops.notes();
     Set<Integer> topic = new TreeSet<>(notes.keySet());

@@ -8,11 +8,11 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
 
-/** The rule and the question that are shown with a finding. */
+/** Writes the rule and the question shown with a violation. */
 public final class FindingCaptions {
   private FindingCaptions() {}
 
-  /** The question about a finding, as the report asks it; empty for an unknown rule. */
+  /** The report's question about a violation; empty for an unknown rule. */
   public static String question(Finding finding, Timeline timeline) {
     return Place.of(finding.line())
         .map(
@@ -22,8 +22,8 @@ public final class FindingCaptions {
   }
 
   /**
-   * The rule that a finding is about, in a sentence with its source; empty for an unknown one. What
-   * a lesson expects, its title says.
+   * The violated rule as a sentence with its source; empty for an unknown rule. For a test's own
+   * expectation, this is the test's title.
    */
   public static String rule(Finding finding, Trace trace) {
     String title = finding.rule().equals(Rules.LESSON.id()) ? trace.header().title() : "";

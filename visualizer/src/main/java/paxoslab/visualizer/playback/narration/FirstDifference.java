@@ -3,12 +3,12 @@ package paxoslab.visualizer.playback.narration;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * The first event of which two runs tell something else. Times don't count, as those of two seeds
- * differ from the first message on.
+ * The first event whose caption differs between two runs. Times are ignored, because two seeds
+ * differ in timing from the first message on.
  *
- * @param index of the first event that differs; the length of the shorter run if none does
- * @param left what happens there in the first run, or that it ends
- * @param right what happens there in the second
+ * @param index the index of that event; the length of the shorter run if no event differs
+ * @param left the first run's caption there, or that the run ends
+ * @param right the same for the second run
  */
 public record FirstDifference(int index, String left, String right) {
   private static final String END = "The run ends.";
@@ -28,8 +28,8 @@ public record FirstDifference(int index, String left, String right) {
   }
 
   /**
-   * True if two events surely tell the same, as all that came before does: to put a long run into
-   * words takes seconds.
+   * True if two events must have the same caption, given equal earlier events. This shortcut
+   * matters because captioning a long run takes seconds.
    */
   private static boolean isAlike(Timeline left, Timeline right, int index) {
     return left.event(index).equals(right.event(index))

@@ -42,10 +42,10 @@ import paxoslab.wire.Words;
  * The label of a request or reply in a diagram, such as {@code accept 5 "x"}.
  *
  * @param brief the text without details: an operation's number, a remark in brackets, the value of
- *     a promise, the reason for a refusal
- * @param name the text without the values that the message carries, such as {@code entry}
- * @param value the value that is proposed, reported or decided, in words; "" if there is none
- * @param ballot that of the message, but for a promise with a value the one it reports; else -1
+ *     a promise, the reason for a rejection
+ * @param name the text without the message's values, such as {@code entry}
+ * @param value the proposed, reported or decided value as text; "" for none
+ * @param ballot the message's ballot, or the reported ballot for a promise with a value; else -1
  * @param asideFields the fields that the remark in brackets shows
  */
 public record MessageLabel(
@@ -56,7 +56,7 @@ public record MessageLabel(
     String value,
     int ballot,
     List<String> asideFields) {
-  /** Messages of other labs have fields of any length. */
+  /** Maximum label length for other labs' messages, whose fields may have any length. */
   private static final int OTHER = 28;
 
   private static final int WITH_REMARK = 44;
@@ -103,7 +103,7 @@ public record MessageLabel(
     return empty ? label.as(Kind.HEARTBEAT, label.text) : label;
   }
 
-  /** The label of a message in flight; a refusal names the promise that is its reason. */
+  /** The label of a message in flight. A rejection names the promise that caused it. */
   public static MessageLabel of(Arrow arrow, Timeline run) {
     // Each frame of a page or an animation asks for the same labels.
     return run.cached(List.of(MessageLabel.class, arrow.start()), () -> inFlight(arrow, run));
@@ -114,7 +114,7 @@ public record MessageLabel(
     MessageLabel label = of(ShownMessage.of(run.event(arrow.start()), run.run()).orElse(sent), run);
     if (run.event(arrow.start()) instanceof TraceEvent.Reply reply) {
       if (reply.msg() instanceof PrepareReply p && p.ok() && p.n() != ballot(reply, run)) {
-        // What it promises is the ballot of the request.
+        // The promised ballot is the request's, whatever the reply says.
         return promise("promise with n = " + p.n(), p, label.value);
       }
       boolean outbid =
@@ -267,7 +267,7 @@ public record MessageLabel(
         remark.map(part -> part.group(2)).toList());
   }
 
-  /** Cuts a label short, but not inside a number, whose rest would read as another one. */
+  /** Truncates a label, but never inside a number, which would read as a different number. */
   private static String fit(String text, int length) {
     int end = length - 1;
     while (text.length() > length
@@ -279,13 +279,13 @@ public record MessageLabel(
     return Brief.fit(text, end + 1);
   }
 
-  /** The ballot that a peer was asked for, whatever it writes into its reply, if that is known. */
+  /** The ballot of the request that a reply answers; the reply's own if the request is unknown. */
   static int ballot(TraceEvent.Reply reply, Timeline run) {
     TraceEvent.Send asked = run.run().request(reply).orElse(null);
     return asked == null ? named(reply.msg()) : Messages.ballot(asked.msg());
   }
 
-  /** The ballot that an acceptor writes into its answer. */
+  /** The ballot field of an acceptor's reply. */
   private static int named(Record answer) {
     return answer instanceof PrepareReply p ? p.n() : ((AcceptReply) answer).n();
   }

@@ -25,16 +25,16 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Something that a run achieves: a value is chosen, learned or forgotten, a server becomes leader
- * or gets an entry, a client gets its result. Two runs are compared by these.
+ * An outcome by which two runs are compared: a value is chosen, learned or forgotten, a server
+ * becomes leader or gets an entry, or a client gets its result.
  *
- * @param question equal in each run that answers it, such as what is chosen in an instance
+ * @param question identifies the milestone across runs, such as the value chosen in an instance
  * @param answer equal in two runs with the same outcome
- * @param value the value, entry or role that it is about, in words
- * @param words the answer as a sentence, such as {@code "a" is chosen}
- * @param step the same with how it came about
- * @param never what is true at the end of a run that doesn't answer the question
- * @param index that of its event
+ * @param value the value, entry or role as text
+ * @param words the outcome as a sentence, such as {@code "a" is chosen}
+ * @param step the same sentence, with how the outcome came about
+ * @param never the sentence for a run that ends without reaching the milestone
+ * @param index the index of its event
  */
 public record Milestone(
     Question question,
@@ -46,7 +46,7 @@ public record Milestone(
     int index) {
   private static final int VALUE = 20;
 
-  /** Events of two runs that are fewer virtual microseconds apart happen at the same time. */
+  /** Events of two runs count as simultaneous within this many virtual microseconds. */
   public static final long AT_ONCE = 10_000;
 
   public enum Kind {
@@ -65,7 +65,7 @@ public record Milestone(
    * @param subject an instance, the number of an operation or of a leader, or an entry's text
    */
   public record Question(Kind kind, int lane, Object subject) {
-    /** One that no run answers. */
+    /** A question that no run answers. */
     public static final Question NONE = new Question(Kind.ANSWER, -1, -1);
   }
 
@@ -79,9 +79,9 @@ public record Milestone(
   }
 
   /**
-   * Those of Paxos peers, in the order of time.
+   * The milestones of Paxos peers, in time order.
    *
-   * @param usual the instance that needs no name
+   * @param usual the default instance, which sentences don't name
    */
   public static List<Milestone> ofPeers(Timeline run, int usual) {
     Stream<Milestone> results =
@@ -91,7 +91,7 @@ public record Milestone(
     return firstAnswers(Stream.concat(decisions(run, usual).stream(), results));
   }
 
-  /** Those of servers and their clients, in the order of time. */
+  /** The milestones of servers and their clients, in time order. */
   public static List<Milestone> ofService(Timeline run, int usual) {
     List<Integer> leads = Roles.of(run).begins(run).boxed().toList();
     return firstAnswers(
@@ -110,7 +110,7 @@ public record Milestone(
     return first.values().stream().sorted(Comparator.comparing(Milestone::index)).toList();
   }
 
-  /** Leaders answer the same question if as many have led before them. */
+  /** Leaders are matched across runs by the number of leaders before them. */
   private static Milestone leader(int index, int before, Timeline run) {
     int lane = run.lane(index);
     Roles.Role role = Roles.of(run).at(index, lane);
@@ -123,7 +123,7 @@ public record Milestone(
         index);
   }
 
-  /** A result that an application gets, or the new entries of a log. */
+  /** The milestones at one event: a client's result, or new log entries. */
   private static Stream<Milestone> at(int index, Timeline run, int usual) {
     if (run.event(index) instanceof Result result && result.isStores()) {
       return Stream.ofNullable(of(result, index, run, usual));
@@ -208,7 +208,10 @@ public record Milestone(
     return chosen.size() == 2 && chosen.get(0).question.equals(chosen.get(1).question);
   }
 
-  /** Where a majority has accepted a value for the first time, or else a peer reports it. */
+  /**
+   * The decisions of a run, each at the event where a majority first accepts the value or, failing
+   * that, a peer reports it.
+   */
   public static List<Milestone> decisions(Timeline run, int usual) {
     return run.cached(List.of(Milestone.class, usual), () -> findDecisions(run, usual));
   }

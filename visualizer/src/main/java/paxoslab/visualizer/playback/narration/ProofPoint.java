@@ -20,16 +20,16 @@ import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Messages;
 
 /**
- * One step that proves a finding, with its own words. All together, in the order of time, tell how
- * the mistake came about.
+ * One captioned step in the proof of a violation. In time order, the steps explain how the bug
+ * happened.
  *
- * @param number as the picture has it; 0 for a reason that is no step of the run
- * @param index of the step's last event
+ * @param number the number in the diagram; 0 for a reason that isn't a step of the run
+ * @param index the index of the step's last event
  */
 public record ProofPoint(int number, int index, String words) {
   private static final int VALUE = 24;
 
-  /** The steps of a finding in the order of time, which is that of their numbers. */
+  /** The steps of a violation, in time order and therefore in number order. */
   public static List<ProofPoint> of(Finding finding, Timeline timeline) {
     Evidence proof = Evidence.of(finding, timeline);
     Map<Integer, String> said = proof.words();
@@ -51,7 +51,9 @@ public record ProofPoint(int number, int index, String words) {
     return points;
   }
 
-  /** Of a finding's steps the first since its line ran, else the last. */
+  /**
+   * The first step at or after the execution of the violation's source line, or else the last step.
+   */
   public static @Nullable ProofPoint cause(List<ProofPoint> points, Finding of, Timeline run) {
     int ran = new EventLines(run).of(of);
     return points.stream()
@@ -61,13 +63,16 @@ public record ProofPoint(int number, int index, String words) {
         .orElse(points.isEmpty() ? null : points.get(points.size() - 1));
   }
 
-  /** True for the index of a red step: no crash, and outside a lecture none before the cause. */
+  /**
+   * Tests whether the step at an index is drawn red. Outside a lecture, crashes and steps before
+   * the cause are not.
+   */
   public static Predicate<Integer> wrong(Finding finding, Timeline run) {
     List<ProofPoint> points = of(finding, run);
     ProofPoint cause = cause(points, finding, run);
     boolean lecture = !Stops.of(run).notes().isEmpty();
     if (cause != null && !lecture && finding.blamed().isPresent()) {
-      // Between a known cause and its effect, a server may do all that is right.
+      // A server may behave correctly between a known cause and its effect.
       int shows = run.firstOfStep(points.get(points.size() - 1).index);
       return index -> index >= shows || run.column(index) == run.column(cause.index);
     }
@@ -76,7 +81,7 @@ public record ProofPoint(int number, int index, String words) {
         index >= from && (lecture || index >= run.size() || !Origins.isCrash(run.event(index)));
   }
 
-  /** The step in which a value is chosen names the members of the majority. */
+  /** The caption of a step. A step that chooses a value names the members of the majority. */
   private static String words(int index, @Nullable String said, Finding finding, Timeline run) {
     if (finding.rule().equals(Rules.ONE_CHOICE.id())
         && Stops.naming(finding, run).isEmpty()

@@ -20,17 +20,19 @@ import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.Operations;
 
-/** The events that prove a finding, by the steps of the run. */
+/** Groups the events that prove a violation into steps, and captions them. */
 record ProofSteps(Finding finding, Timeline timeline) {
-  /** More events that matter alike would be a crowd of numbers. */
+  /**
+   * Maximum number of unmarked evidence events to include; more numbers would crowd the diagram.
+   */
   private static final int MOST = 6;
 
-  /** Of marks without words of their own, so many get a box. */
+  /** Maximum number of uncaptioned marks that get a box. */
   private static final int MARKS = 2;
 
   private static final int VALUE = 24;
 
-  /** The indexes of the events, those of one step together. */
+  /** The event indexes, grouped by step. */
   List<List<Integer>> all() {
     TreeSet<Integer> events = new TreeSet<>();
     ids().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
@@ -41,7 +43,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
             .values());
   }
 
-  /** By the index of an event, the words of its step; by -1, a reason that belongs to none. */
+  /** The captions by event index. Key -1 holds a reason that belongs to no step. */
   TreeMap<Integer, String> words() {
     FindingText text = new FindingText(finding, timeline);
     TreeMap<Integer, String> words = new TreeMap<>();
@@ -52,9 +54,11 @@ record ProofSteps(Finding finding, Timeline timeline) {
     return words.isEmpty() ? fromMarks(text.reason()) : words;
   }
 
-  /** A finding without steps is told by its last marks, and by its sentence where it shows. */
+  /**
+   * Captions a violation without steps: its last marks, and its own sentence where it is detected.
+   */
   private TreeMap<Integer, String> fromMarks(String reason) {
-    // A missing event is no fault of whoever did something last.
+    // Don't blame a missing event on the node that happened to act last.
     boolean expected = finding.rule().equals(Rules.LESSON.id()) || finding.facts().waited() > 0;
     boolean missing = isOfProgress(finding) || (expected && finding.evidence().isEmpty());
     int shows = missing || isAtOtherNode() ? -1 : timeline.indexOf(finding.at());
@@ -91,14 +95,14 @@ record ProofSteps(Finding finding, Timeline timeline) {
     return later && !ofResult && timeline.trace().failure().filter(finding::equals).isPresent();
   }
 
-  /** A call of status, min or max that fails has no event, so the last one is another answer. */
+  /** A failing status, min or max call has no event, so the last event is another call's result. */
   private boolean failsAfterAnswer(int index) {
     return LineLabel.isOfTask(finding)
         && timeline.event(index) instanceof TraceEvent.Result result
         && !result.isStores();
   }
 
-  /** True if a node's violation is at whatever another node did last. */
+  /** True if a node's violation is attached to the latest event of a different node. */
   private boolean isAtOtherNode() {
     int at = timeline.indexOf(finding.at());
     return at >= 0
@@ -107,7 +111,9 @@ record ProofSteps(Finding finding, Timeline timeline) {
         && (!finding.evidence().contains(finding.at()) || finding.evidence().size() == 1);
   }
 
-  /** Where a finding marks nothing, each step counts, except a request that another one answers. */
+  /**
+   * If a violation marks nothing, every step counts except a request that a later step replies to.
+   */
   private boolean isAlike(List<Integer> step) {
     int last = step.get(step.size() - 1);
     boolean answered =
@@ -135,7 +141,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
         && step.stream().anyMatch(i -> finding.marks().contains(timeline.event(i).id()));
   }
 
-  /** The ids of the events: a reply brings its request, and a line that is to blame its event. */
+  /** The evidence's event ids, plus the request of each reply and the event of the blamed line. */
   private Set<Integer> ids() {
     boolean alike = finding.marks().isEmpty() && finding.evidence().size() <= MOST;
     Set<Integer> ids = new HashSet<>(alike ? finding.evidence() : finding.marks());
@@ -150,7 +156,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
         .reduce((earlier, later) -> later)
         .ifPresent(blamed -> ids.add(blamed.id()));
     if (finding.rule().equals(LabRules.ONCE.id()) && finding.evidence().size() <= 2 * MOST) {
-      // Each answer shows what its request did.
+      // Each reply shows the effect of its request.
       RunIndex.all(proof, TraceEvent.Reply.class).forEach(answer -> ids.add(answer.id()));
     }
     for (int id : List.copyOf(ids)) {
@@ -161,7 +167,9 @@ record ProofSteps(Finding finding, Timeline timeline) {
     return ids;
   }
 
-  /** A client that waits in vain is seen by its operation, not by what happens last. */
+  /**
+   * True for a liveness violation, which is shown by the stalled operation, not by the last event.
+   */
   private static boolean isOfProgress(Finding finding) {
     return finding.kind() == Finding.Kind.PROGRESS && !finding.evidence().isEmpty();
   }

@@ -6,15 +6,15 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Operations;
 
-/** Questions for a class, before the next event is shown. */
+/** Generates questions that ask a class to predict the next event. */
 public record Quiz(Timeline timeline) {
-  /** The index of the next event with a question from one on, or else of the first. */
+  /** The index of the next event with a question, starting at {@code from} and wrapping around. */
   public OptionalInt next(int from) {
     IntStream onward = IntStream.range(0, timeline.size()).map(i -> (from + i) % timeline.size());
     return onward.filter(index -> !at(index).isEmpty()).findFirst();
   }
 
-  /** The question at an event; empty where the next one needs no thought. */
+  /** The question at an event; empty if the next event is obvious. */
   public String at(int index) {
     int next = index + 1;
     if (next >= timeline.size()) {
@@ -30,7 +30,7 @@ public record Quiz(Timeline timeline) {
       return "What does %s's %s return?"
           .formatted(peer, Operations.of(timeline).at(next).map(o -> o.text(20)).orElse("get"));
     } else if (event instanceof TraceEvent.Send) {
-      // Who saw the step begin to send knows the rest.
+      // Once a step's first send is shown, the others are obvious.
       boolean sends = timeline.event(index) instanceof TraceEvent.Send;
       boolean begun = sends && timeline.column(index) == timeline.column(next);
       return begun ? "" : "What will " + peer + " do now?";

@@ -18,15 +18,15 @@ import paxoslab.visualizer.playback.state.ShardHistory.Effect;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 import paxoslab.visualizer.playback.state.ShardHistory.Wait;
 
-/** The changes of the object that a run's finding is about, as its part moves between groups. */
+/** Captions the changes to the violation's object as its shard moves between groups. */
 public record ShardCaptions(Timeline timeline, ShardHistory parts) {
 
   /**
-   * What happens to the object between clients' operations.
+   * A change to the object between client operations.
    *
-   * @param words without a full stop
-   * @param wrong what should not be; "" if nothing
-   * @param sent the index of the event with which the message leaves that does it; -1 for none
+   * @param words the caption, without a full stop
+   * @param wrong what is wrong with the change; "" if nothing
+   * @param sent the index of the send that causes the change; -1 for none
    */
   public record Step(String words, String wrong, int sent) {}
 
@@ -62,7 +62,9 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
     return "%s hands %s to %s%s".formatted(name(move.from()), part, name(move.to()), with);
   }
 
-  /** The message that brings a part: its owner asked for it, or was asked to take it. */
+  /**
+   * The index of the request that moves a shard, whether the new owner pulls it or it is pushed.
+   */
   private int sent(Move move) {
     int asked = move.arrives() < timeline.size() ? timeline.matter().sentAt(move.arrives()) : -1;
     return asked < 0 ? move.leaves() : asked;
@@ -82,7 +84,9 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
     return timeline.laneName(timeline.lane(index)) + " receives " + StoreText.outcome(answer);
   }
 
-  /** The operations of which the next owner doesn't learn that they took effect; "" if of all. */
+  /**
+   * Names the executed operations that the next owner doesn't learn about; "" if there are none.
+   */
   public String lost(Move move) {
     Predicate<Effect> missing =
         e ->
@@ -98,7 +102,7 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
     return lost.isEmpty() ? "" : "%s isn't told that %s is done".formatted(name(move.to()), lost);
   }
 
-  /** An operation has one object, and asks another group for the other one in vain. */
+  /** Describes an operation that holds one object while another group denies it the second. */
   public String await(Wait wait) {
     ClientOperation one = wait.operation();
 
@@ -128,7 +132,7 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
     return Optional.of(Wording.quotedEnd(value, length) + (sure ? "" : "?"));
   }
 
-  /** True for a server that keeps a client waiting, since it knows nothing of the part. */
+  /** True for a server that keeps rejecting a client, because it doesn't know about the shard. */
   private boolean refuses(int lane) {
     return Findings.main(timeline.trace()).stream()
         .flatMapToInt(parts::refusals)

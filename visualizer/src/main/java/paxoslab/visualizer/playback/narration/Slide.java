@@ -12,16 +12,16 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 
 /**
- * The words above a picture: one sentence, and boxes with the steps that prove it or with the
- * answers to it. The window, a class, exported pictures and pages all show these.
+ * The text above a diagram: one sentence, plus boxes with its proof steps or its answer choices.
+ * The visualizer, lectures, exported images and pages all use it.
  *
- * @param sentence without a full stop, unless it is more than one
- * @param broken the finding that the sentence tells; null for none
- * @param right the number of the right answer once it is known; else 0
+ * @param sentence without a full stop, unless there are several sentences
+ * @param broken the violation that the sentence describes; null for none
+ * @param right the number of the correct choice once it is revealed; else 0
  */
 public record Slide(
     String sentence, Kind kind, @Nullable Finding broken, List<ProofPoint> boxes, int right) {
-  /** A slide tells something, asks a question, or answers it. */
+  /** A slide makes a statement, asks a question, or answers it. */
   public enum Kind {
     TELLS,
     ASKS,
@@ -32,12 +32,12 @@ public record Slide(
     sentence = sentence.replaceFirst("(?<![.!?] .{0,300})(?<!\\.)\\.$", "");
   }
 
-  /** A sentence alone. */
+  /** A slide without boxes. */
   public static Slide of(String sentence) {
     return new Slide(sentence, Kind.TELLS, null, List.of(), 0);
   }
 
-  /** What broke, with its proof; or without a finding what happens at an event. */
+  /** The slide for a violation with its proof, or the event's caption if there is no violation. */
   public static Slide of(Timeline run, int index, Optional<Finding> broken) {
     return broken
         .map(f -> new Slide(Evidence.of(f, run).verdict(), Kind.TELLS, f, ProofPoint.of(f, run), 0))
@@ -45,10 +45,10 @@ public record Slide(
   }
 
   /**
-   * What a class reads at an event; it knows nothing of what comes later.
+   * The slide that a class sees at an event. It reveals nothing about later events.
    *
-   * @param note the lecture's stop there; null between two stops
-   * @param waits true until somebody has answered the note's question
+   * @param note the lecture's note there; null between two stops
+   * @param waits true until the note's question is answered
    */
   public static Slide at(Timeline run, int index, @Nullable Note note, boolean waits) {
     Slide plain = of(run, index, Evidence.focus(run, index));
@@ -74,7 +74,7 @@ public record Slide(
             answer.isEmpty() ? plain.sentence : answer, Kind.ANSWERS, null, choices, note.right());
   }
 
-  /** All that a class reads at the stops, before and after each answer. */
+  /** The slides of all stops, before and after each answer. */
   public static List<Slide> all(Stops stops, Timeline run) {
     Map<Integer, Note> notes = stops.notes();
     return notes.keySet().stream()

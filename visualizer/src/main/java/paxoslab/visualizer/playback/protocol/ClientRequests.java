@@ -12,15 +12,15 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Operations;
 
-/** The requests of a store's clients that explain other events. */
+/** Finds the client requests of a store that explain other events. */
 record ClientRequests(Timeline timeline) {
 
   /**
-   * The requests behind some events, with what became of them: that for which a server proposed
-   * what is chosen there, and that for which a client waited before it went on.
+   * The requests behind the given events, with their replies: the request whose operation is chosen
+   * there, and the one on which a client timed out.
    */
   BitSet behind(BitSet events) {
-    // By server and operation, where the last request for it was sent that the server got so far.
+    // By server and operation, the send index of the latest request that the server has received.
     Map<List<Object>, Integer> heard = new HashMap<>();
     BitSet sent = new BitSet();
     for (int i = 0; i < events.length(); i++) {
@@ -42,8 +42,8 @@ record ClientRequests(Timeline timeline) {
   }
 
   /**
-   * Why an operation waits: its requests that were lost, and of several in a row the first. What
-   * never ended was asked too often for that.
+   * The lost requests that delay an operation, keeping only the first of consecutive losses. An
+   * operation that never completes has too many retries, so only its first attempt counts.
    */
   BitSet lost(BitSet events) {
     BitSet lost = new BitSet();

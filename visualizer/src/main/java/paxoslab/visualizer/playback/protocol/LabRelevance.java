@@ -20,13 +20,13 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** A lab's state is inferred from messages and disks, so its diagrams need more of them. */
 record LabRelevance(Timeline timeline) implements Relevance {
-  /** So many messages of a run without a violation can be read together. */
+  /** Maximum number of messages for which a correct run is drawn in full. */
   private static final int READABLE = 40;
 
-  /** More lost messages are the network's habit, and not the cause of a violation. */
+  /** Beyond this many, lost messages are background noise rather than a violation's cause. */
   private static final int FEW_LOST = 3;
 
-  /** So many messages for one operation are all drawn. */
+  /** Maximum number of messages for which all of an operation's messages are drawn. */
   private static final int FEW_MESSAGES = 8;
 
   @Override
@@ -34,7 +34,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
     return ShardHistory.of(timeline).map(this::ofParts);
   }
 
-  /** A short, correct run is there to show how the protocol works. */
+  /** Draws every message of a short, correct run, because it demonstrates the protocol. */
   @Override
   public boolean isTelling(Arrow arrow) {
     return timeline.trace().findings().isEmpty() && timeline.arrows().size() <= READABLE;
@@ -46,9 +46,9 @@ record LabRelevance(Timeline timeline) implements Relevance {
   }
 
   /**
-   * The messages between a lab's servers that prove what broke although they changed nothing, with
-   * their ends, and the answers to them that are lost. A candidate's lane says what it does, and
-   * nobody waits for the answer to a copy.
+   * The start and end events of server messages that prove the violation without changing state,
+   * and their lost replies. Omits vote requests, which the candidate's lane shows, and replies to
+   * duplicates, which nobody awaits.
    */
   @Override
   public BitSet proving(BitSet proof) {
@@ -70,7 +70,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
     return shown;
   }
 
-  /** Lost messages of a server that broke a law, or of its receiver, since the proof began. */
+  /** The lost messages to or from the server that violated an invariant, since the proof began. */
   private List<Arrow> missed(Finding finding) {
     int first = finding.marks().stream().mapToInt(timeline::indexOf).min().orElse(-1);
     if (finding.law() == null || first < 0) {
@@ -85,7 +85,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
     return lost.size() <= FEW_LOST ? lost : List.of();
   }
 
-  /** A lab's requests for an operation and what became of them, unless they are many. */
+  /** The start and end events of an operation's messages, unless there are too many. */
   @Override
   public IntStream requests(ClientOperation operation) {
     int last = timeline.findingIndexes().stream().reduce(-1, Math::max);
@@ -98,7 +98,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
         : messages.stream().flatMapToInt(a -> IntStream.of(a.start(), a.end()));
   }
 
-  /** A server counts replies, but may answer only later, when its disk or a timer wakes it. */
+  /** A server counts replies, but may respond only later, when its disk or a timer wakes it. */
   @Override
   public List<Integer> awaitedReplies(Collection<Integer> events, BitSet matters) {
     List<Integer> heard = new ArrayList<>();
@@ -118,7 +118,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
     return timeline.peerLanes();
   }
 
-  /** Where parts move between groups, every picture shows these events. */
+  /** The events that every diagram shows when shards move between groups. */
   private BitSet ofParts(ShardHistory history) {
     BitSet shown = new BitSet();
     for (ClientOperation one : history.operations()) {

@@ -1,7 +1,7 @@
 package paxoslab.visualizer.playback.protocol;
 
 /**
- * A protocol's words for its log.
+ * A protocol's terminology for its log.
  *
  * @param position such as {@code slot}
  * @param first the number of the first position

@@ -12,7 +12,7 @@ import java.util.List;
 public record NodeState(
     String state, String role, int number, boolean leads, boolean down, List<Cell> log) {
   /**
-   * An entry of a log.
+   * A log entry.
    *
    * @param text empty for a hole
    * @param number its term or ballot; -1 if unknown

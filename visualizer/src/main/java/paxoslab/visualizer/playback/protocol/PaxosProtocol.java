@@ -114,7 +114,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     return written == null ? super.unsynced(file) : describe(file.name(), written);
   }
 
-  /** With several instances, a value needs the numbered end of its name. */
+  /** With several instances, a value is shown with the numbered suffix of its file name. */
   private String describe(String name, Value value) {
     if (!Acceptors.of(run).manyInstances() || !name.matches(".*\\d")) {
       return Wording.kept(name, value, DISK_VALUE);

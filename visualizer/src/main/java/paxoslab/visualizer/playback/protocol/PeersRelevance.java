@@ -18,8 +18,8 @@ record PeersRelevance(Timeline timeline) implements Relevance {
   }
 
   /**
-   * Some events with all that their steps asked of other peers, and with what became of it: each
-   * request is answered, lost or still on its way.
+   * Adds the rest of each round to the given events: every request sent in their steps, with its
+   * reply or loss.
    */
   @Override
   public BitSet withRounds(BitSet shown) {
@@ -28,7 +28,7 @@ record PeersRelevance(Timeline timeline) implements Relevance {
     shown.stream()
         .filter(i -> timeline.event(i) instanceof TraceEvent.Send || decides.get(i))
         .forEach(i -> asking.set(timeline.column(i)));
-    // Who tells others of a decision is seen to decide.
+    // Show the decision of a peer that announces one.
     decides.stream().filter(i -> asking.get(timeline.column(i))).forEach(shown::set);
     for (Arrow arrow : timeline.arrows()) {
       TraceEvent left = timeline.event(arrow.start());

@@ -86,14 +86,14 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
   }
 
   /**
-   * What a server holds in a step of a story, by name.
+   * A server's state at one step of the step-by-step page, by field name.
    *
-   * @param index the last event that the story has told of this server
-   * @param now the event at which the story is
+   * @param index the last event of this server that the page has shown
+   * @param now the page's current event
    */
   public abstract Map<String, String> summary(int index, int now, int lane, int instance);
 
-  /** Puts the cells of a table that are known, but for the column with this head. */
+  /** Adds the server's known table cells to a map, except the column headed {@code except}. */
   final void putCells(Map<String, String> into, int index, int lane, int instance, String except) {
     Holdings table = holdings(instance, index);
     for (int column = 0; column < table.heads().size(); column++) {
@@ -107,7 +107,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
     }
   }
 
-  /** Sentences on the votes that a story's first step takes for granted; "" for none. */
+  /** A sentence on the earlier vote that the page's first step assumes; "" for none. */
   public String earlierVote(int before, int now, int lane, int instance) {
     return "";
   }
@@ -150,7 +150,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
     return arrow.phase();
   }
 
-  /** The label of a duplicate, where its original is in sight. */
+  /** The label of a duplicate whose original is visible. */
   public abstract String duplicate(String original);
 
   /** The label of a rejection, where the table shows its receiver's state. */

@@ -19,7 +19,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return Optional.empty();
   }
 
-  /** True for a message that no diagram draws unless it is told to. */
+  /** True for a message that diagrams hide by default. */
   default boolean isFolded(Arrow arrow) {
     return false;
   }
@@ -49,7 +49,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return false;
   }
 
-  /** Adjusts the causes of some events; of folded ones, only the {@code told} may stay. */
+  /** Adjusts the set of causes. Folded events may stay only if they are in the second set. */
   default void adjustCauses(BitSet causes, BitSet told) {}
 
   /** Some events with the rest of their rounds of requests. */
@@ -62,7 +62,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return IntStream.empty();
   }
 
-  /** The replies that servers heard before they answered a client among some events' causes. */
+  /** The replies that servers received before they replied to a client among the events' causes. */
   default List<Integer> awaitedReplies(Collection<Integer> events, BitSet matters) {
     return List.of();
   }

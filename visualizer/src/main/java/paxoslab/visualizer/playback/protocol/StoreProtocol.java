@@ -15,8 +15,8 @@ import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ServerStores;
 
 /**
- * A store on Paxos, as in part B. Its clients' operations usually tell all that matters, so the
- * servers' Paxos messages are folded, unless one of them proves the violation.
+ * A store on Paxos, as in part B. The client operations usually explain the run, so the servers'
+ * Paxos messages are folded unless one of them proves the violation.
  */
 final class StoreProtocol extends PaxosProtocol {
   /** A value may hold an append twice. */
@@ -33,7 +33,7 @@ final class StoreProtocol extends PaxosProtocol {
     this.folded = foldable && !run.isUnfolded();
   }
 
-  /** True if messages between peers prove a finding. */
+  /** True if messages between peers prove the violation. */
   private boolean isProvedByPeers(Finding finding) {
     List<Integer> proof = finding.marks().isEmpty() ? finding.evidence() : finding.marks();
     Stream<Integer> ids = Stream.concat(proof.stream(), Stream.of(finding.at()));

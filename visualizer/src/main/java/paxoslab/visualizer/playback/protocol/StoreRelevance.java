@@ -21,7 +21,7 @@ record StoreRelevance(Timeline timeline, boolean folded) implements Relevance {
     return folded ? ServerStores.of(timeline).changes() : new BitSet();
   }
 
-  /** A client waited for it in vain. */
+  /** Draws a client's lost messages, because they explain why it waited. */
   @Override
   public boolean isTelling(Arrow arrow) {
     return arrow.isLost() && arrow.isOfClient(timeline);
@@ -42,7 +42,7 @@ record StoreRelevance(Timeline timeline, boolean folded) implements Relevance {
     return folded ? shown : new PeersRelevance(timeline).withRounds(shown);
   }
 
-  /** True for what a store's servers do until an instance is decided, and after it. */
+  /** True for an event of the Paxos layer below the store. */
   private boolean isInside(int index) {
     TraceEvent event = timeline.event(index);
     Request<?> asked = timeline.matter().asked(index);

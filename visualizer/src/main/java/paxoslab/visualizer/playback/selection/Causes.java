@@ -10,7 +10,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.protocol.Relevance;
 import paxoslab.visualizer.playback.state.Operations;
 
-/** Adds to some events those without which a diagram would show an effect but not its cause. */
+/** Adds the events without which a diagram would show an effect but not its cause. */
 final class Causes {
 
   private final Timeline timeline;
@@ -25,19 +25,19 @@ final class Causes {
   }
 
   /**
-   * What led to some events.
+   * The given events and their causes.
    *
-   * @param told the only events of a store's Paxos to show where that is folded
+   * @param told the only Paxos events to keep when a store's Paxos layer is folded
    */
   BitSet of(BitSet events, BitSet told) {
     IntStream shown = IntStream.concat(events.stream(), proven.stream());
     BitSet led = Origins.of(timeline, shown.boxed().toList());
-    // A client's request comes out of the bar of its operation.
+    // Keep the call, because a client's request starts from its operation's bar.
     List<Integer> ofClients =
         led.stream().filter(i -> timeline.isClient(timeline.lane(i))).boxed().toList();
     Operations.of(timeline).at(ofClients).forEach(one -> led.set(one.call()));
     relevance.adjustCauses(led, told);
-    // A peer hears itself at once: that it answers is seen where it does.
+    // A reply to oneself arrives immediately, so its send event is enough.
     BitSet own = timeline.where(e -> e instanceof TraceEvent.DeliverReply r && r.from() == r.to());
     own.andNot(events);
     led.andNot(own);

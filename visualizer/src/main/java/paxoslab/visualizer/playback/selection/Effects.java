@@ -18,10 +18,10 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 
-/** Finds the events of a run that have an effect; {@link Selection} adds what led to them. */
+/** Finds the events of a run that have an effect. {@link Selection} adds their causes. */
 record Effects(Timeline timeline) {
 
-  /** Their indexes. */
+  /** The indexes of all events with an effect. */
   BitSet all() {
     BitSet effects = timeline.where(Effects::isEffect);
     effects.or(Acceptors.of(timeline).changes());
@@ -33,7 +33,7 @@ record Effects(Timeline timeline) {
     return effects;
   }
 
-  /** Phase 2 of a log of slots, its elections, and the messages that teach a slot. */
+  /** For a log of slots: phase 2, the elections, and the messages that change a slot. */
   private BitSet slots() {
     ServerTable table = ServerTable.of(timeline);
     if (!table.log().hasSlots()) {
@@ -52,8 +52,8 @@ record Effects(Timeline timeline) {
   }
 
   /**
-   * The first refusal of each round, and its arrival: it changes no acceptor, but it is why the
-   * proposer begins again.
+   * The first rejection of each round, and its arrival. It changes no acceptor, but explains why
+   * the proposer retries.
    */
   private BitSet refusals() {
     BitSet refusals = new BitSet();
@@ -72,7 +72,7 @@ record Effects(Timeline timeline) {
     return refusals;
   }
 
-  /** Events at a peer or of the network, rather than of a message. */
+  /** True for the node and network events that always matter, as opposed to message events. */
   private static boolean isEffect(TraceEvent event) {
     return event instanceof TraceEvent.Call
         || (event instanceof TraceEvent.Result r

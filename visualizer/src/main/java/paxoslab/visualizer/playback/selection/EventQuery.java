@@ -50,9 +50,9 @@ public record EventQuery(Timeline timeline, BitSet found) {
   private static final Pattern LOOKS_LIKE_ONE = Pattern.compile("(n|seq|t)[<>=!].*");
 
   /**
-   * Looks for what a text says; an empty text finds nothing.
+   * Runs a query. An empty query matches nothing.
    *
-   * @throws IllegalArgumentException naming the term that says nothing, and what would
+   * @throws IllegalArgumentException naming the invalid term and the valid alternatives
    */
   public static EventQuery parse(String text, Timeline timeline) {
     EventQuery query = new EventQuery(timeline, new BitSet());
@@ -64,7 +64,7 @@ public record EventQuery(Timeline timeline, BitSet found) {
     return query;
   }
 
-  /** The indexes of the events that were found, rising. */
+  /** The indexes of the matching events, ascending. */
   public List<Integer> matches() {
     return found.stream().boxed().toList();
   }
@@ -115,7 +115,7 @@ public record EventQuery(Timeline timeline, BitSet found) {
     return operation(o -> o.client() == lane);
   }
 
-  /** The lane with a name, which has to be one of those that a kind of term knows. */
+  /** The lane with this name, which must be in {@code known}. */
   private int lane(String term, String name, List<String> known) {
     if (!known.contains(name)) {
       String all = known.isEmpty() ? "no " + term + "s" : String.join(", ", known);

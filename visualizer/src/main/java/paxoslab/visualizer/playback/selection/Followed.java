@@ -10,10 +10,10 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * The events of one thread through a run.
+ * The events that the user follows through a run: those of one instance, ballot or value.
  *
- * @param words what is followed, such as {@code ballot 5 of instance 0}
- * @param events their indexes
+ * @param words a description, such as {@code ballot 5 of instance 0}
+ * @param events the event indexes
  */
 public record Followed(String words, BitSet events) {
   private static final int VALUE = 20;
@@ -24,7 +24,7 @@ public record Followed(String words, BitSet events) {
     VALUE
   }
 
-  /** All that is about the same as an event; empty if it is about nothing of that kind. */
+  /** The events with the same instance, ballot or value as an event; empty if it has none. */
   public static Optional<Followed> from(Timeline timeline, int index, By by) {
     EventMessages matter = timeline.matter();
     IntFunction<@Nullable Object> thread =

@@ -10,9 +10,7 @@ import paxoslab.visualizer.playback.Timeline;
  * happened before).
  */
 public record HappenedBefore(Timeline timeline) {
-  /**
-   * The indexes of an event, of all that happened before it, and of all that it happened before.
-   */
+  /** The indexes of an event, its causal past and its causal future. */
   public BitSet around(int index) {
     BitSet past = new BitSet();
     past.set(index);
@@ -29,7 +27,7 @@ public record HappenedBefore(Timeline timeline) {
   }
 
   private IntStream before(int index) {
-    // A peer doesn't know what becomes of its messages on their way: such an event has no peer.
+    // An event in the network has no peer, because the sender can't observe it.
     int peer = timeline.event(index).peer();
     int earlier = peer < 0 ? -1 : index - 1;
     while (earlier >= 0 && timeline.event(earlier).peer() != peer) {

@@ -17,17 +17,17 @@ import paxoslab.visualizer.playback.state.Operations;
  * the nodes that it names did last.
  */
 final class LastMessages {
-  /** So many requests show what a node is busy with. */
+  /** Number of recent requests shown, enough to see what a node is doing. */
   private static final int LAST = 6;
 
-  /** A step that sends more is a flood, of which a part is enough. */
+  /** A step that sends more requests than this is shown only in part. */
   private static final int MOST_OF_A_STEP = 24;
 
   private LastMessages() {}
 
   /**
-   * If some events show no message of the nodes that a violation names, this adds their last
-   * requests, with the replies. If it names none, or only stopped ones, any node counts.
+   * Adds the last requests and replies of the nodes that a violation names, unless the events
+   * already include one of their messages. If it names no running node, any node counts.
    */
   static BitSet orElse(BitSet events, Finding finding, Timeline run) {
     int end = run.indexOf(finding);
@@ -65,7 +65,7 @@ final class LastMessages {
         .filter(touches.and(a -> a.loopback() && a.rejected() && !relevance.isFolded(a)))
         .filter(a -> run.time(a.start()) >= since && a.end() <= end)
         .forEach(a -> a.addTo(events));
-    // A client's request comes out of the bar of its operation.
+    // Keep the call, because a client's request starts from its operation's bar.
     Operations.of(run)
         .at(last.stream().filter(a -> run.isClient(a.from())).map(Arrow::start).toList())
         .forEach(one -> events.set(one.call()));

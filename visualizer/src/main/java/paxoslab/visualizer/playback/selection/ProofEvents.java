@@ -24,14 +24,17 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** The events in the picture of a law's proof: its steps, and the messages that they speak of. */
+/** Selects the events for the diagram of an invariant's proof: its steps and their messages. */
 final class ProofEvents {
-  /** Between more lanes, a small picture has no room for the words of the steps. */
+  /** With more lanes than this, a small diagram has no room for the step captions. */
   private static final int LANES = 3;
 
   private ProofEvents() {}
 
-  /** Empty unless the law tells several steps: a picture then has to find the causes itself. */
+  /**
+   * Empty unless the violation has several captioned steps. The caller then finds the causes
+   * itself.
+   */
   static Optional<BitSet> of(Finding finding, Timeline run) {
     Evidence proof = Evidence.of(finding, run);
     TreeSet<Integer> steps = new TreeSet<>(proof.steps().values());
@@ -42,11 +45,11 @@ final class ProofEvents {
     int last = run.lastOfStep(Math.max(steps.last(), run.indexOf(finding)));
     var told = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
     BitSet kept = around(told.map(Map.Entry::getKey).toList(), last, run);
-    // Of the other evidence, such as the answers that a leader counts, the events are enough.
+    // For other evidence, such as the replies that a leader counts, the events are enough.
     proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
     kept.or(run.arrows().events(a -> a.end() >= first && proof.numbers().containsKey(a.end())));
     if (finding.kind() == Finding.Kind.REPEATED) {
-      // The requests that bring the same operation twice matter, and not who else gets it.
+      // Only the requests that deliver the same operation twice matter, not other receivers.
       Predicate<Arrow> isStep = a -> a.kind() == Arrow.Kind.REPLY && steps.contains(a.start());
       kept.andNot(
           run.arrows()
@@ -54,7 +57,7 @@ final class ProofEvents {
       var arrivals = steps.stream().map(i -> Origins.trigger(run, i)).filter(i -> i >= 0);
       kept.or(around(arrivals.toList(), last, run));
     } else {
-      // An earlier answer to a client comes with the reply that its server has waited for.
+      // An earlier reply to a client needs the reply that its server was waiting for.
       var woken =
           steps.headSet(steps.last()).stream().filter(run::answersClient).map(run::firstOfStep);
       kept.or(around(woken.toList(), last, run));
@@ -93,8 +96,8 @@ final class ProofEvents {
   }
 
   /**
-   * The servers that a crowded picture leaves out: no step names them, or has a message from them.
-   * A proof about how many servers do something needs them all.
+   * The servers that a crowded diagram omits, because no step names them or involves their
+   * messages. A proof that counts votes needs all servers.
    */
   static List<Integer> bystanders(BitSet kept, Timeline run) {
     Evidence proof = Evidence.of(run);
@@ -117,7 +120,7 @@ final class ProofEvents {
     return run.peerLanes().stream().filter(lane -> !cast.contains(lane)).toList();
   }
 
-  /** Some events with their requests and answers, as far as these arrive by the last event. */
+  /** The given events with their requests and replies that arrive by event {@code last}. */
   static BitSet around(List<Integer> events, int last, Timeline run) {
     BitSet kept = new BitSet();
     for (int index : events) {
@@ -125,7 +128,7 @@ final class ProofEvents {
       int reply = hears ? Math.max(0, run.sent(index)) : index;
       int got = run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
       boolean asks = run.event(index) instanceof TraceEvent.Send;
-      // Of a message to all, a loss matters if it is the step, or concerns a server with a step.
+      // In a broadcast, a loss matters if it is the step, or its receiver has a step.
       Predicate<Arrow> matters =
           a ->
               a.start() == index
@@ -140,7 +143,7 @@ final class ProofEvents {
       Predicate<Arrow> comes = a -> a.end() >= 0 && (a.end() == index || a.end() == got);
       kept.or(run.arrows().events(comes.or(leaves.and(a -> a.end() >= 0 && a.end() <= last))));
       kept.set(index);
-      // A client's request comes out of the bar of its operation.
+      // Keep the call, because a client's request starts from its operation's bar.
       for (ClientOperation one : Operations.of(run).at(List.of(index))) {
         kept.set(one.call());
         kept.set(one.isPending() || one.result() > last ? one.call() : one.result());

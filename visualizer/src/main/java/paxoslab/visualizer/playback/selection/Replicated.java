@@ -22,11 +22,11 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.wire.Value;
 
 /**
- * What a picture needs to show of servers that copy a log: who wrote the entries that it speaks of,
- * and the messages that changed something.
+ * Selects the replication events that a diagram needs: the writes of the entries that it mentions,
+ * and the messages that changed a log.
  */
 record Replicated(Timeline timeline) {
-  /** True for a run whose servers have logs, unless the topic is how they vote for a whole log. */
+  /** True if the servers have logs, unless the topic is an election in a log without slots. */
   boolean isAbout(Collection<Integer> topic) {
     ServerTable table = ServerTable.of(timeline);
     return !table.log().isEmpty()
@@ -47,8 +47,8 @@ record Replicated(Timeline timeline) {
   }
 
   /**
-   * Where each server first adds the entries that the findings at some events name. A lesson speaks
-   * of what its client has just got.
+   * The events at which each server first adds the entries named by the violations at {@code
+   * topic}. For a test's own expectation, these are the arguments of the client's operation.
    */
   BitSet writes(Collection<Integer> topic) {
     Set<String> named = new HashSet<>();
@@ -98,14 +98,14 @@ record Replicated(Timeline timeline) {
         .events(ended.and(teaches.or(a -> counted.contains(protocol.phase(a)))));
   }
 
-  /** The refusals that a server hears at some events, with the requests that were refused. */
+  /** The rejections that arrive at the given events, with the rejected requests. */
   BitSet refused(Collection<Integer> topic) {
     return roundTrips(reply -> reply.rejected() && topic.contains(reply.end()));
   }
 
   /**
-   * The messages between servers that changed no log, and the votes: a leader's are counted where
-   * it begins.
+   * The server messages that changed no log, including votes, which are listed where the leader
+   * takes over.
    */
   BitSet idle(Collection<Integer> topic) {
     BitSet idle = timeline.arrows().withAnswers(arrow -> isIdle(arrow, topic));
@@ -127,8 +127,8 @@ record Replicated(Timeline timeline) {
   }
 
   /**
-   * What servers without a log asked each other before they answered a client at one of these
-   * events, such as whether the backup has the copy.
+   * For servers without a log, the round trips that precede a shown reply to a client, such as the
+   * primary's forward to its backup.
    */
   BitSet asked(BitSet shown) {
     if (!ServerTable.of(timeline).log().isEmpty()) {
@@ -142,7 +142,7 @@ record Replicated(Timeline timeline) {
                 && answersClient(a.end(), shown));
   }
 
-  /** The events at which some replies that are heard, and their requests, leave and arrive. */
+  /** The send and delivery events of the matching delivered replies and of their requests. */
   private BitSet roundTrips(Predicate<Arrow> which) {
     BitSet events =
         timeline.arrows().events(a -> a.kind() == Arrow.Kind.REPLY && a.isHeard() && which.test(a));
@@ -154,8 +154,8 @@ record Replicated(Timeline timeline) {
   }
 
   /**
-   * The messages whose effects a picture with some events shows anyway: a request of a step in it
-   * that brings a server to another term, and the answer with which a client's bar ends.
+   * The messages whose effects the diagram shows anyway: a shown step's request that raises a
+   * server's term, and the reply that ends a client's bar.
    */
   BitSet effects(BitSet shown) {
     Predicate<Arrow> matters = a -> teaches(a, shown) || endsBar(a, shown);
@@ -177,7 +177,9 @@ record Replicated(Timeline timeline) {
             .anyMatch(one -> one.result() <= timeline.lastOfStep(arrow.end()));
   }
 
-  /** True if what a server hears at an event leads to an answer to a client in the same step. */
+  /**
+   * True if the message delivered at an event leads to a shown reply to a client in the same step.
+   */
   private boolean answersClient(int heard, BitSet shown) {
     IntStream step = IntStream.rangeClosed(heard, timeline.lastOfStep(heard));
     return step.filter(shown::get).anyMatch(timeline::answersClient);

@@ -31,12 +31,12 @@ import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * The events that a picture shows: those that changed a state which it shows, those that prove what
- * broke, and whatever led to them. Periodic messages and others without an effect are left out.
- * Every picture of a run asks this class, so that none shows an effect without its cause.
+ * Selects the events that a diagram shows: visible state changes, the proof of the violation, and
+ * their causes. Periodic messages and others without an effect are omitted. Every diagram uses this
+ * class, so that none shows an effect without its cause.
  */
 public final class Selection {
-  /** So many operations of one proof are all drawn. */
+  /** Maximum number of operations for which all operations of a proof are drawn. */
   private static final int FEW = 4;
 
   private final Timeline timeline;
@@ -71,7 +71,7 @@ public final class Selection {
     this.all = fixed.orElseGet(() -> complete(relevance.withRounds(causes.of(shown, told))));
   }
 
-  /** The indexes of all events that a picture of the whole run shows. */
+  /** The indexes of the events in a diagram of the whole run. */
   public BitSet all() {
     return (BitSet) all.clone();
   }
@@ -82,7 +82,7 @@ public final class Selection {
    */
   public List<BitSet> proof(Finding finding) {
     Evidence evidence = Evidence.of(finding, timeline);
-    // Each step through a run asks again.
+    // Cached, because every step through a run calls this.
     List<BitSet> versions =
         timeline.cached(
             List.of(Selection.class, finding, evidence), () -> proof(finding, evidence));
@@ -95,7 +95,7 @@ public final class Selection {
     if (told.isPresent() || relevance.isSelfContained(evidence)) {
       return List.of(told.orElseGet(() -> alone(proof)));
     }
-    // Where logs show what clients have written, these need no lanes for a bug among servers.
+    // The logs show what clients wrote, so a bug among servers needs no client lanes.
     boolean amongServers =
         Operations.of(timeline).at(proof).isEmpty() && !ServerTable.of(timeline).log().isEmpty();
     BitSet full = amongServers ? withoutClients(only(proof), proof) : only(proof);
@@ -116,7 +116,7 @@ public final class Selection {
         .toList();
   }
 
-  /** The events of the run's violation, if an invariant tells its proof step by step. */
+  /** The events of the run's violation, if an invariant supplies its proof step by step. */
   public Optional<BitSet> steps() {
     return timeline
         .cached(
@@ -156,11 +156,11 @@ public final class Selection {
     return all || fixed.isPresent() ? List.of() : idle.stream().flatMap(List::stream).toList();
   }
 
-  /** An event that somebody looks at, the message that it is about, and the requests of replies. */
+  /** The selected event, the send of its message, and the request of each reply among them. */
   public BitSet at(int index) {
     BitSet own = new BitSet();
     IntStream.of(index, timeline.sent(index)).filter(i -> i >= 0).forEach(own::set);
-    // What leaves in the same step is drawn even if its arrival is not.
+    // A message sent in the same step is drawn even if its arrival is not.
     BitSet ends = new BitSet();
     IntStream.rangeClosed(timeline.firstOfStep(index), timeline.lastOfStep(index))
         .filter(i -> i == index || all.get(i))
@@ -179,7 +179,7 @@ public final class Selection {
     return ProofEvents.withRequests(events, timeline);
   }
 
-  /** The causes of some events alone; for a picture that has no room for more. */
+  /** Only the given events and their causes, for a diagram that has no room for more. */
   public BitSet only(Collection<Integer> topic) {
     if (fixed.isPresent()) {
       return all();
@@ -189,7 +189,7 @@ public final class Selection {
     events.or(relevance.background().get(0, last));
     Replicated logs = new Replicated(timeline);
     if (!logs.isAbout(topic)) {
-      // A client that waits should ask the server that takes charge meanwhile.
+      // Show a leader change, because a waiting client should switch to the new leader.
       int first = topic.stream().mapToInt(i -> i).min().orElse(last);
       Roles.of(timeline).begins(timeline).filter(i -> i > first && i < last).forEach(events::set);
       BitSet shown = relevance.withRounds(causes.of(events, events));
@@ -202,13 +202,13 @@ public final class Selection {
     BitSet shown = causes.of(events, events);
     shown.andNot(logs.idle(topic));
     shown.or(logs.refused(topic));
-    // Who is in charge is part of any topic.
+    // Leader changes are relevant to any topic.
     int end = shown.length();
     Roles.of(timeline).begins(timeline).filter(i -> i < end).forEach(shown::set);
     return complete(shown);
   }
 
-  /** Some events, with the messages that bring them about and that they send. */
+  /** The given events, with the messages that trigger them and that they send. */
   public BitSet alone(Collection<Integer> events) {
     BitSet kept = needed(events);
     events.forEach(index -> kept.set(timeline.firstOfStep(index), index + 1));
@@ -221,7 +221,7 @@ public final class Selection {
     return ProofEvents.withCrashes(events, List.of(), timeline);
   }
 
-  /** Takes from some events what clients do, send and get, unless that is told. */
+  /** Removes the clients' events and messages from {@code kept}, except the captioned events. */
   public BitSet withoutClients(BitSet kept, Collection<Integer> told) {
     BitSet theirs = timeline.arrows().events(a -> a.isOfClient(timeline));
     kept.stream().filter(i -> timeline.isClient(timeline.lane(i))).forEach(theirs::set);
@@ -231,8 +231,8 @@ public final class Selection {
   }
 
   /**
-   * Some events with the operations that they are about, and with those that made the value which
-   * one of these was told, and ended it.
+   * The given events with their operations, and the operations that wrote and overwrote the values
+   * which those returned.
    */
   public BitSet needed(Collection<Integer> topic) {
     BitSet events = new BitSet();
@@ -250,8 +250,8 @@ public final class Selection {
   }
 
   /**
-   * The operations that some events are about, and those that made the value which one of these was
-   * told, and ended it.
+   * The operations of the given events, plus those that wrote and overwrote the values which they
+   * returned.
    */
   public static List<ClientOperation> operations(Timeline timeline, Collection<Integer> topic) {
     Set<ClientOperation> all = new LinkedHashSet<>();
@@ -273,14 +273,14 @@ public final class Selection {
   }
 
   /**
-   * The events that a lecture shows by its end.
+   * The events that a lecture has shown by its end.
    *
-   * @param topic the indexes of the events that it speaks of
+   * @param topic the indexes of the events that it discusses
    * @param last the index of the last event
-   * @param room so many steps can be told apart; if there are more, what led to the topic is shown
+   * @param room the number of steps that fit legibly; with more, only the topic's causes are shown
    */
   public BitSet lecture(Collection<Integer> topic, int last, int room) {
-    // Each stop asks again.
+    // Cached, because every stop calls this.
     List<Object> key = List.of(Selection.class, List.copyOf(topic), last, room);
     return (BitSet) timeline.cached(key, () -> ofLecture(topic, last, room)).clone();
   }
@@ -313,13 +313,13 @@ public final class Selection {
     return only(Stream.of(leads, topic, heard).flatMap(Collection::stream).toList());
   }
 
-  /** Where a client gets what a server answers at an event. */
+  /** The events at which a client receives the reply that a server sends at an event. */
   private Stream<Integer> answers(int index) {
     Stream<Integer> ends = timeline.arrows().leaving(index).map(Arrow::end);
     return ends.filter(end -> end >= 0 && timeline.answersClient(index));
   }
 
-  /** Where a server of a store proposes a value, others that propose one for the same instance. */
+  /** For a server's call of start, all calls of start for the same instance. */
   private IntStream rivals(int index) {
     if (!(timeline.event(index) instanceof Call own && own.op().equals("start"))) {
       return IntStream.empty();
@@ -328,7 +328,7 @@ public final class Selection {
     return starts.stream().filter(i -> ((Call) timeline.event(i)).seq() == own.seq());
   }
 
-  /** What led to some events, with the replies that a server awaited before it answered. */
+  /** The causes of the given events, with the replies that a server awaited before it responded. */
   public BitSet withReplies(Collection<Integer> events) {
     List<Integer> led = new ArrayList<>(events);
     led.addAll(relevance.awaitedReplies(events, all()));
@@ -336,8 +336,8 @@ public final class Selection {
   }
 
   /**
-   * For an operation that completed although its client asked no server: the client's last one
-   * before it on the same key, whose answer it may have kept.
+   * For an operation that completed without any request: the client's previous operation on the
+   * same key, whose result it may have cached.
    */
   private static Optional<ClientOperation> remembered(
       Timeline timeline, ClientOperation operation) {

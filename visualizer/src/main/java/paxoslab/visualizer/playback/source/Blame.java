@@ -33,7 +33,7 @@ public record Blame(
     return Place.of(finding.line()).map(named -> at(named, finding, run, code));
   }
 
-  /** The words before the place. */
+  /** The label that precedes the location. */
   public String tag() {
     return isCause ? "Cause:" : isRelated ? "Related code:" : "Detected at:";
   }

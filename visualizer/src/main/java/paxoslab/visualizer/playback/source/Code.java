@@ -16,11 +16,10 @@ import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
 
 /**
- * The sources that a run was played with.
+ * The source code that a run was recorded with.
  *
- * @param files their lines by file name, such as {@code PaxosPeer.java}; empty if they aren't at
- *     hand
- * @param changed true if they aren't what the run was played with
+ * @param files the lines by file name, such as {@code PaxosPeer.java}; empty if unavailable
+ * @param changed true if the sources have changed since the run
  * @param staffs true if they are the reference solution's, which no student may get
  */
 public record Code(Map<String, List<String>> files, boolean changed, boolean staffs) {
@@ -37,14 +36,14 @@ public record Code(Map<String, List<String>> files, boolean changed, boolean sta
     Labs.use(header, root);
     Sources sources;
     try {
-      // Of servers on another solution's peers, only the servers are the student's.
+      // When servers run on another solution's peers, only the servers are the student's.
       SolutionName both = SolutionName.parse(wanted);
       sources =
           header.lab().isEmpty()
               ? SolutionFinder.sources(both.servers(), root)
               : Assignment.of(header, root).sources(both.servers(), both.base() == null, root);
     } catch (SolutionException e) {
-      // A run can be watched without them.
+      // A run can be viewed without its sources.
       return NONE;
     }
     Map<String, List<String>> files = new TreeMap<>();
@@ -60,7 +59,7 @@ public record Code(Map<String, List<String>> files, boolean changed, boolean sta
     return exists ? Optional.of(lines.get(line.line() - 1)) : Optional.empty();
   }
 
-  /** True if the sources are at hand, and aren't the reference's. */
+  /** True if the sources are available and aren't the reference solution's. */
   public boolean isStudents() {
     return !files.isEmpty() && !staffs;
   }

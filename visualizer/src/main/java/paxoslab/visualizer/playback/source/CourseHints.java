@@ -14,7 +14,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Applies a course's {@code hints} setting to a run before anything is drawn or written of it. */
+/** Applies a course's {@code hints} setting to a run before the run is drawn or exported. */
 public final class CourseHints {
   private CourseHints() {}
 
@@ -36,7 +36,9 @@ public final class CourseHints {
     return CourseFile.in(root).hints(test);
   }
 
-  /** The same run with violations that name no line, so that nothing made from it can. */
+  /**
+   * Removes the source lines from a run's violations, so that no view or export can reveal them.
+   */
   public static Timeline withoutLines(Timeline run) {
     Trace trace = run.trace();
     List<Finding> findings = trace.findings().stream().map(Finding::withoutLines).toList();

@@ -9,15 +9,15 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 
-/** The line that each event of a run comes from. */
+/** Maps the events of a run to the source lines that produced them. */
 public record EventLines(Timeline timeline) {
 
   /**
-   * True if a finding names the line of the mistake, and not only one that ran then, as where a
-   * server refuses for ever.
+   * True if the violation's line is the bug, rather than a line that only ran then, as when a
+   * server rejects requests forever.
    */
   public boolean isBlamed(Finding finding) {
-    // The line of a stall, or of an exception that a law explains, only shows the mistake.
+    // The line of a stall, or of an exception that an invariant explains, is only a symptom.
     if (finding.rule().equals(finding.cause()) || finding.rule().equals(LabRules.PROGRESS.id())) {
       return false;
     }
@@ -26,8 +26,8 @@ public record EventLines(Timeline timeline) {
   }
 
   /**
-   * The index of the event at which the line ran that a finding names. Without a line it is the
-   * first mark of a finding that knows the cause, since a cause comes first.
+   * The index of the event at which the violation's line ran. Without a line, a violation with a
+   * known cause uses its first mark, because the cause comes first.
    */
   public int of(Finding finding) {
     if (finding.blamed().isPresent()) {
@@ -37,7 +37,7 @@ public record EventLines(Timeline timeline) {
     boolean causeOnly = line.isEmpty() && finding.cause() != null && !finding.marks().isEmpty();
     int at = causeOnly ? finding.marks().get(0) : finding.at();
     at = finding.origin().event() == TraceEvent.NONE ? at : finding.origin().event();
-    // The same line may run again: after a law's deed, and after the answer that wasn't written.
+    // The same line may run again after an invariant's violation, or after the unsaved reply.
     boolean before = Cause.UNWRITTEN.id().equals(finding.cause());
     int last = before ? finding.at() - 1 : finding.law() != null ? finding.at() : Integer.MAX_VALUE;
     for (int id : finding.evidence()) {
@@ -47,7 +47,7 @@ public record EventLines(Timeline timeline) {
     return timeline.indexOf(at);
   }
 
-  /** The line that a finding names at an event, unless the event comes from it. */
+  /** The line that a violation blames at an event, unless it is the event's own line. */
   private Optional<Place> blamed(int index) {
     return timeline.trace().findings().stream()
         .filter(finding -> of(finding) == index)
@@ -57,8 +57,8 @@ public record EventLines(Timeline timeline) {
   }
 
   /**
-   * The student's line at an event. What arrives has none: it is where the peer answers it, or else
-   * where it was sent.
+   * The student's line for an event. A delivery has none, so it uses the line that handles the
+   * message, or else the line that sent it.
    */
   public Optional<Place> at(int index) {
     if (index < 0 || index >= timeline.size()) {
@@ -73,8 +73,8 @@ public record EventLines(Timeline timeline) {
   }
 
   /**
-   * The line that did what happens at an event, if one did. What a client gets comes from where a
-   * server answered.
+   * The line that produced an event, if any. A client's result maps to the line where a server
+   * replied.
    */
   public Optional<Place> own(int index) {
     TraceEvent event = timeline.event(index);

@@ -31,12 +31,13 @@ public record Snippet(List<Row> rows) {
   private static final Pattern SET = Pattern.compile("[\\w<>\\[\\], .?]*?\\b(\\w+) [-+*/|&]?= .*");
 
   /**
-   * A statement.
+   * One displayed statement.
    *
-   * @param number that of its first line, or of the line in it that the step is about
-   * @param indent its spaces, less those that all of them have
-   * @param marked true for the one of the step, and for one before it that computes what it returns
-   * @param gap true if others before it are left out
+   * @param number its first line, or the line within it that the step refers to
+   * @param indent its indentation in spaces, relative to the least indented row
+   * @param marked true for the step's statement, and for a preceding one that computes its return
+   *     value
+   * @param gap true if statements before it are omitted
    */
   public record Row(int number, int indent, String text, boolean marked, boolean gap) {}
 
@@ -52,8 +53,9 @@ public record Snippet(List<Row> rows) {
   }
 
   /**
-   * The statement of a step, with up to two of its method before it: conditions that led to it, and
-   * those that set what it uses; or else the nearest. Nothing of a file without any.
+   * The statement at a line, with up to two earlier statements of its method: enclosing conditions
+   * and assignments to the variables it uses, or else the nearest. Empty for a file without
+   * statements.
    */
   public static Snippet of(Code code, Place line) {
     List<Statement> all = statements(code, line.file());
@@ -77,7 +79,7 @@ public record Snippet(List<Row> rows) {
     }
     boolean opens = own > 0 && all.get(own - 1).isHead();
     if (opens && own + 1 < all.size() && all.get(own + 1).text().equals("}")) {
-      // A method of one statement is shown whole: what is missing there has no line of its own.
+      // Show a one-statement method whole, because missing code has no line of its own.
       shown.addAll(List.of(own - 1, own + 1));
     }
     for (int i = own - 1; i >= 0 && shown.size() <= BEFORE; i--) {
@@ -89,7 +91,7 @@ public record Snippet(List<Row> rows) {
     return rows(all, line, own, shown);
   }
 
-  /** The number of the last line of a callback that a line's call goes on with; else its own. */
+  /** The last line of a callback chained to a line's call; else the line's own number. */
   static int end(Code code, Place line) {
     List<String> lines = code.files().getOrDefault(line.file(), List.of());
     int own = indent(code.text(line).orElse(""));
@@ -137,11 +139,11 @@ public record Snippet(List<Row> rows) {
   private static Snippet rows(List<Statement> all, Place line, int own, TreeSet<Integer> shown) {
     String text = all.get(own).text();
     if (text.matches("if\\b.*\\{") && own < all.size() - 1) {
-      // A condition says little without what it leads to.
+      // Show the first statement that a condition guards.
       shown.add(own + 1);
     }
     Matcher set = SET.matcher(shown.contains(own - 1) ? all.get(own - 1).text() : "");
-    // What a line returns is wrong if the line before computed it wrongly.
+    // A wrong return value may have been computed by the previous line.
     boolean computed =
         set.matches() && text.startsWith("return ") && names(text).contains(set.group(1));
     int least = shown.stream().mapToInt(i -> all.get(i).indent()).min().orElse(0);

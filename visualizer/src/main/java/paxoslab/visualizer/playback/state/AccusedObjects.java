@@ -18,24 +18,27 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 
 /**
- * The objects that a run's finding is about, such as keys.
+ * The objects, such as keys, that a run's violation concerns.
  *
- * @param main that of the finding's operation, or else of the first one
- * @param all the same, and those which an operation touches together with it
- * @param operations those that findings accuse
+ * @param main the object of the violation's operation, or else of the first operation
+ * @param all the main object and those that an operation touches together with it
+ * @param operations the operations that violations blame
  */
 record AccusedObjects(String main, List<String> all, Set<ClientOperation> operations) {
-  /** More objects have no room in a picture. */
+  /** Maximum number of objects that fit into a diagram. */
   private static final int MOST = 2;
 
-  /** False if a rule of Paxos broke below the lab's servers. */
+  /** False if the violation is in the Paxos layer below the lab's servers. */
   static boolean areKnown(Timeline timeline) {
     List<String> known = LabRules.ofEachLab().stream().map(rule -> rule.id()).toList();
     return Findings.main(timeline.trace()).stream()
         .allMatch(finding -> finding.law() != null || known.contains(finding.rule()));
   }
 
-  /** True if a client passes an object's name; a lab may also name one that none does. */
+  /**
+   * True if a client passes the object's name as an argument. A lab may also name objects that no
+   * client does.
+   */
   static boolean isKey(String object, Timeline timeline) {
     return Operations.of(timeline).on(object).stream()
         .map(one -> (TraceEvent.Call) timeline.event(one.call()))
@@ -71,7 +74,7 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
         .anyMatch(finding -> accused(finding, timeline).equals(Optional.of(operation)));
   }
 
-  /** The operation with a wrong answer, or the first one in the cause of something else. */
+  /** The operation with a wrong result or, for other violations, the first one in the evidence. */
   static Optional<ClientOperation> accused(Finding finding, Timeline timeline) {
     List<Integer> cause =
         finding.kind() == Finding.Kind.WRONG_ANSWER ? List.of() : finding.evidence();
@@ -81,8 +84,8 @@ record AccusedObjects(String main, List<String> all, Set<ClientOperation> operat
   }
 
   /**
-   * The objects' values in a message that hands parts over, as far as it tells them. What is in no
-   * list of its part is empty.
+   * The object values found in a shard handover message. An object missing from its shard's list
+   * counts as empty.
    */
   Map<String, String> valuesIn(@Nullable Value told, ToIntFunction<String> part) {
     Map<String, String> found = new HashMap<>();

@@ -9,7 +9,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Values that change at some events: one for each key, such as a lane. */
+/** Records the history of one value per key, such as per lane, and looks it up by event index. */
 final class ChangingValues<K, V> {
   private final Map<K, NavigableMap<Integer, V>> changes = new HashMap<>();
   private final BitSet indexes = new BitSet();
@@ -20,7 +20,7 @@ final class ChangingValues<K, V> {
     this.first = first;
   }
 
-  /** A key has this value from an event on; the indexes of events must rise. */
+  /** Sets a key's value from an event on. Call this in ascending event order. */
   void set(int index, K key, V value) {
     if (!at(index, key).equals(value)) {
       changes.computeIfAbsent(key, any -> new TreeMap<>()).put(index, value);
@@ -34,12 +34,12 @@ final class ChangingValues<K, V> {
     return last == null ? first : last.getValue();
   }
 
-  /** The indexes of the events at which any of them changes. */
+  /** The indexes of the events at which any value changes. */
   BitSet changes() {
     return (BitSet) indexes.clone();
   }
 
-  /** The indexes of the events at which one key changes, rising. */
+  /** The indexes of the events at which one key's value changes, ascending. */
   List<Integer> changes(K key) {
     return List.copyOf(changes.getOrDefault(key, Collections.emptyNavigableMap()).keySet());
   }

@@ -7,15 +7,15 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
 
 /**
- * One operation that a client of a store was asked for. Events are given by index.
+ * One operation of a store's client. Events are given by index.
  *
  * @param op {@code get}, {@code put} or {@code append}
- * @param objects all that it touches: its key, or several
- * @param written what is put or appended; "" for a get
- * @param read what a get returned; "" for others, and while it is pending
- * @param call the event at which it was asked for
- * @param result the event at which it was complete, or -1 if the run ended first
- * @param words an operation of another lab than Paxos, such as {@code add(5)}; else ""
+ * @param objects the objects that it touches: its key, or several
+ * @param written the value put or appended; "" for a get
+ * @param read the value that a get returned; "" for other operations and while pending
+ * @param call the event at which it was invoked
+ * @param result the event at which it completed, or -1 if the run ended first
+ * @param words the label of an operation in a lab other than Paxos, such as {@code add(5)}; else ""
  */
 public record ClientOperation(
     int client,
@@ -42,7 +42,7 @@ public record ClientOperation(
     return op.equals("get");
   }
 
-  /** The same with another kind of write, or another text. */
+  /** A copy with a different kind of write or a different written value. */
   ClientOperation writing(String kind, String text) {
     return new ClientOperation(client, kind, key, objects, text, read, call, result, words);
   }
@@ -52,12 +52,14 @@ public record ClientOperation(
     return (op.equals("put") ? "" : before) + written;
   }
 
-  /** The lab's own name for it: a deposit of nothing may be a {@code read}. */
+  /**
+   * The lab's own name for the operation. For example, a deposit of nothing may be a {@code read}.
+   */
   public String verb() {
     return words.contains("(") ? words.substring(0, words.indexOf('(')) : op;
   }
 
-  /** Such as {@code append(k, "a")}; texts are cut after {@code limit} characters. */
+  /** A label such as {@code append(k, "a")}, with strings cut after {@code limit} characters. */
   public String text(int limit) {
     return !words.isEmpty()
         ? Brief.fit(words, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit))

@@ -44,7 +44,7 @@ final class ColumnCells {
     isHidden = isVote && field.isEmpty();
     Map<Integer, Cell> lastSent = new HashMap<>();
     Map<Integer, Value> onDisk = new HashMap<>();
-    // By lane, the beginning of the last step that saved another value.
+    // By lane, the start of the last step that saved a different value.
     Map<Integer, Integer> saving = new HashMap<>();
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
@@ -86,7 +86,7 @@ final class ColumnCells {
     return isHidden && !disks.at(index, lane).isEmpty() ? Holdings.UNKNOWN : Holdings.NOTHING;
   }
 
-  /** The value that the message of an event states, unless its sender's last one did so too. */
+  /** The value in an event's message, unless the sender's previous message had the same value. */
   Optional<String> news(int index) {
     return Optional.ofNullable(news.get(index));
   }

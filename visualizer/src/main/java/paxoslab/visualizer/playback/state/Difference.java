@@ -15,14 +15,15 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 
 /**
- * The value that a group had when it broke a rule, where the operations before had made another.
+ * A group's wrong value for an object at a violation, which differs from the value that the earlier
+ * operations produced.
  *
- * @param index that of the event at which a server of the group says so
+ * @param index the event at which a server of the group reveals the value
  * @param group the number of the group that has the value
- * @param client the lane of the client that got a wrong answer; -1 for none
- * @param since the index of the event with which the group has the value
- * @param late the message that brought it a second time; empty if none did
- * @param words such as {@code g1b hands over "1", which lacks "2"}; "" for an answer
+ * @param client the lane of the client that got a wrong result; -1 for none
+ * @param since the index of the event from which the group has the value
+ * @param late the duplicate handover that brought the value, if any
+ * @param words a caption such as {@code g1b hands over "1", which lacks "2"}; "" for a reply
  */
 public record Difference(
     int index,
@@ -34,7 +35,7 @@ public record Difference(
     Optional<Move> late,
     String words) {
 
-  /** The one that the run's finding is about; empty if that is about something else. */
+  /** The wrong value behind the run's main violation; empty for other kinds of violation. */
   public static Optional<Difference> of(Timeline run, ShardHistory parts) {
     Finding finding = Findings.main(run.trace()).orElse(null);
     TraceEvent event = finding == null ? null : run.run().event(finding.at()).orElse(null);
@@ -49,7 +50,7 @@ public record Difference(
           .event(result.cause())
           .flatMap(run.run()::reply)
           .filter(reply -> parts.groupOf(reply.from()) >= 0 && Replies.isOk(reply.msg()))
-          // A client may return something else than it was told.
+          // A client may return a different value than its server replied.
           .filter(
               reply ->
                   reply.msg() instanceof LabReply said
@@ -86,7 +87,7 @@ public record Difference(
     int index = run.indexOf(send.id());
     String object = parts.object();
     String value = parts.value(object, index - 1);
-    // Writes that are not answered yet may be in the value, and a swap may have taken it away.
+    // The value may include unacknowledged writes, and a swap may have moved it away.
     String written = parts.latest(object, index - 1).map(e -> e.operation().written()).orElse("");
     Stream<Move> all = Stream.concat(parts.copies().stream(), parts.moves().stream());
     Predicate<Move> differs = its -> !its.values().getOrDefault(object, written).contains(written);

@@ -23,7 +23,7 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** What the peers' disks hold at every event, and which crashes leave a peer nothing else. */
+/** Reconstructs each peer's disk at every event, and identifies the crashes that erase memory. */
 public final class Disks {
   private static final Entry NOTHING = new Entry("", null, null, -1);
   private static final int LAST_ITEMS = 3;
@@ -36,11 +36,11 @@ public final class Disks {
   private final ChangingValues<Integer, Integer> lastSent = new ChangingValues<>(-1);
 
   /**
-   * What a disk has under one name.
+   * The state of one name on a disk.
    *
    * @param safe the value that survives a crash, or null if there is none
-   * @param open the last write or deletion that a crash may undo, or null if there is none
-   * @param changed the index of the event that made it so
+   * @param open the last unsynced write or deletion, which a crash may undo, or null
+   * @param changed the index of the event that last changed the entry
    */
   public record Entry(String name, @Nullable Value safe, @Nullable Disk open, int changed) {
     /** The value that was written last, durable or not; null if there is none. */
@@ -71,7 +71,7 @@ public final class Disks {
       }
     }
 
-    /** These writes are open no more: they survive every crash from now on, or are lost. */
+    /** Resolves the matching unsynced writes: they either become durable or are lost. */
     void close(int index, Predicate<Disk> which, boolean survive) {
       List<Disk> closed = open.stream().filter(which).toList();
       open.removeAll(closed);
@@ -147,7 +147,7 @@ public final class Disks {
     return lost.contains(event.id());
   }
 
-  /** True if an event leaves a peer with its disk alone: it is killed, and wasn't only slow. */
+  /** True if the event is a crash that erases the peer's memory, rather than only pausing it. */
   public boolean forgets(int index) {
     return events.get(index) instanceof Kill kill
         && RunIndex.all(events.subList(index, events.size()), Restart.class)
@@ -158,11 +158,11 @@ public final class Disks {
   }
 
   /**
-   * What a server has written that no message of it can have reported yet: the difference between
-   * its disk now, and what was safe there when it last sent one. Of a record, only the fields that
-   * differ.
+   * Describes the writes that no message of a server can have reported yet: the difference between
+   * its disk now and the durable state at its last send. For a record, lists only the changed
+   * fields.
    *
-   * @return such as {@code current term 5}, the latest first; "" if there is nothing
+   * @return a text such as {@code current term 5}, latest change first; "" if nothing differs
    */
   public String unreported(int index, int peer) {
     int sent = lastSent.at(index, peer);
@@ -174,7 +174,7 @@ public final class Disks {
         .collect(Collectors.joining(", "));
   }
 
-  /** How an entry's latest value differs from an earlier one, in words; "" if it doesn't. */
+  /** Describes how an entry's latest value differs from an earlier one; "" if it doesn't. */
   public static String difference(Entry entry, @Nullable Value before) {
     Value now = entry.latest();
     if (now == null) {
@@ -193,7 +193,7 @@ public final class Disks {
     return record.fields().stream().filter(field -> !old.contains(field));
   }
 
-  /** Of a list, the end is what has changed. */
+  /** Describes a field. For a list, shows only the end, which is the part that changes. */
   private static String inWords(Value.Field field) {
     if (field.value() instanceof Value.Sequence list && !list.items().isEmpty()) {
       int hidden = Math.max(0, list.items().size() - LAST_ITEMS);

@@ -25,12 +25,15 @@ public record FindingText(Finding finding, Timeline timeline) {
     return inPicture(finding.text());
   }
 
-  /** What the text adds to the headline; "" if nothing. */
+  /** The detail that the violation's text adds to the headline; "" if none. */
   public String reason() {
     return inPicture(Verdict.detail(finding, timeline.trace()));
   }
 
-  /** Without what only a terminal needs, and with the operations labelled as their bars are. */
+  /**
+   * Adapts a text for a diagram: removes terminal-only asides, and labels operations like their
+   * bars.
+   */
   public String inPicture(String words) {
     String text = finding.summary().withoutAsides(words);
     for (ClientOperation one : Operations.of(timeline).all()) {
@@ -42,7 +45,7 @@ public record FindingText(Finding finding, Timeline timeline) {
     return Wording.asHeadline(text.replaceFirst("(?<!\\.)\\.$", ""));
   }
 
-  /** By the indexes of their events, the clauses of a text that tells its marks one by one. */
+  /** The captions of the violation's marks, by event index. */
   public TreeMap<Integer, String> clauses() {
     return timeline.cached(
         this,
@@ -56,7 +59,7 @@ public record FindingText(Finding finding, Timeline timeline) {
         });
   }
 
-  /** By the indexes of single events, the words of the violations so far about each. */
+  /** The captions of all violations detected up to {@code present}, by event index. */
   public static TreeMap<Integer, String> told(Timeline timeline, int present) {
     TreeMap<Integer, String> told = new TreeMap<>();
     for (Finding finding : timeline.trace().findings()) {

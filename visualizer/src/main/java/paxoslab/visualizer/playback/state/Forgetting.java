@@ -14,7 +14,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Which instances a peer has to keep, and for whom. */
+/**
+ * Tracks done() and min(): which instances each peer must keep, and which peers it is waiting for.
+ */
 public final class Forgetting {
 
   private static final Set<String> RULES =
@@ -29,7 +31,7 @@ public final class Forgetting {
           .map(RuleEntry::id)
           .collect(Collectors.toSet());
 
-  /** Stands for no answer to min(); a buggy peer may well return -1. */
+  /** Means that min() hasn't been called. It isn't -1, because a buggy peer may return that. */
   static final int UNASKED = Integer.MIN_VALUE;
 
   private final Timeline timeline;
@@ -37,13 +39,13 @@ public final class Forgetting {
   /** The index of the first event at which an application is done with an instance. */
   private int begins = Integer.MAX_VALUE;
 
-  /** By lane, the last answer to min(). */
+  /** By lane, the last result of min(). */
   private final ChangingValues<Integer, Integer> min = new ChangingValues<>(UNASKED);
 
   /** By a peer and another one, up to which instance the first knows the second to be done. */
   private final ChangingValues<List<Integer>, Integer> done = new ChangingValues<>(TraceEvent.NONE);
 
-  /** By lane, true once a peer has been told a negative done number. */
+  /** By lane, true once a peer has received a negative done number. */
   private final ChangingValues<Integer, Boolean> negative = new ChangingValues<>(false);
 
   public static Forgetting of(Timeline timeline) {
@@ -72,7 +74,7 @@ public final class Forgetting {
     return done.at(index, List.of(lane, lane));
   }
 
-  /** A peer's last answer to {@code min()} up to an event; {@link #UNASKED} for none. */
+  /** A peer's last result of {@code min()} up to an event; {@link #UNASKED} for none. */
   public int min(int index, int lane) {
     return min.at(index, lane);
   }
@@ -86,7 +88,7 @@ public final class Forgetting {
             .isEmpty();
   }
 
-  /** Where a peer first knows how far one is done: on this depends what it may forget. */
+  /** The events at which a peer learns a new done number, which determines what it may forget. */
   public BitSet changes() {
     return done.changes();
   }
@@ -97,8 +99,8 @@ public final class Forgetting {
   }
 
   /**
-   * What a peer says of it after an event, such as {@code min 0, no done from p2}; empty before
-   * anybody is done, and where clients' operations matter more.
+   * A peer's status after an event, such as {@code min 0, no done from p2}. Empty before the first
+   * done(), and in runs with clients, whose operations matter more.
    */
   public String at(int present, int lane) {
     if (present < begins || timeline.hasClients() || timeline.killedAt(lane) <= present) {
@@ -111,7 +113,7 @@ public final class Forgetting {
             .filter(peer -> !isArriving(present, peer, lane, keeps))
             .map(timeline::laneName)
             .toList();
-    // Above 0, all have said that they are done with lower ones.
+    // If min is above 0, every peer has already reported done for the lower instances.
     String missing = keeps > 0 || negative.at(present, lane) ? "done > " + (keeps - 1) : "done";
     boolean knowsAny =
         done(present, lane) >= keeps || silent.size() < timeline.peerLanes().size() - 1;

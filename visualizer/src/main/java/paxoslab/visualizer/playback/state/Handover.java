@@ -11,11 +11,11 @@ import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
 /**
- * What a request says about a move of parts.
+ * A shard move, as parsed from a request.
  *
- * @param to the number of the group that gets them
- * @param numbers all that the request has, such as a configuration's: they tell a late duplicate
- *     from a later move of the same parts
+ * @param to the number of the receiving group
+ * @param numbers all numeric fields of the request, such as the configuration number; they
+ *     distinguish a late duplicate from a later move of the same shards
  */
 record Handover(List<Integer> parts, int to, List<Value> numbers) {
   /** Separates parts and next owner in a template of {@link Parts#moves}. */

@@ -6,17 +6,17 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
 /**
- * What each server holds after an event, in columns. The lanes' heads, the narrow page and the
- * story show these; a run's protocol chooses the kind.
+ * The table of each server's state after an event. The lane headers, the narrow page and the
+ * step-by-step page show it, and the run's protocol chooses the implementation.
  */
 public sealed interface Holdings {
-  /** The cell of a server of which the {@link #source} has nothing. */
+  /** The cell for a server about which the {@link #source} has no data. */
   String NOTHING = "–";
 
-  /** The cell of a server that may hold anything, as after a restart. */
+  /** The cell for a server whose value is unknown, as after a restart. */
   String UNKNOWN = "?";
 
-  /** The heads of the columns. */
+  /** The column headings. */
   List<String> heads();
 
   /** Where the values come from, since a trace has no server's memory. */
@@ -69,7 +69,7 @@ public sealed interface Holdings {
     }
   }
 
-  /** How far each Paxos peer is done, and what it has forgotten. */
+  /** Each Paxos peer's done and min numbers. */
   record DoneAndMin(Timeline timeline, int instance) implements Holdings {
     @Override
     public List<String> heads() {
@@ -94,7 +94,7 @@ public sealed interface Holdings {
 
   /** The values of some keys in a store on Paxos. */
   record Keys(Timeline timeline, List<String> keys) implements Holdings {
-    /** Of a longer value, the end tells most. */
+    /** Number of trailing characters shown of a long value, because the end is most informative. */
     private static final int END = 12;
 
     @Override

@@ -15,9 +15,9 @@ import paxoslab.visualizer.playback.state.Roles.Role;
 import paxoslab.wire.Value;
 
 /**
- * How the records of a lab name the server in charge. The lab says so; without its words, parts
- * such as {@code primary} or {@code leaderId} name the server, and the number of a view or term
- * beside them says since when.
+ * Extracts the leader from a lab's messages, using the lab's declaration. Without one, it guesses:
+ * a field such as {@code primary} or {@code leaderId} names the leader, and a view or term field in
+ * the same record gives the number.
  */
 final class LeaderFields {
   private static final Pattern WHO = Pattern.compile("(primary|leader|master|coordinator)(Id)?");
@@ -26,17 +26,17 @@ final class LeaderFields {
   private final Map<String, Optional<Sentence>> sentences = new TreeMap<>();
   private final boolean declared;
 
-  /** By the type of a request that begins an election, the part with its number. */
+  /** By the type of a request that starts an election, the match that names its number field. */
   private final Map<String, MatchResult> candidacies = new TreeMap<>();
 
   /**
-   * What a record says of the server in charge.
+   * The fields through which a record names the leader.
    *
-   * @param who the part with its name; "" for the sender of the record
-   * @param words such as {@code primary of view}
-   * @param verb {@code "is "} if that comes before them, else ""
-   * @param time what is counted: {@code view} or {@code term}
-   * @param number the part that counts it
+   * @param who the field with the leader's name; "" if the sender is the leader
+   * @param words the title, such as {@code primary of view}
+   * @param verb {@code "is "} if that precedes the title, else ""
+   * @param time the name of the epoch: {@code view} or {@code term}
+   * @param number the field with the epoch's number
    */
   private record Sentence(String who, String words, String verb, String time, String number) {
     @Nullable Value leader(Value.Struct record, String sender) {
@@ -73,7 +73,7 @@ final class LeaderFields {
     return record != null && candidacies.containsKey(Records.simpleName(record));
   }
 
-  /** True for a message that says who is in charge, and not only a number. */
+  /** True for a message that names the leader, and not only a view or term. */
   boolean namesLeader(@Nullable Record message) {
     return Records.within(Records.body(message), Value.Struct.class)
         .anyMatch(
@@ -106,7 +106,7 @@ final class LeaderFields {
     return Optional.of(new Sentence(who, parts.group(2), verb, parts.group(3), parts.group(4)));
   }
 
-  /** The role of a server that sends or gets a message: it follows the highest number. */
+  /** A server's role after it sends or receives a message. The highest view or term wins. */
   Role after(Role before, String server, String sender, @Nullable Record message) {
     Role role = before;
     for (Value.Struct record : Records.within(Records.body(message), Value.Struct.class).toList()) {
@@ -155,7 +155,7 @@ final class LeaderFields {
         number = Records.number(record, field.name()).isPresent() ? field.name() : "";
       }
     }
-    // A part that is called number counts what its record is called.
+    // A field called "number" takes its meaning from the record's name, as in View.number.
     String time = number.equals("number") ? type.toLowerCase(Locale.ROOT) : number;
     return who.isEmpty() || number.isEmpty()
         ? Optional.empty()

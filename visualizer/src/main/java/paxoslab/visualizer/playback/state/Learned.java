@@ -7,14 +7,14 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * A peer knows from now on what is chosen: it says so, is told so, or tells others. The runs tell
- * answers to status only of instances that the peer was asked to start.
+ * Evidence that a peer knows an instance's decision: it reports, receives or announces it. Traces
+ * record status results only for instances that the peer was asked to start.
  *
  * @param lane the peer
- * @param value what is chosen there
+ * @param value the chosen value
  */
 record Learned(int lane, int instance, Object value) {
-  /** The decision that the event with an index teaches its peer, again or for the first time. */
+  /** The decision that an event shows its peer to know, whether or not it is new. */
   static Optional<Learned> at(Timeline timeline, int index) {
     TraceEvent event = timeline.event(index);
     if (event instanceof TraceEvent.Result result && result.isChosen() && result.value() != null) {
@@ -27,8 +27,8 @@ record Learned(int lane, int instance, Object value) {
   }
 
   /**
-   * The index of the event at which the peer first reports it, if it does: its server can't know it
-   * before.
+   * The index at which the peer first reports the decision, because its server can't know it
+   * earlier; {@code index} if it never does.
    */
   int since(Timeline timeline, int index) {
     IntStream later = IntStream.range(index, timeline.size());

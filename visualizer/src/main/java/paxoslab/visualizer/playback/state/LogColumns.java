@@ -28,7 +28,7 @@ final class LogColumns {
   /** By the type of a request with entries, its match of {@link Sentences#COLUMN}. */
   private final Map<String, MatchResult> carried;
 
-  /** By the type of a record that stands for a log's first entries: the part that counts them. */
+  /** By the type of a snapshot record, the field that counts the entries it covers. */
   private final Map<String, String> snapshots;
 
   private final @Nullable SavedLogs saved;
@@ -67,17 +67,17 @@ final class LogColumns {
             .orElse(null);
   }
 
-  /** A server that the test acts as has no disk. */
+  /** A scripted server has no disk. */
   boolean isFromDisk(int lane) {
     return saved != null && !scripted.contains(timeline.laneName(lane));
   }
 
-  /** True if only its messages suggest what a server of the solution has in its log. */
+  /** True if the log of one of the solution's servers is only inferred from its messages. */
   boolean isInferred(int lane) {
     return saved == null && !log.hasSlots() && !scripted.contains(timeline.laneName(lane));
   }
 
-  /** True for a request that has room for entries, but carries none. */
+  /** True for a request with an empty list of entries. */
   boolean isEmpty(Record message) {
     Span span = span(message);
     return span != null && span.entries().isEmpty();

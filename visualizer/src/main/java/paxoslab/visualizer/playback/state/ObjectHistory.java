@@ -19,25 +19,25 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Value;
 
 /**
- * The values of one object of a service, as its clients were told: a store's key, an account, or
- * all there is. Each value begins where a server answered the operation that made it, or knew that
- * it was chosen and all writes before it.
+ * The sequence of values of one object, such as a key, an account or the whole service, as its
+ * clients observed it. A value begins when a server replies to the operation that wrote it, or
+ * knows that this write and all earlier ones are chosen.
  *
- * @param name that of the object; "" if the service has only one
- * @param values in their order; none if the answers don't tell them
+ * @param name the object's name; "" if the service has only one
+ * @param values the values in order; empty if the results don't reveal them
  */
 public record ObjectHistory(String name, List<Held> values) {
 
   /**
-   * A value.
+   * One value of the object.
    *
-   * @param from the index of the event with which it begins; -1 for the first
-   * @param by the operation that made it; null for the first
-   * @param again true if that operation had taken effect before
+   * @param from the index of the event at which it begins; -1 for the initial value
+   * @param by the operation that wrote it; null for the initial value
+   * @param again true if that operation had already taken effect once
    */
   public record Held(String value, int from, @Nullable ClientOperation by, boolean again) {}
 
-  /** That of the object which the run is about. */
+  /** The history of the object that the run's violation concerns. */
   public static ObjectHistory of(Timeline timeline) {
     return timeline.cached(ObjectHistory.class, () -> compute(timeline));
   }
@@ -46,7 +46,7 @@ public record ObjectHistory(String name, List<Held> values) {
     SerialReplay replay = new SerialReplay(timeline);
     String key = AccusedObjects.of(timeline).main();
     Optional<Held> repetition = repetition(timeline);
-    // Where a repetition explains all results, the object really held what the clients were told.
+    // If a repeated operation explains all results, the object really held those values.
     Predicate<ClientOperation> wrong = one -> repetition.isEmpty() && one.isWrong(timeline);
     List<Held> effects = new ArrayList<>(repetition.stream().toList());
     // Instances may be learned in any order. Those of another lab's groups can't be compared.
@@ -92,7 +92,9 @@ public record ObjectHistory(String name, List<Held> values) {
     return new ObjectHistory(key, told && proves ? values : List.of());
   }
 
-  /** False if an operation's result can't be the object's value: it is missing, or yes or no. */
+  /**
+   * False if an operation's result can't be the object's value, because it is missing or boolean.
+   */
   private static boolean returnsState(Timeline timeline, ClientOperation one) {
     return !one.isPending()
         && timeline.event(one.result()) instanceof TraceEvent.Result result
@@ -121,7 +123,7 @@ public record ObjectHistory(String name, List<Held> values) {
     return values.stream().filter(Held::again).findFirst();
   }
 
-  /** False if a finding says that the right answer would be another one. */
+  /** False if the violation expects a different result than the serial replay gives. */
   private static boolean agrees(Finding finding, Timeline timeline) {
     List<String> expected = finding.facts().expected();
     return Operations.of(timeline).all().stream()
@@ -130,12 +132,12 @@ public record ObjectHistory(String name, List<Held> values) {
         .allMatch(right -> right.isEmpty() || expected.contains(right));
   }
 
-  /** The value that a client was told, in words; "–" for none. */
+  /** A client's result as text; "–" for none. */
   public static String answer(Timeline timeline, ClientOperation operation) {
     return SerialReplay.result(timeline, operation);
   }
 
-  /** The operations that made the value which another one was told, and that ended it. */
+  /** The operations that wrote and overwrote the value which the given operation returned. */
   public List<ClientOperation> around(Timeline timeline, ClientOperation told) {
     int place = source(timeline, told);
     List<Held> both =
@@ -143,7 +145,7 @@ public record ObjectHistory(String name, List<Held> values) {
     return both.stream().map(Held::by).filter(Objects::nonNull).toList();
   }
 
-  /** False if the log lacks a write when its client is told that it is done. */
+  /** False if a write completes at its client before it is in the log. */
   public boolean hasAllWrites(Timeline timeline) {
     SerialReplay replay = new SerialReplay(timeline);
     return Operations.of(timeline).on(name).stream()
@@ -164,7 +166,7 @@ public record ObjectHistory(String name, List<Held> values) {
     return earlier.map(Held::value).reduce("", (first, later) -> later);
   }
 
-  /** The place of the last value before an operation began that is what it was told; or -1. */
+  /** The position of the last value, before an operation began, that equals its result; or -1. */
   public int source(Timeline timeline, ClientOperation operation) {
     Stream<Held> before = values.stream().takeWhile(held -> held.from() < operation.call());
     return before.map(Held::value).toList().lastIndexOf(answer(timeline, operation));

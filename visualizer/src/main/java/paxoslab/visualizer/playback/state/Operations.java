@@ -30,17 +30,18 @@ import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
 /**
- * The operations that clients of a store were asked for, and their instances. A server proposes
- * values of a type of its own: which operation one stands for is told by the client's name and the
- * operation's number in it, whatever their fields are called, or else by what the server handled
- * when it proposed the value.
+ * The client operations of a run, and the Paxos instances that hold them.
+ *
+ * <p>Servers propose values of their own type. A value is matched to an operation by the client id
+ * and operation number inside it, whatever the fields are called, or else by the request that the
+ * server was handling when it proposed the value.
  */
 public final class Operations {
 
-  /** So many requests for one operation are told. */
+  /** Minimum number of requests for one operation at which the count is shown. */
   private static final int OFTEN = 4;
 
-  /** So many receivers of these requests have room in a bar. */
+  /** Maximum number of receivers named in an operation's bar. */
   private static final int NAMED = 2;
 
   private final Timeline timeline;
@@ -72,7 +73,7 @@ public final class Operations {
     }
   }
 
-  /** The operations that proposed values stand for, and where they are chosen. */
+  /** Matches proposed values to operations, and records where each operation is chosen. */
   private void name() {
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
@@ -120,7 +121,7 @@ public final class Operations {
     }
   }
 
-  /** The objects that an operation touches, as its lab says or its parts suggest. */
+  /** The objects that an operation touches, as the lab declares or its arguments suggest. */
   private List<String> objects(Call call) {
     if (timeline.isPaxos()) {
       return List.of(String.valueOf(call.key()));
@@ -130,13 +131,13 @@ public final class Operations {
     return timeline.lab().map(lab -> lab.objects(call.op(), arguments)).orElse(List.of(key));
   }
 
-  /** What another lab's client does, in the lab's words; objects are names rather than texts. */
+  /** The label of an operation in another lab, with object names unquoted. */
   private static String words(Call call, List<Send> requests, List<String> objects) {
     Object first = requests.isEmpty() ? null : requests.get(0).msg();
     Optional<String> own = first instanceof LabRequest r ? Words.of(r.body()) : Optional.empty();
     String words = own.orElseGet(() -> StoreText.call(call));
     for (String object : objects) {
-      // What is written there may be called the same.
+      // The written value may equal the object's name, and must keep its quotes.
       String inCall = "\\w+\\(" + Pattern.quote(object) + "[,)].*";
       boolean named = object.isEmpty() || object.contains(" ") || words.matches(inCall);
       words = named ? words : words.replace('"' + object + '"', object);
@@ -172,7 +173,7 @@ public final class Operations {
     return shared.isEmpty() ? named(value, call).or(() -> handled(call)).stream().toList() : shared;
   }
 
-  /** The one whose client and number stand in a value, if it can be told which. */
+  /** The operation whose client id and number appear in a value, if it can be identified. */
   private Optional<RequestedOperation> named(Value value, int call) {
     Optional<RequestedOperation.Id> id =
         value instanceof Value.Struct record ? RequestedOperation.id(record) : Optional.empty();
@@ -203,12 +204,12 @@ public final class Operations {
         .flatMap(number -> texts.stream().map(text -> new RequestedOperation.Id(text, number)));
   }
 
-  /** The client's request that a server handled when it did something, back through its waits. */
+  /** The client request that a server was handling at an event, traced back through its waits. */
   private Optional<RequestedOperation> handled(int index) {
     int i = index;
     while (i >= 0 && !(timeline.event(i) instanceof Deliver)) {
       TraceEvent event = timeline.event(i);
-      // The caller goes on where it asked.
+      // After a reply or timeout, continue from the send of the request.
       boolean waited = event instanceof DeliverReply || event instanceof TraceEvent.Timeout;
       int next = waited ? timeline.matter().sentAt(i) : timeline.indexOf(event.cause());
       i = next < i ? next : -1;
@@ -216,7 +217,7 @@ public final class Operations {
     return i < 0 ? Optional.empty() : Optional.ofNullable(bySend.get(timeline.sent(i)));
   }
 
-  // ---- what was found ----
+  // ---- queries ----
 
   public List<ClientOperation> all() {
     return List.copyOf(all);
@@ -227,10 +228,10 @@ public final class Operations {
   }
 
   /**
-   * How often servers have been asked for an operation, such as {@code 58 requests to b0}; "" for a
-   * few times.
+   * Summarizes an operation's retries, such as {@code 58 requests to b0}; "" if there are few.
    *
-   * @param last the index of the last event that counts, unless a finding says that it never ends
+   * @param last the index of the last event that counts; ignored if the violation is that the
+   *     operation never completes
    */
   public String asked(ClientOperation operation, int last) {
     boolean stalls =
@@ -256,7 +257,9 @@ public final class Operations {
     return asked.size() + " requests" + whom + (waits ? ", not complete" : "");
   }
 
-  /** That a client's request comes to a server when it is done already; "" for all else. */
+  /**
+   * The label for a client request that arrives after its operation is chosen; "" for other events.
+   */
   public String told(int index) {
     RequestedOperation asked = bySend.get(timeline.matter().sentAt(index));
     if (asked == null || !timeline.isPaxos() || !(timeline.event(index) instanceof Deliver)) {
@@ -267,8 +270,8 @@ public final class Operations {
   }
 
   /**
-   * The number by which servers know a client's request again, such as {@code opId 8}; "" for all
-   * else, and for a client with one number.
+   * The id by which servers deduplicate a client's request, such as {@code opId 8}; "" for other
+   * events, and for a client that uses only one id.
    */
   public String number(int index) {
     RequestedOperation asked = bySend.get(index);
@@ -280,19 +283,19 @@ public final class Operations {
     return numbers > 1 ? "opId " + asked.id().opId() : "";
   }
 
-  /** The operation that a client's request is about. */
+  /** The operation with this client id and operation number. */
   Optional<ClientOperation> named(RequestedOperation.Id id) {
     return byId.getOrDefault(id, Set.of()).stream().map(RequestedOperation::operation).findFirst();
   }
 
-  /** The requests with which a client asks for an operation, and the answers to them. */
+  /** A client's requests for an operation, and their replies. */
   public List<Arrow> messages(ClientOperation operation) {
     return timeline.arrows().stream()
         .filter(a -> a.isOfClient(timeline) && at(a.start()).equals(Optional.of(operation)))
         .toList();
   }
 
-  /** The operations that a proposed value stands for; none if that can't be told. */
+  /** The operations that a proposed value stands for; empty if unknown. */
   public List<RequestedOperation> ofValue(@Nullable Object value) {
     return value == null ? List.of() : byValue.getOrDefault(value, List.of());
   }
@@ -332,9 +335,9 @@ public final class Operations {
   }
 
   /**
-   * The other end of the link between a client's operation and its instance: from an event that
-   * speaks of the instance the client's call; from any other the event at which a server first
-   * knows the instance. -1 if there is none.
+   * Links a client operation and its instance. An event of the instance maps to the client's call,
+   * and any other event to the one at which a server first knows the instance. Returns -1 if there
+   * is no link.
    */
   public int counterpart(int index) {
     return at(index).map(one -> speaksOfInstance(index) ? one.call() : chosenAt(one)).orElse(-1);

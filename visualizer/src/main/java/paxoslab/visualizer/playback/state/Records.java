@@ -12,18 +12,18 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** Looks into the records of labs and students, whose types a trace only names. */
+/** Inspects the recorded values of labs' and students' record types, which a trace only names. */
 final class Records {
   private Records() {}
 
-  /** The record in a message of a lab; null for one of Paxos. */
+  /** The body of a lab's message; null for a Paxos message. */
   static Value.@Nullable Struct body(@Nullable Record message) {
     return message instanceof LabRequest request
         ? request.body()
         : message instanceof LabReply reply ? reply.body() : null;
   }
 
-  /** The values of one type in a value, however deep, and beginning with itself. */
+  /** All values of one type nested in a value at any depth, including the value itself. */
   static <T extends Value> Stream<T> within(@Nullable Value value, Class<T> type) {
     Stream.Builder<T> found = Stream.builder();
     collect(value, type, found);
@@ -80,7 +80,7 @@ final class Records {
     return value instanceof Value.Text t && !t.text().isEmpty() ? t.text() : Brief.of(value);
   }
 
-  /** The texts in a record, such as a key and a value. */
+  /** The string fields of a record, such as a key and a value. */
   static List<String> texts(Value.Struct record) {
     return record.fields().stream()
         .filter(field -> field.value() instanceof Value.Text)

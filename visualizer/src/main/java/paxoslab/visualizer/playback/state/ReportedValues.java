@@ -11,8 +11,8 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
 /**
- * What servers say that their objects hold: in replies to reads, and in the parts they hand over.
- * Any other value is a guess, since a buggy server may acknowledge what it doesn't store.
+ * The object values that servers report in read replies and shard handovers. Any other value is a
+ * guess, because a buggy server may acknowledge a write that it doesn't store.
  */
 public final class ReportedValues {
   private record Report(int index, int lane, String object, String value) {}
@@ -49,10 +49,10 @@ public final class ReportedValues {
   }
 
   /**
-   * True if some servers report this value for an object, and no other one.
+   * True if the matching servers report this value for an object, and no other value.
    *
-   * @param from the index of the first event that counts
-   * @param until that of the first one that no longer does
+   * @param from the first event index, inclusive
+   * @param until the last event index, exclusive
    */
   public boolean confirm(String object, String value, IntPredicate lanes, int from, int until) {
     return reports.stream()

@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
 /**
- * A client's operation as it was asked of a server. To the servers, two are the same if client and
- * number are, whatever the application asked for.
+ * A client operation with the id in its requests. Servers treat two requests with the same id as
+ * the same operation, whatever the application called.
  *
- * @param operation what the application asked the client for
+ * @param operation the operation that the application called
  */
 public record RequestedOperation(Id id, ClientOperation operation) {
 
@@ -49,8 +49,6 @@ public record RequestedOperation(Id id, ClientOperation operation) {
         other && texts.size() == 1 ? texts.get(0) : operation.written());
   }
 
-  /**
-   * How a server tells operations apart: by the client's name for itself, and its number for each.
-   */
+  /** The key by which servers deduplicate operations: the client's id and its operation number. */
   public record Id(String clientId, long opId) {}
 }

@@ -20,8 +20,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 
 /**
- * Which server of a lab is in charge, and in which view or term each one is, by what it has sent or
- * written to its disk. What it does in a step counts from the arrival or timer that began the step.
+ * Infers each server's role and view or term from its messages and disk writes. A change counts
+ * from the delivery or timer that began the step.
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
@@ -36,16 +36,16 @@ public final class Roles {
   /** By a server's name and a role, the index of its last message in that role. */
   private final Map<List<Object>, Integer> lastLed = new HashMap<>();
 
-  /** The servers that the test acts as, among the events followed so far. */
+  /** The scripted servers seen so far. */
   private final Set<String> scripted = new HashSet<>();
 
   /**
    * The role that a server believes it has.
    *
-   * @param words such as {@code primary of view 3}; "" unless it is in charge
-   * @param predicate the same after the server's name, such as {@code is primary of view 3}
-   * @param time what the number counts: {@code view} or {@code term}
-   * @param number that of the latest view or term it knows, or -1
+   * @param words the title, such as {@code primary of view 3}; "" unless the server leads
+   * @param predicate the text that follows the server's name, such as {@code is primary of view 3}
+   * @param time the name of the epoch: {@code view} or {@code term}
+   * @param number the latest view or term that the server knows, or -1
    */
   public record Role(String words, String predicate, String time, int number) {
     static final Role NONE = follower("", -1);
@@ -54,12 +54,12 @@ public final class Roles {
       return new Role("", "", time, number);
     }
 
-    /** The same with the server's name, as a sentence. */
+    /** The role as a sentence about the server. */
     public String of(String server) {
       return server + " " + predicate;
     }
 
-    /** True if the server is in charge. */
+    /** True if the server is the leader or primary. */
     public boolean leads() {
       return !words.isEmpty();
     }
@@ -157,7 +157,7 @@ public final class Roles {
       roles.set(index, lane, falls(timeline, index, said) ? said : next);
       return;
     }
-    // Ending a lead that goes on would draw a second election.
+    // Ending a leadership that continues later would draw a second election.
     boolean goesOn = known.leads() && lastLed.getOrDefault(List.of(name, known), -1) > index;
     if (adopts(timeline, index, next.number())) {
       roles.set(index, lane, goesOn && next.number() == known.number() ? known : next);
@@ -165,15 +165,15 @@ public final class Roles {
         && known.leads()
         && !goesOn
         && next.number() > known.number()) {
-      // A script has no disk and need not answer, so nothing else would end its lead.
+      // A scripted server has no disk and may not reply, so nothing else would depose it.
       roles.set(index, lane, Role.follower(known.time(), known.number()));
     }
   }
 
   /**
-   * True if the step that receives a number sends or writes it. If servers save no number, it is
-   * enough to acknowledge it, or to be told who is in charge, as by a view service, and not to
-   * contradict that.
+   * True if the step that receives a view or term number sends or writes it. If servers never save
+   * the number, it is enough to acknowledge it, or not to reject a message that names the leader,
+   * such as one from a view service.
    */
   private boolean adopts(Timeline timeline, int arrival, int number) {
     Set<Integer> own = stated.get(arrival);
@@ -203,7 +203,7 @@ public final class Roles {
   /**
    * True if a server states a lower number than it had when it began that step. Only a reply or a
    * violation shows this, because a correct server may retransmit an old request. A deposed leader
-   * that does so has not taken charge again.
+   * that does so hasn't become leader again.
    */
   private boolean falls(Timeline timeline, int index, Role said) {
     int lane = timeline.lane(index);
@@ -217,8 +217,8 @@ public final class Roles {
   }
 
   /**
-   * By the index of a timer that fired, what its server sent first because of it: it knew so when
-   * it fired, even if it waited for its disk before it told others.
+   * By the index of a timer, the first request sent because of it. The server had that state when
+   * the timer fired, even if it waited for its disk before sending.
    */
   private static Map<Integer, Integer> timeouts(Timeline timeline) {
     Map<Integer, Integer> timeouts = new HashMap<>();
@@ -231,7 +231,7 @@ public final class Roles {
     return timeouts;
   }
 
-  /** What the run's servers count: {@code view} or {@code term}; "" if nothing. */
+  /** The name of the run's epochs: {@code view} or {@code term}; "" if it has none. */
   public String time() {
     return time;
   }
@@ -288,8 +288,8 @@ public final class Roles {
   }
 
   /**
-   * The indexes of the events at which somebody learned of another view or term, from the first
-   * operation or fault on: what was before is set-up. A run without any is about elections.
+   * The indexes of the events at which a server learns a new view or term, from the first operation
+   * or fault on; earlier ones are set-up. Without either, the run is about elections and all count.
    */
   public BitSet changes(Timeline timeline) {
     BitSet told = roles.changes();
@@ -303,12 +303,12 @@ public final class Roles {
         || event instanceof TraceEvent.Partition;
   }
 
-  /** The indexes of the events at which a server takes charge. */
+  /** The indexes of the events at which a server becomes leader. */
   public IntStream begins(Timeline timeline) {
     return roles.changes().stream().filter(i -> at(i, timeline.lane(i)).leads());
   }
 
-  /** The indexes at which this server learned so. */
+  /** The indexes of the events at which this server's role changes. */
   public List<Integer> changes(int lane) {
     return roles.changes(lane);
   }

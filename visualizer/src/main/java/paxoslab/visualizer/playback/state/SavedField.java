@@ -15,19 +15,19 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Value;
 
 /**
- * The place on the servers' disks of something that their messages state, such as the term.
+ * The location on the servers' disks of a value that their messages also carry, such as the term.
  * Students choose its name, so it is recognized by its values.
  *
- * @param path the name on the disk, and then those of the fields that lead to it
+ * @param path the name on the disk, followed by the names of the nested fields
  */
 record SavedField(List<String> path) {
-  /** So many different statements are compared with the disks. */
+  /** Maximum number of distinct sent values compared with the disks. */
   private static final int SAMPLE = 100;
 
   /**
-   * The one place that agrees best with what servers state, if it mostly does.
+   * The single location that best matches the sent values, if it matches most of them.
    *
-   * @param stated by the index of a message, the value that its sender states
+   * @param stated by message index, the value that its sender states
    */
   static Optional<SavedField> find(Timeline run, SortedMap<Integer, Value> stated) {
     Map<List<String>, Integer> agreements = new HashMap<>();
@@ -61,7 +61,7 @@ record SavedField(List<String> path) {
         : Optional.empty();
   }
 
-  /** A buggy server may leave its vote unset, which doesn't speak against a place. */
+  /** A buggy server may leave its vote unset, so a blank doesn't count against a location. */
   private static boolean isBlank(@Nullable Value saved) {
     return saved instanceof Value.Nil || new Value.Text("").equals(saved);
   }
@@ -79,7 +79,7 @@ record SavedField(List<String> path) {
     }
   }
 
-  /** What an event writes to this place; empty if it is no such write. */
+  /** The value that an event writes to this location; empty for other events. */
   Optional<Value> writtenBy(TraceEvent event) {
     if (!(event instanceof TraceEvent.Disk write
         && write.op() == TraceEvent.DiskOp.WRITE

@@ -22,7 +22,7 @@ import paxoslab.visualizer.playback.state.ObjectHistory.Held;
 record SerialReplay(Timeline timeline) {
   /**
    * The index at which an operation took effect: where a server first knew that it was chosen, or
-   * else answered it; -1 if it never did.
+   * else replied to it; -1 if it never did.
    */
   int effect(ClientOperation operation) {
     return timeline.cached(List.of(SerialReplay.class, operation), () -> findEffect(operation));
@@ -36,7 +36,7 @@ record SerialReplay(Timeline timeline) {
   private int findEffect(ClientOperation operation) {
     Operations operations = Operations.of(timeline);
     int chosen = operations.chosenAt(operation);
-    // What no instance has chosen has no effect, whatever its client was told.
+    // A write that no instance has chosen has no effect, whatever reply its client got.
     boolean proposed =
         !operation.isRead()
             && operations.on(operation.key()).stream()
@@ -44,20 +44,20 @@ record SerialReplay(Timeline timeline) {
     return proposed || chosen >= 0 ? chosen : answered(operation);
   }
 
-  /** The result that one machine would give an operation; "" if the model doesn't tell it. */
+  /** The result that the sequential model gives an operation; "" if the model has none. */
   String rightAnswer(ClientOperation operation) {
     return answer(between(0, effect(operation)), operation);
   }
 
-  /** False if one machine would give an operation another result than its client got. */
+  /** False if the sequential model's result differs from the one that the client got. */
   boolean confirms(ClientOperation operation) {
     String right = rightAnswer(operation);
     return right.isEmpty() || right.equals(result(timeline, operation));
   }
 
   /**
-   * The second effect of an operation that explains another one's wrong result: with the operation
-   * repeated where a server answered it again, the model gives exactly that result.
+   * Finds a second execution of {@code twice} that explains the result of {@code wrong}: repeating
+   * it where a server replied again makes the model give exactly that result.
    */
   Optional<Held> repetition(ClientOperation twice, ClientOperation wrong) {
     int end = effect(wrong);
@@ -105,7 +105,7 @@ record SerialReplay(Timeline timeline) {
     }
   }
 
-  /** The indexes before {@code end} at which a server answers an operation with success. */
+  /** The indexes before {@code end} at which a server replies to an operation with success. */
   private IntStream replies(ClientOperation operation, int end) {
     return IntStream.range(operation.call(), end)
         .filter(
@@ -117,8 +117,8 @@ record SerialReplay(Timeline timeline) {
   }
 
   /**
-   * The index at which a server gave the answer that the client took. A write took effect when that
-   * server first answered it, even if the reply was lost.
+   * The index of the reply that the client used. A write took effect when that server first replied
+   * to it, even if the reply was lost.
    */
   private int answered(ClientOperation operation) {
     int heard = operation.isPending() ? -1 : timeline.cause(operation.result());
@@ -135,7 +135,7 @@ record SerialReplay(Timeline timeline) {
             .orElse(sent);
   }
 
-  /** The result that a client got, in words; "–" for none. */
+  /** A client's result as text; "–" for none. */
   static String result(Timeline timeline, ClientOperation operation) {
     TraceEvent end = operation.isPending() ? null : timeline.event(operation.result());
     return Wording.value(

@@ -24,20 +24,20 @@ public sealed class ServerLog permits SlotLog {
   private final ChangingValues<Integer, List<Entry>> logs = new ChangingValues<>(List.of());
   private final ChangingValues<Integer, Integer> commits = new ChangingValues<>(0);
 
-  /** By lane, the highest commit index so far, whatever has become of its entries. */
+  /** By lane, the highest commit index so far, even if its entries were later replaced. */
   private final Map<Integer, Integer> highest = new HashMap<>();
 
   /** How many of its first entries a server has replaced by a snapshot. */
   private final ChangingValues<Integer, Integer> snapshots = new ChangingValues<>(0);
 
-  /** The indexes of the events at which a server commits an entry that it didn't hear to be so. */
+  /** The indexes of the events at which a server commits an entry by its own decision. */
   private final BitSet decides = new BitSet();
 
   /**
-   * An entry of a log.
+   * A log entry.
    *
-   * @param text what it says, such as the word that a client wrote
-   * @param number the term or view that it is of; -1 for none
+   * @param text its label, such as the command that a client wrote
+   * @param number its term or view; -1 for none
    * @param chosen true if the server knows this of the entry itself, not from a commit index
    */
   public record Entry(String text, int number, Value value, boolean chosen) {
@@ -50,17 +50,17 @@ public sealed class ServerLog permits SlotLog {
   }
 
   /**
-   * Logs without entries.
+   * Creates empty logs.
    *
-   * @param head what the lab calls them
-   * @param time what the number of an entry counts, such as {@code term}
+   * @param head the lab's name for the log
+   * @param time the name of an entry's number, such as {@code term}
    */
   ServerLog(String head, String time) {
     this.head = head;
     this.time = time;
   }
 
-  /** What the lab calls it, such as {@code log}. */
+  /** The lab's name for the log, such as {@code log}. */
   public String head() {
     return head;
   }
@@ -88,7 +88,7 @@ public sealed class ServerLog permits SlotLog {
     snapshots.set(index, lane, count);
   }
 
-  /** The same in words, such as {@code x (term 2)}; one item stands for its whole snapshot. */
+  /** A server's log as text, such as {@code x (term 2)}. One item stands for the whole snapshot. */
   public String inWords(int index, int lane) {
     List<String> words = new ArrayList<>();
     int dropped = inSnapshot(index, lane);
@@ -105,10 +105,10 @@ public sealed class ServerLog permits SlotLog {
   }
 
   /**
-   * A server has these entries from an event on. One that differs from its own ends what it had.
+   * Stores entries in a server's log from an event on. A conflicting entry truncates the log.
    *
-   * @param source the server from which it has them, whose log begins in the same way
-   * @param before how many entries come before them
+   * @param source the server that sent them, whose log has the same prefix
+   * @param before the number of entries that precede them
    */
   void put(int index, int lane, int source, int before, List<Value> entries) {
     List<Entry> log = new ArrayList<>(at(index, lane));
@@ -161,12 +161,15 @@ public sealed class ServerLog permits SlotLog {
     return new Entry(text, Records.number(record, time).orElse(-1), value, false);
   }
 
-  /** So many of the entries that a server has right after an event are only in its snapshot. */
+  /** The number of a server's entries that are only in its snapshot, right after an event. */
   public int inSnapshot(int index, int lane) {
     return Math.min(snapshots.at(index, lane), at(index, lane).size());
   }
 
-  /** A server has a snapshot of so many entries; a server that had one of them first knows them. */
+  /**
+   * Records a snapshot of {@code count} entries. The entries are copied from a server that already
+   * has such a snapshot.
+   */
   void snapshot(int index, int lane, int count) {
     if (count < inSnapshot(index, lane)) {
       cut(index, lane, Math.max(0, count));
@@ -176,18 +179,18 @@ public sealed class ServerLog permits SlotLog {
         .findFirst()
         .map(other -> at(index, other).stream().limit(count).map(Entry::value).toList())
         .ifPresent(entries -> put(index, lane, lane, 0, entries));
-    // No server may have been seen with the entries that it covers.
+    // The trace may never have shown the entries that the snapshot covers.
     set(index, lane, padded(index, lane, count));
     snapshots.set(index, lane, Math.max(0, count));
   }
 
-  /** How many entries two logs have in common before they differ, or one ends. */
+  /** The length of the common prefix of two logs. */
   private static int shared(List<Entry> one, List<Entry> other) {
     int differs = Arrays.mismatch(one.toArray(), other.toArray());
     return differs < 0 ? one.size() : differs;
   }
 
-  /** A server deletes all entries but so many. */
+  /** Truncates a server's log to {@code count} entries. */
   private void cut(int index, int lane, int count) {
     logs.set(index, lane, List.copyOf(at(index, lane).subList(0, count)));
   }
@@ -216,14 +219,14 @@ public sealed class ServerLog permits SlotLog {
   }
 
   /**
-   * A server knows that so many entries are committed.
+   * Records that a server knows {@code count} entries to be committed.
    *
-   * @param own true if it is the first to say so, as the one that decides it
+   * @param own true if the server decided this itself, rather than being informed
    */
   void commit(int index, int lane, int count, boolean own) {
     decides.set(index, decides.get(index) || (own && count > highest.getOrDefault(lane, 0)));
     highest.merge(lane, count, Math::max);
-    // A late message takes nothing back.
+    // A late message never lowers the commit index.
     commits.set(index, lane, own ? count : Math.max(count, committed(index, lane)));
   }
 
@@ -236,7 +239,7 @@ public sealed class ServerLog permits SlotLog {
     List<Entry> log = at(index, lane);
     IntStream have = servers.stream().mapToInt(other -> shared(log, at(index, other)));
     int median = have.sorted().skip((servers.size() - 1) / 2).findFirst().orElse(0);
-    // Copies of an earlier term's entry don't show that.
+    // Counting replicas doesn't commit an entry from an earlier term.
     int since = median == 0 ? -1 : log.get(median - 1).number();
     if (since < 0 || since >= term) {
       IntStream.range(0, median)
@@ -249,12 +252,12 @@ public sealed class ServerLog permits SlotLog {
     }
   }
 
-  /** So many of its first entries a server knows to be committed right after an event. */
+  /** A server's commit index right after an event. */
   public int committed(int index, int lane) {
     return commits.at(index, lane);
   }
 
-  /** The kinds of things that a server does to its log. */
+  /** The kinds of change to a server's log. */
   public enum Action {
     NONE,
     SNAPSHOTS,
@@ -265,10 +268,10 @@ public sealed class ServerLog permits SlotLog {
   }
 
   /**
-   * What a server does to its log at an event.
+   * The change to a server's log at an event.
    *
    * @param entry the text of the first entry concerned; "" for none
-   * @param words such as {@code adds "a"}; "" if it does nothing
+   * @param words a label such as {@code adds "a"}; "" if nothing changes
    */
   public record Update(Action action, String entry, String words) {
     static final Update NONE = new Update(Action.NONE, "", "");

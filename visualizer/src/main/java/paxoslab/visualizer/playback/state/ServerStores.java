@@ -17,8 +17,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
 /**
- * The store that follows from the instances which a server's peer knows without a hole. The trace
- * doesn't show whether the server has applied them.
+ * Computes each server's store from the gap-free prefix of instances that its peer has learned. The
+ * trace doesn't show whether the server has applied them.
  */
 public final class ServerStores {
   private final Timeline timeline;
@@ -66,7 +66,7 @@ public final class ServerStores {
     BitSet changes = new BitSet();
     for (Known known : learned) {
       changes.set(known.at());
-      // Who reports a decision may have been told of it.
+      // A peer that reports a decision may have learned it from a message.
       int cause = timeline.cause(known.at());
       int told = cause >= 0 && Learned.at(timeline, cause).isPresent() ? cause : known.at();
       int sent = timeline.sent(told);
@@ -77,8 +77,8 @@ public final class ServerStores {
   }
 
   /**
-   * Where an operation took effect more than once: for each instance that holds it, the index of
-   * the event at which a server first knows that. Else nothing.
+   * For an operation executed more than once, the index at which a server first learns each
+   * instance that holds it; otherwise empty.
    */
   public List<Integer> repeated(ClientOperation operation) {
     if (!repeated.contains(operation)) {
@@ -91,7 +91,7 @@ public final class ServerStores {
     return first.size() > 1 ? List.copyOf(first.values()) : List.of();
   }
 
-  /** A value that has no room whole: what took effect twice stands in it, and dots for the rest. */
+  /** Abbreviates a long value to the text that was written twice, with an ellipsis for the rest. */
   public String telling(String value) {
     return repeated.stream()
         .map(ClientOperation::written)
@@ -103,7 +103,7 @@ public final class ServerStores {
         .orElse(value);
   }
 
-  /** A server's value in quotes; of a longer one the end, or what took effect twice. */
+  /** A server's value in quotes. A long one is cut to its end, or to the text written twice. */
   public String quoted(String value, int limit) {
     String told = value.length() > limit ? telling(value) : value;
     return Wording.quotedEnd(told, told.equals(value) ? limit : told.length());

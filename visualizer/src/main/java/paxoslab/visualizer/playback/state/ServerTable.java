@@ -38,10 +38,10 @@ public final class ServerTable {
   private final Timeline timeline;
   private final List<String> heads = new ArrayList<>();
 
-  /** By the type of the record that tells them. */
+  /** The columns, by the type of the record that supplies their values. */
   private final Map<String, List<Column>> columns = new HashMap<>();
 
-  /** By place, the cells of the declared columns. */
+  /** The cells of the declared columns, by column index. */
   private final Map<Integer, ColumnCells> cells = new TreeMap<>();
 
   private final SlotColumns slots;
@@ -52,9 +52,9 @@ public final class ServerTable {
   /**
    * A column that a lab declares.
    *
-   * @param place its index among the heads
-   * @param part the part of the record that stands there
-   * @param term the part that says in which term it counts; "" for none
+   * @param place its index among the headings
+   * @param part the record field that it shows
+   * @param term the field with the term in which the value counts; "" for none
    */
   private record Column(int place, String part, String term) {
     boolean isVote() {
@@ -88,7 +88,7 @@ public final class ServerTable {
     Map<String, MatchResult> logs = new TreeMap<>();
     Map<String, String> snapshots = new HashMap<>();
     Set<String> entryTypes = new HashSet<>();
-    // A map may have another order each time.
+    // Sort, because a map's iteration order may vary between runs.
     for (var record : declared.entrySet().stream().sorted(Map.Entry.comparingByValue()).toList()) {
       String type = record.getKey().getSimpleName();
       for (String words : Sentences.BETWEEN.splitAsStream(record.getValue()).toList()) {
@@ -181,9 +181,12 @@ public final class ServerTable {
     return columns.values().stream().flatMap(List::stream);
   }
 
-  /** Such as {@code voted for s2}: what a server does at an event; "" if no column tells. */
+  /**
+   * A label for a server's action at an event, such as {@code voted for s2}; "" if no column shows
+   * one.
+   */
   public String told(int index) {
-    // Each frame of a page or an animation asks again.
+    // Cached, because every frame of a page or an animation calls this.
     return timeline.cached(List.of(this, index), () -> describe(index));
   }
 
@@ -230,12 +233,12 @@ public final class ServerTable {
     return entries.isEmpty(message) || slots.isEmpty(message);
   }
 
-  /** True for a request that proposes values for slots, and for all that becomes of it. */
+  /** True for any event of a request that proposes values for slots, or of its reply. */
   public boolean isOfPhase2(int index) {
     return log.hasSlots() && slots.proposes((Record) timeline.matter().asked(index));
   }
 
-  /** True for a request that announces chosen slots, and for all that becomes of it. */
+  /** True for any event of a request that announces chosen slots, or of its reply. */
   public boolean isOfDecision(int index) {
     return slots.announces((Record) timeline.matter().asked(index));
   }
@@ -245,12 +248,12 @@ public final class ServerTable {
     return allColumns().anyMatch(its -> its.place() == place && its.isVote());
   }
 
-  /** The words for a server's answer to a client, such as {@code replies 5}. */
+  /** The label for a server's reply to a client, such as {@code replies 5}. */
   private String answered(int index) {
     if (!timeline.answersClient(index) || !(timeline.carries(index) instanceof LabReply reply)) {
       return "";
     }
-    // A group has one lane for all of its servers, and its parts show what their objects hold.
+    // A group's servers share one lane, and its shards already show the objects' values.
     boolean grouped = ShardHistory.of(timeline).isPresent();
     if (StoreText.isRefusal(reply)) {
       return grouped ? timeline.laneName(timeline.lane(index)) + " rejects" : "rejects";
@@ -259,9 +262,9 @@ public final class ServerTable {
   }
 
   /**
-   * The votes that a server had received when it took charge, such as {@code votes from s0, s1}; ""
-   * if it never asked for this term, or has led since it asked. No event shows its own vote, unless
-   * it asks itself.
+   * The votes that a server had received when it became leader, such as {@code votes from s0, s1};
+   * "" if it never requested votes in this term, or has led since. Its own vote has no event unless
+   * it sends itself a request.
    */
   public String votes(int index, int lane) {
     return timeline.cached(List.of(this, index, lane), () -> voters(index, lane));
@@ -298,21 +301,21 @@ public final class ServerTable {
         && Roles.of(timeline).rises(index, timeline.lane(index));
   }
 
-  /** True for the answer yes to a server that asks for a vote. */
+  /** True for a reply that grants a vote. */
   public boolean isVote(int replied) {
     return timeline.event(replied) instanceof TraceEvent.Reply reply
         && Replies.isOk(reply.msg())
         && isOfElection(replied);
   }
 
-  /** True for a reply which only says that a server's log agrees with that of the one who asks. */
+  /** True for a reply that only confirms that the server's log matches the sender's. */
   public boolean isAck(int replied) {
     return timeline.event(replied) instanceof TraceEvent.Reply reply
         && Replies.isOk(reply.msg())
         && !(log.head().isEmpty() || isOfElection(replied) || timeline.isClient(reply.to()));
   }
 
-  /** True for a request for a vote, and for all that becomes of it. */
+  /** True for any event of a vote request or of its reply. */
   public boolean isOfElection(int index) {
     return asksForVote(timeline.matter().sentAt(index));
   }
@@ -324,7 +327,7 @@ public final class ServerTable {
         || Roles.of(timeline).asksToLead(request);
   }
 
-  /** The heads of the columns. */
+  /** The column headings. */
   public List<String> heads() {
     return heads;
   }
@@ -334,20 +337,20 @@ public final class ServerTable {
     return log;
   }
 
-  /** True if a server's log is the one that it wrote, and not what its messages claim. */
+  /** True if a server's log comes from its disk writes rather than from its messages. */
   public boolean isLogFromDisk(int lane) {
     return entries.isFromDisk(lane);
   }
 
-  /** True if only its messages suggest what a server of the solution has in its log. */
+  /** True if the log of one of the solution's servers is only inferred from its messages. */
   public boolean isLogInferred(int lane) {
     return entries.isInferred(lane);
   }
 
-  /** What stands beside a server right after an event. */
+  /** A server's cell in a column, right after an event. */
   public String at(int index, int lane, int place) {
 
-    int alive = Math.min(index, timeline.killedAt(lane) - 1); // A server's end wipes nothing.
+    int alive = Math.min(index, timeline.killedAt(lane) - 1); // A dead server keeps its values.
     ColumnCells declared = cells.get(place);
     if (declared != null) {
       return declared.at(alive, lane);

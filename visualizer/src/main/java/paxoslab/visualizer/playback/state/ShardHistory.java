@@ -27,8 +27,8 @@ import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
 /**
- * Which group had which part of a service, such as a shard of a store, and where operations on some
- * objects took effect: those that the run's finding is about.
+ * Tracks which group owns each part of a service, such as a shard of a store, and where the
+ * operations on the violation's objects took effect.
  */
 public final class ShardHistory {
 
@@ -46,28 +46,29 @@ public final class ShardHistory {
   /** The topic's objects, and others whose values an operation on two objects may bring there. */
   private final Set<String> followed = new HashSet<>();
 
-  /** The values that the objects have now, while the run is read. */
+  /** The objects' current values, while the constructor scans the run. */
   private final Map<String, String> values = new HashMap<>();
 
-  /** Offers that no owner has taken yet, by the numbers of the parts and their next owner. */
+  /** Handovers that the next owner hasn't accepted yet. */
   private final Map<Handover, Offer> offers = new LinkedHashMap<>();
 
   /** Each part that has arrived, with the numbers of the request that brought it. */
   private final Set<List<Object>> arrived = new HashSet<>();
 
-  /** A message that hands over parts, and the request that says so. */
+  /** A message that hands over parts, and the request that describes the move. */
   private record Offer(int index, @Nullable Value told, LabRequest request) {}
 
   /**
-   * Parts that change their owner, or that a group hands to itself.
+   * A transfer of parts to another group, or from a group to itself.
    *
-   * @param parts their numbers
-   * @param from the number of the group that sends them, which need not be their last owner
-   * @param leaves the index of the event at which they leave it
-   * @param arrives that at which the next owner has them; the number of events if it never does
-   * @param words such as {@code g1 hands shard 8 to g2}
-   * @param finished the operations of which the next owner learns that they took effect
-   * @param values of the objects as the next owner gets them; without those that no message tells
+   * @param parts the part numbers
+   * @param from the number of the sending group, which need not be the last owner
+   * @param leaves the index of the event at which the parts are sent
+   * @param arrives the index at which the next owner has them; the number of events if it never
+   *     does
+   * @param words a caption such as {@code g1 hands shard 8 to g2}
+   * @param finished the executed operations that the next owner learns about
+   * @param values the object values that the next owner gets, as far as a message shows them
    */
   public record Move(
       List<Integer> parts,
@@ -82,9 +83,9 @@ public final class ShardHistory {
   /**
    * An operation that changed an object.
    *
-   * @param index that of the event by which its server says so
-   * @param value of the object since then, if the store is correct
-   * @param again true if it had taken effect before
+   * @param index the event at which its server acknowledges it
+   * @param value the object's value from then on, in a correct store
+   * @param again true if the operation had already taken effect once
    */
   public record Effect(
       ClientOperation operation,
@@ -96,9 +97,9 @@ public final class ShardHistory {
       boolean again) {}
 
   /**
-   * A group that needs an object of another one for an operation which never ends.
+   * A stalled operation for which one group needs another group's object.
    *
-   * @param index that of the event at which the other group refuses
+   * @param index the event at which the other group rejects the request
    */
   public record Wait(ClientOperation operation, int from, int to, int index, String object) {}
 
@@ -134,7 +135,7 @@ public final class ShardHistory {
       }
     }
     effects.removeIf(effect -> !objects().contains(effect.object()));
-    // Where the run ends, parts may have left their owner without having arrived.
+    // At the end of the run, parts may have been sent but not have arrived.
     new LinkedHashMap<>(offers).forEach((target, offer) -> move(target, offer, timeline.size()));
     timeline.trace().findings().stream()
         .flatMapToInt(this::refusals)
@@ -155,7 +156,7 @@ public final class ShardHistory {
         .map(parts -> new ShardHistory(timeline, parts));
   }
 
-  // ---- who has what ----
+  // ---- ownership ----
 
   private int groupOf(String name) {
     return Math.max(0, groups.stream().map(Group::name).toList().indexOf(name));
@@ -171,12 +172,12 @@ public final class ShardHistory {
     return Handover.of(request, parts, this::groupOf);
   }
 
-  /** The owner has said yes: to whoever asked it for parts, or gave it some. */
+  /** Records the move after a successful reply, whether the parts were pulled or pushed. */
   private void move(int index, TraceEvent.Reply reply, LabRequest request) {
     Offer given = new Offer(timeline.matter().sentAt(index), request.body(), request);
     Offer answered = new Offer(index, Records.body(reply.msg()), request);
     Handover target = target(request).orElse(null);
-    // A request that went to another group than it names brings that one nothing.
+    // A request sent to a different group than it names moves nothing.
     if (target != null
         && (groupOf(reply.from()) == target.to() || groupOf(reply.to()) == target.to())) {
       boolean takes = groupOf(reply.from()) == target.to();
@@ -197,7 +198,7 @@ public final class ShardHistory {
     String words = Words.of(offer.request().body()).orElse("");
     Map<String, String> carried = topic.valuesIn(offer.told(), this::part);
     if (moved.isEmpty()) {
-      // The next owner has or had them already: a message came twice.
+      // The next owner has or had the parts already, so this is a duplicate.
       int sent = offer.index();
       copies.add(new Move(target.parts(), from, to, sent, arrives, words, finished, carried));
       return;
@@ -214,7 +215,7 @@ public final class ShardHistory {
     moved.forEach(part -> owners[part] = to);
   }
 
-  // ---- what took effect ----
+  // ---- effects ----
 
   private void effect(int index, TraceEvent.Reply reply, LabRequest request) {
     RequestedOperation.Id id = RequestedOperation.id(request.body()).orElse(null);
@@ -231,7 +232,7 @@ public final class ShardHistory {
     int group = groupOf(reply.from());
     boolean again = effects.stream().anyMatch(e -> e.id().equals(id));
     boolean known = effects.stream().anyMatch(e -> e.id().equals(id) && e.group() == group);
-    // Whoever asks again gets an answer again: that has no effect, unless a finding says so.
+    // A retry gets another reply, but has no second effect unless a violation says so.
     if (operation != null && !known && (!again || AccusedObjects.isRepeated(operation, timeline))) {
       String before = values.getOrDefault(its, "");
       boolean appends = new SerialReplay(timeline).accumulates(operation);
@@ -248,15 +249,15 @@ public final class ShardHistory {
   }
 
   /**
-   * True if a client reads a value later. Only that proves that a group did its part for another
-   * one where the client never hears that all is done: groups may ask each other before they write.
+   * True if a client later reads the value. For an operation that never completes, only this proves
+   * that a group did its share, because groups may exchange requests before they write.
    */
   private boolean isRead(String object, String value, int index) {
     return Operations.of(timeline).on(object).stream()
         .anyMatch(one -> one.isRead() && one.result() > index && one.read().equals(value));
   }
 
-  /** Another group refuses what a client's operation needs of it. */
+  /** Records that another group rejects a request which a pending client operation needs. */
   private void await(int index, TraceEvent.Reply reply, LabRequest request) {
     List<String> texts = Records.texts(request.body());
     int from = groupOf(reply.to());
@@ -269,14 +270,14 @@ public final class ShardHistory {
         .ifPresent(one -> waits.add(new Wait(one, from, to, index, texts.get(0))));
   }
 
-  // ---- what was found ----
+  // ---- queries ----
 
-  /** The object that the run's finding is about, such as a key. */
+  /** The object, such as a key, that the run's violation concerns. */
   public String object() {
     return topic.main();
   }
 
-  /** That object and those which an operation touches together with it. */
+  /** The main object and those that an operation touches together with it. */
   public List<String> objects() {
     return topic.all();
   }
@@ -326,7 +327,7 @@ public final class ShardHistory {
     return moves(part(object)).stream().filter(move -> move.arrives() <= index).reduce((a, b) -> b);
   }
 
-  /** Messages that handed over parts once more, to a group which had them already. */
+  /** Duplicate handovers to a group that already had the parts. */
   List<Move> copies() {
     return copies;
   }
@@ -351,7 +352,10 @@ public final class ShardHistory {
     return waits;
   }
 
-  /** The operations on the objects; where a finding tells each of its events, no idle ones. */
+  /**
+   * The operations on the objects. If the violation captions its events, irrelevant ones are
+   * omitted.
+   */
   public List<ClientOperation> operations() {
     Set<ClientOperation> busy = new HashSet<>(topic.operations());
     effects.forEach(effect -> busy.add(effect.operation()));
@@ -363,17 +367,20 @@ public final class ShardHistory {
         .toList();
   }
 
-  /** The group that has a part in the beginning. */
+  /** The group that initially owns the parts. */
   public int first() {
     return groupOf(parts.owner());
   }
 
-  /** True if an operation took effect more than once, or the next owner doesn't know of it. */
+  /**
+   * True if a violation blames the operation: it took effect twice, or the next owner doesn't know
+   * of it.
+   */
   public boolean isAccused(ClientOperation operation) {
     return topic.operations().contains(operation);
   }
 
-  /** The indexes at which a server of a group hears news that prove the run's finding. */
+  /** The indexes at which a group's server receives a reply that is evidence for the violation. */
   public IntStream news() {
     return Findings.main(timeline.trace()).stream()
         .flatMap(finding -> finding.evidence().stream())
@@ -387,7 +394,7 @@ public final class ShardHistory {
     return rejecting.get(group);
   }
 
-  /** The indexes of the groups' answers that keep a client waiting in vain. */
+  /** The indexes of the groups' rejections that keep a client from making progress. */
   public IntStream refusals(Finding finding) {
     boolean inVain = finding.severity() == Severity.BOUND && waits.isEmpty();
     return finding.evidence().stream()

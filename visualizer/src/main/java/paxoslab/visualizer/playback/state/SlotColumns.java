@@ -24,7 +24,7 @@ final class SlotColumns {
   /** By the type of a record, its matches of {@link Sentences#SLOTS}. */
   private final Map<String, List<MatchResult>> carried = new HashMap<>();
 
-  /** The forms of single proposals in the lists that messages carry, each with its own ballot. */
+  /** The patterns for single proposals in a message's list, each with its own ballot. */
   private final List<MatchResult> items = new ArrayList<>();
 
   /** By the type of a record, its match of {@link Sentences#CHOSEN}. */
@@ -45,7 +45,7 @@ final class SlotColumns {
     this.timeline = timeline;
   }
 
-  /** Takes one form of a lab's columns; false if it isn't about slots. */
+  /** Registers one of a lab's column declarations; false if it isn't about slots. */
   boolean declare(String type, String form) {
     Matcher slots = Sentences.SLOTS.matcher(form);
     Matcher chosen = Sentences.CHOSEN.matcher(form);
@@ -76,7 +76,7 @@ final class SlotColumns {
     return slots(message).stream().anyMatch(Slot::chosen);
   }
 
-  /** True for a message that has room for slots, but carries none. */
+  /** True for a message whose list of slots is empty. */
   boolean isEmpty(@Nullable Record message) {
     Value.Struct body = Records.body(message);
     return body != null
@@ -85,8 +85,8 @@ final class SlotColumns {
   }
 
   /**
-   * A server has what it sends or reports, what it replies ok to, and what a reply brings it as
-   * chosen.
+   * Updates the log for an event. A server has the slots that it sends, reports or acknowledges,
+   * and those that a reply announces as chosen.
    */
   void see(int index, SlotLog log) {
     TraceEvent event = timeline.event(index);

@@ -13,12 +13,12 @@ import paxoslab.wire.Value;
 
 /** Logs whose slots are filled and chosen in any order, as in Multi-Paxos. Slots start at 1. */
 final class SlotLog extends ServerLog {
-  /** So many slots of a batch are named. */
+  /** Maximum number of slots that a label lists individually. */
   private static final int NAMED = 2;
 
   private final Map<Integer, Change> changes = new HashMap<>();
 
-  /** What a server does to some slots at one event; they have these texts then. */
+  /** A server's change to some slots at one event, with their new texts. */
   private record Change(int lane, Action action, String verb, SortedMap<Integer, String> slots) {
     Update update() {
       String first = slots.values().iterator().next();
@@ -64,7 +64,7 @@ final class SlotLog extends ServerLog {
     place(index, lane, slot, entry, action, verb);
   }
 
-  /** A server is told that a value is chosen, or has the votes that show it. */
+  /** A server learns that a value is chosen, from a message or from a majority of votes. */
   void learn(int index, int lane, int slot, Value value, String verb) {
     Entry old = in(index, lane, slot);
     Entry entry =
@@ -81,7 +81,7 @@ final class SlotLog extends ServerLog {
     }
   }
 
-  /** If a message both proposes and teaches slots, the first of the two is told. */
+  /** If a message both proposes and announces slots, the label describes whichever comes first. */
   private void note(int index, int lane, Action action, String verb, int slot, String text) {
     Change change =
         changes.computeIfAbsent(index, any -> new Change(lane, action, verb, new TreeMap<>()));

@@ -12,9 +12,9 @@ public final class ValueLabel {
   private ValueLabel() {}
 
   /**
-   * A value in a few words: the operation that it stands for, or the value itself.
+   * A short label for a value: the operation that it stands for, or the value itself.
    *
-   * @param limit so many characters at most
+   * @param limit the maximum number of characters
    */
   public static String of(@Nullable Object value, int limit, Timeline timeline) {
 

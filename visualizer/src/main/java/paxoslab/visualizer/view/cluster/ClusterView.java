@@ -226,7 +226,7 @@ public final class ClusterView extends BorderPane {
     update();
   }
 
-  /** Does what a key asks for; false if it asks for nothing on this screen. */
+  /** Runs a key's action; false if it has none on this screen. */
   public boolean press(KeyEvent key) {
     if (commandBar != null && commandBar.press(key)) {
       update();

@@ -2,7 +2,7 @@ package paxoslab.visualizer.view.cluster;
 
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 
-/** What a {@link ClusterView} needs from the window around it. */
+/** The services that a {@link ClusterView} needs from its window. */
 public interface ClusterWindow {
   /** Shows the same moment as a space-time diagram, with the debugger or without. */
   void showDiagram(boolean debugger);

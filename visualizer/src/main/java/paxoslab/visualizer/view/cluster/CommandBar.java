@@ -17,7 +17,9 @@ import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The buttons and keys for the commands of a live run. While a request is typed, its field. */
+/**
+ * The buttons and keys for the commands of a live run, or the input field while a request is typed.
+ */
 final class CommandBar extends StackPane {
   private final ClusterPlayer player;
   private final ClusterCommands commands;
@@ -165,7 +167,7 @@ final class CommandBar extends StackPane {
     undo.setDisable(!player.canUndo());
   }
 
-  /** Does what a key asks for; false if it is no command. Ctrl+Z and Ctrl+S work too. */
+  /** Runs a key's command; false if it has none. Ctrl+Z and Ctrl+S work too. */
   boolean press(KeyEvent key) {
     KeyCode code = key.getCode();
     if (key.isShortcutDown() && code != KeyCode.Z && code != KeyCode.S) {

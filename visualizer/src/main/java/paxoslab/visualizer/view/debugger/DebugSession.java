@@ -18,9 +18,9 @@ import paxoslab.debug.Debugger;
 import paxoslab.debug.FailingStep;
 
 /**
- * Runs one run's debugger off the window's thread. The pane asks for what it wants to show, and
- * asks again when a job ends, so nodes that the user has already stepped past are never recorded.
- * All methods are for the window's thread.
+ * Runs one run's debugger off the UI thread. The pane requests what it wants to show, and repeats
+ * the request when a job ends, so nodes that the user has already stepped past are never recorded.
+ * Call all methods on the UI thread.
  */
 final class DebugSession {
   private final Callable<Debugger> opener;
@@ -98,7 +98,7 @@ final class DebugSession {
     }
   }
 
-  /** Runs a job in the background, and hands its result to the window's thread. */
+  /** Runs a job in the background, and hands its result to the UI thread. */
   <T> void run(Callable<T> job, Consumer<T> then) {
     FutureTask<T> task = new FutureTask<>(job);
     background.execute(

@@ -91,7 +91,7 @@ public final class DebuggerPane extends SplitPane {
   /** Holding these keeps the session from dropping them. */
   private List<NodeRecording> inView = List.of();
 
-  /** The answer to the user's last request, until the playhead moves. */
+  /** The response to the user's last request, shown until the playhead moves. */
   private String reply = "";
 
   /**

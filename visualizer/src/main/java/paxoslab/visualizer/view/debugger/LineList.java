@@ -24,7 +24,7 @@ import paxoslab.visualizer.view.debugger.Row.Span;
 
 /** The lines that a node ran in a step, with their values; a click lists a line's executions. */
 final class LineList extends RowList {
-  /** So many executions of a line are shown on either side of the present one. */
+  /** The number of a line's executions shown on either side of the current one. */
   private static final int NEAR = 3;
 
   /** A longer value is shown only on the first line that has it. */
@@ -32,11 +32,11 @@ final class LineList extends RowList {
 
   private static final double NOTES = 0.6;
 
-  /** A line that ran often shows so many of its last changes; a click lists all. */
+  /** The number of latest changes shown for a line that ran often. A click lists all. */
   private static final int MOST_CHANGES = 3;
 
   /**
-   * What the list shows.
+   * The list's content.
    *
    * @param file the file to show in full; null for excerpts of the step
    * @param failing the line that the report names, if this is the failing step

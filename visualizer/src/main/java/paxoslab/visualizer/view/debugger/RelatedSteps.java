@@ -77,7 +77,7 @@ record RelatedSteps(Timeline run, DebugSession session) {
         .isPresent();
   }
 
-  /** Where the message was sent that began the step; empty if the test scripted it. */
+  /** The send of the message that began the step; empty if the test scripted it. */
   Optional<Position> sender(Position at) {
     int woke =
         session

@@ -114,7 +114,7 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     }
   }
 
-  /** The same, if the row is hidden. */
+  /** Like {@link #raise}, but only if the row is hidden. */
   final void reveal(int row) {
     boolean visible =
         lookup(".virtual-flow") instanceof VirtualFlow<?> flow

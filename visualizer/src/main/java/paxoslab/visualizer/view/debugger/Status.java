@@ -12,7 +12,7 @@ import paxoslab.debug.Step;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * What the debugger can't show at a position, and why.
+ * Explains what the debugger can't show at a position, and why.
  *
  * @param routine true if nothing is wrong, so that one line is enough for the text
  */

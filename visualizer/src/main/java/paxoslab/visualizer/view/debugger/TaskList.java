@@ -12,7 +12,7 @@ import paxoslab.debug.Wait;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.debugger.Row.Span;
 
-/** Where the tasks of every node wait at an event. */
+/** Lists where the tasks of every node are waiting at an event. */
 final class TaskList extends RowList {
   private final Consumer<Position> goTo;
 

@@ -19,13 +19,13 @@ import paxoslab.visualizer.view.debugger.Row.Span;
 
 /** A node's variables as a tree, with the history of the one that the user follows. */
 final class VariableList extends RowList {
-  /** A changed collection with so few elements shows which of them changed. */
+  /** A changed collection with at most this many elements shows which of them changed. */
   private static final int INLINE = 7;
 
-  /** More letters would be cut off, so the changed elements get their own rows. */
+  /** Longer text would be cut off, so the changed elements get their own rows. */
   private static final int INLINE_LETTERS = 32;
 
-  /** A history shows so many changes on either side of those of the present step. */
+  /** The number of changes that a history shows on either side of the current step's. */
   private static final int NEAR = 2;
 
   private static final int MOST_OF_STEP = 20;

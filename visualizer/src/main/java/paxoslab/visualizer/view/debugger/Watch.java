@@ -50,7 +50,7 @@ record Watch(int node, String path, List<Change> changes, List<Sample> values) {
     List<Mark.Disc> badges = badges(marks, top, height, scale);
     NavigableMap<Double, Sample> placed = placed(run, layout);
     for (Map.Entry<Double, Sample> entry : placed.entrySet()) {
-      // On the lane itself, a value begins after the sign of its event.
+      // On the lane itself, a value begins after its event's symbol.
       double left = entry.getKey() + (fitsAbove ? 0 : LARGEST_DOT * scale);
       double right = Objects.requireNonNullElse(placed.higherKey(left), frame.width());
       for (Mark.Disc badge : badges) {

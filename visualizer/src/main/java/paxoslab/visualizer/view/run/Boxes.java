@@ -20,14 +20,14 @@ import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Boxes beside each other: the steps of a proof or of an outcome, or what one can choose from. */
+/** A row of boxes: the steps of a proof or an outcome, or the options to choose from. */
 public final class Boxes extends VBox {
-  /** More in a row are too narrow for words. */
+  /** Maximum number of boxes in a row; more would be too narrow for their text. */
   private static final int ROW = 5;
 
   private static final int LONG = 50;
 
-  // Widths in em: of a card without its words, of a letter, and of a row on a slide.
+  // Widths in em: of a card without its text, of a letter, and of a row on a slide.
   private static final double FRAME = 6.5;
   private static final double LETTER = 0.75;
   private static final int NARROWEST_ROW = 60;
@@ -59,7 +59,7 @@ public final class Boxes extends VBox {
     return Styles.growing(box);
   }
 
-  /** One that can be chosen; it shows the key that does the same. */
+  /** A clickable box that shows its shortcut key. */
   public static HBox choice(String key, String text, Runnable action, String... state) {
     HBox box = box(Styles.label(key, "digit"), new VBox(Styles.text(text)));
     return Styles.clickable(box, text, action, state);
@@ -74,14 +74,14 @@ public final class Boxes extends VBox {
     return box;
   }
 
-  /** How a run ends, with a sign; a tick at a hidden mistake would say that the code is right. */
+  /** A run's verdict with an icon. A hidden bug gets no tick, which would suggest correct code. */
   public static Label verdict(RunSummary tale, String words) {
     Label verdict = Styles.text(Styles.unbroken(words), "verdict");
     verdict.setGraphic((tale.broken() || tale.isHidden() ? Icon.WRONG : Icon.RIGHT).node());
     return verdict;
   }
 
-  /** Lets an answer say how the run ends with a choice, or without it. */
+  /** Adds to an option's box how the run ends with the choice, or without it. */
   public static Node tried(HBox answer, Consequence came, boolean without, boolean shown) {
     RunSummary tale = came.tale(without);
     Label verdict = verdict(tale, came.inShort(without));
@@ -92,7 +92,7 @@ public final class Boxes extends VBox {
     return answer;
   }
 
-  /** The steps that are told of a what-if's run. */
+  /** The boxes for the steps of a what-if's run. */
   public static List<Node> of(RunSummary tale) {
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint step : tale.steps()) {
@@ -107,11 +107,11 @@ public final class Boxes extends VBox {
   }
 
   /**
-   * The boxes of a slide: an answer can be chosen, and a step leads to its event.
+   * The boxes of a slide. Clicking an answer selects it, and clicking a step goes to its event.
    *
-   * @param withLine true to show the student's line that is to blame, false for its number alone
-   * @param goTo gets the index of a step's event
-   * @param choose gets the number of an answer
+   * @param withLine true to show the text of the student's blamed line, false for only its number
+   * @param goTo receives the index of a step's event
+   * @param choose receives the number of an answer
    */
   public static List<Node> of(
       Slide slide, RunScreen run, boolean withLine, IntConsumer goTo, IntConsumer choose) {
@@ -153,12 +153,14 @@ public final class Boxes extends VBox {
     return boxes;
   }
 
-  /** Adds the line to blame, and returns how many letters of words would need as wide a box. */
+  /**
+   * Adds the blamed line, and returns the length of a caption that would need an equally wide box.
+   */
   private static int source(HBox box, Blame line, boolean withText) {
     String text = withText ? line.text() : "";
     String code = (line.place() + "  " + text).strip();
     boolean apart = code.length() > LONG && !text.isEmpty();
-    // A long line that isn't the cause would take the room of the words that are.
+    // A long line that isn't the cause would take the room of the captions.
     boolean twice = apart && line.isCause();
     List<String> rows = twice ? List.of(line.place(), text) : List.of(apart ? line.place() : code);
     rows.forEach(row -> words(box).getChildren().add(Styles.text(row, "source")));
@@ -166,7 +168,7 @@ public final class Boxes extends VBox {
     tag.setMinWidth(USE_PREF_SIZE);
     ((Label) words(box).getChildren().get(1)).setGraphic(tag);
     Styles.toggle(box, "long", rows.size() > 1);
-    // Words take two or three rows, but code should keep to one.
+    // Captions wrap to two or three rows, but code should stay on one.
     int widest =
         Math.max(rows.get(0).length() + tag.getText().length(), rows.get(rows.size() - 1).length());
     return Math.min(200, 3 * widest);
@@ -176,7 +178,7 @@ public final class Boxes extends VBox {
     return Stream.of(text.split(" ")).mapToInt(String::length).max().orElse(0);
   }
 
-  /** Boxes share a row by their letters, but none gets so narrow that it breaks a word. */
+  /** Sizes a box by its text length, but never so narrow that it breaks a word. */
   private static void widen(HBox box, ProofPoint point, int source, int place, Slide slide) {
     int letters = Math.max(point.words().length(), source);
     int cards = Math.min(ROW, slide.boxes().size());

@@ -11,15 +11,15 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The words above every picture: one sentence, a quiet line if need be, and boxes. */
+/** The text above every diagram: one sentence, an optional detail line, and boxes. */
 public final class HeadlinePane extends VBox {
-  /** The smallest letters for a class, on a screen of 1920 by 1080; others are a multiple. */
+  /** The smallest font size for a class, on a 1920 by 1080 screen. Other sizes are multiples. */
   private static final double LETTERS = 28;
 
-  /** More characters take smaller letters in class. */
+  /** A longer sentence gets a smaller font in class. */
   private static final int LONG = 150;
 
-  /** At a desk, more would take a second line. */
+  /** At a desk, a longer sentence would take a second line. */
   private static final int WIDE = 85;
 
   private final Text words = Styles.styled(new Text(), "words", "sentence");
@@ -32,14 +32,16 @@ public final class HeadlinePane extends VBox {
   public HeadlinePane() {
     sentence.setMinHeight(USE_PREF_SIZE);
     HBox first = Styles.styled(new HBox(sign, Styles.growing(sentence)), "broken");
-    // Right above the picture they don't move when a shorter answer follows the question.
+    // Keep the boxes next to the diagram, so that a shorter headline doesn't move them.
     getChildren().addAll(first, detail, Styles.growing(boxes));
     setMinHeight(USE_PREF_SIZE);
     forClass(0);
     say(Slide.of(""), "");
   }
 
-  /** Letters for a class grow with the screen, by its share of 1920 by 1080; 0 at a desk. */
+  /**
+   * Scales the font for a class by the screen's fraction of 1920 by 1080; 0 selects the desk style.
+   */
   public void forClass(double share) {
     Styles.toggle(this, "slide", share > 0);
     Styles.toggle(this, "proof", share == 0);
@@ -49,13 +51,18 @@ public final class HeadlinePane extends VBox {
     sign.setScaleY(sign.getScaleX());
   }
 
-  /** Puts the quiet line first, as it tells what leads to the question; a turn stands out. */
+  /**
+   * Puts the detail line first, because it leads up to the question. A turning point is
+   * highlighted.
+   */
   public void leadWithDetail(boolean turns, boolean chooses) {
     detail.toBack();
     Styles.toggle(this, chooses ? "good" : "turn", turns);
   }
 
-  /** Only what follows the sentence's first words has a colour: green if it ends well. */
+  /**
+   * Colours only the part of the sentence after the prefix {@code first}, green for a good outcome.
+   */
   public void stress(String first, boolean good) {
     condition.setText(words.getText().substring(0, first.length()));
     words.setText(words.getText().substring(first.length()));
@@ -63,7 +70,7 @@ public final class HeadlinePane extends VBox {
     sentence.getParent().toBack();
   }
 
-  /** Red is what breaks a rule. */
+  /** Shows a slide's sentence, in red for a violation, and a detail line. */
   public void say(Slide slide, String more) {
     // A unit stays with its number.
     words.setText(slide.sentence().replaceAll("(?<=\\d) (?=m?s\\b)", "\u00a0"));

@@ -28,29 +28,29 @@ import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The lanes and messages; tells in words what the mouse points at. */
+/** The space-time diagram control. A tooltip describes the event under the mouse. */
 public final class LanesView extends CanvasView {
   private static final String NAME = "Space-time diagram";
 
-  /** The height that a picture needs with the smallest letters, and without legend and times. */
+  /** The height that a diagram needs at the smallest font, without legend and times. */
   private static final double HIGH = 510;
 
   private static final double STRIP = 230;
   private static final double HALF = 260;
   private static final double LANE = 64;
 
-  /** At a desk letters grow less, as people sit near. */
+  /** The maximum scale at a desk, which is lower because the user sits close. */
   private static final double DESK = 1.35;
 
-  /** The width that a picture of a desk needs with the smallest letters, and its table. */
+  /** The width that a desk's diagram and its table need at the smallest font. */
   private static final double ROOM = 940;
 
-  /** From this width on, a run by hand shows more steps before it has larger letters. */
+  /** From this width on, a manual run shows more steps before its font grows. */
   public static final double HAND = 1150;
 
   private static final double TABLE = 160;
 
-  /** So near to an event the mouse means it rather than one of its messages. */
+  /** Within this distance of an event, the mouse selects it rather than one of its messages. */
   private static final double DOT = 12;
 
   /** The opacity of the highlight on a message. */
@@ -76,7 +76,7 @@ public final class LanesView extends CanvasView {
   private BiFunction<DiagramLayout, DrawingOptions, List<Mark>> overlay =
       (layout, frame) -> layout.drawing().marks();
 
-  /** Opens the messages of a store's servers, which the picture else leaves out. */
+  /** Unfolds the messages between a store's servers, which are otherwise hidden. */
   private final ToggleButton paxos = new ToggleButton();
 
   /** Draws the run with those messages; null while they are folded. */
@@ -123,7 +123,7 @@ public final class LanesView extends CanvasView {
   }
 
   public void show(RunScreen newRun) {
-    // More, or less, of the same run has the same header.
+    // A longer or shorter version of the same run has the same header.
     if (!run.timeline().trace().header().equals(newRun.timeline().trace().header())) {
       paxos.setSelected(false);
     }
@@ -154,7 +154,7 @@ public final class LanesView extends CanvasView {
     return new Drawing(lanes.width(), lanes.height(), lanes.ground(), marks);
   }
 
-  /** From now on, draws the marks that a function makes of the layout's own. */
+  /** Installs a function that turns the layout into the marks to draw. */
   public void overlay(BiFunction<DiagramLayout, DrawingOptions, List<Mark>> marks) {
     overlay = marks;
   }
@@ -166,19 +166,19 @@ public final class LanesView extends CanvasView {
     }
   }
 
-  /** Draws all that the run's Paxos did, if somebody wants to see that. */
+  /** Shows or hides the folded messages, according to the toggle button. */
   private void unfold() {
     opened =
         paxos.isSelected() ? new Diagram(run.timeline().unfolded(), CanvasPainter.measure()) : null;
     repaint();
   }
 
-  /** Draws the run as it is wanted now. */
+  /** The current diagram, folded or unfolded. */
   public Diagram diagram() {
     return opened == null ? run.diagram() : opened;
   }
 
-  /** Draws it as one of two runs, or as one in which somebody chooses, up to an event. */
+  /** Draws a compared run or a what-if run, up to an event. */
   public void strip(RunScreen strip, int last, ViewFilter newLook) {
     run = strip;
     present = () -> last;
@@ -187,12 +187,12 @@ public final class LanesView extends CanvasView {
     setAccessibleText(NAME + ". " + strip.captions().at(last));
   }
 
-  /** The legend of this picture, in letters that fit a row of buttons. */
+  /** The diagram's legend, scaled to fit a row of buttons. */
   public Drawing legend(DrawingOptions frame) {
     return run.diagram().drawLegend(frame.scaled(Math.max(1, frame.height() / BUTTON)), look);
   }
 
-  /** Texts are larger for a class, where there is room for them. */
+  /** The drawing options. Text is larger for a class if there is room. */
   @Override
   public DrawingOptions frame() {
     Appearance window = window();
@@ -214,7 +214,7 @@ public final class LanesView extends CanvasView {
         pannedAt == present.getAsInt() ? pan : 0);
   }
 
-  /** Twice as wide steps, or half as wide if negative; 0 for as they can be read. */
+  /** Doubles the step width, or halves it if negative. Zero resets it to a legible width. */
   public void zoom(int by) {
     zoomTo(diagram().zoom(frame(), by));
   }
@@ -290,7 +290,7 @@ public final class LanesView extends CanvasView {
     }
   }
 
-  /** Shows words beside the mouse; null hides them. */
+  /** Shows a tooltip beside the mouse; null hides it. */
   private void hint(@Nullable String words) {
     if (words == null) {
       Tooltip.uninstall(this, hint);
@@ -302,7 +302,7 @@ public final class LanesView extends CanvasView {
     }
   }
 
-  /** Says what the mouse would point at there; null if that is nothing. */
+  /** The tooltip for a point; null if nothing is there. */
   public @Nullable String words(double x, double y) {
     int event = eventAt(x, y).orElse(-1);
     if (event < 0) {

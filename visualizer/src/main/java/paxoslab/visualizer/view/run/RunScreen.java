@@ -16,11 +16,11 @@ import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 
 /**
- * A run that is open, ready to be drawn by several views.
+ * An open run, with everything that the views need to draw it.
  *
- * @param overview draws the whole of it in a strip
- * @param code the sources that were played
- * @param namesLine false if the course leaves it to the student to find the faulty line
+ * @param overview draws the whole run as a strip
+ * @param code the sources of the run
+ * @param namesLine false if the course leaves it to the student to find the buggy line
  */
 public record RunScreen(
     Timeline timeline,
@@ -31,17 +31,18 @@ public record RunScreen(
     boolean namesLine) {
   private static final Header NO_HEADER = new Header("", "", 0, Map.of(), List.of(), null, null, 0);
 
-  /** The run of a window that has opened none yet: nothing happens in it. */
+  /** An empty run, for a window that has opened none yet. */
   public static final RunScreen NONE =
       of(new Timeline(new Trace(NO_HEADER, List.of(), List.of(), List.of())));
 
   public static RunScreen of(Timeline timeline) {
-    // First, as this loads the run's lab, in whose words the others tell of it.
+    // Find the code first, because that loads the run's lab, whose labels the rest uses.
     return of(timeline, Code.find(timeline.trace().header()), true);
   }
 
   /**
-   * The next run of a what-if or of a run by hand. Reading the sources again would slow each step.
+   * The next run of a what-if or manual run. It reuses the sources, because rereading would slow
+   * each step.
    */
   public RunScreen branch(Timeline next) {
     boolean same = next.trace().header().equals(timeline.trace().header());
@@ -78,7 +79,7 @@ public record RunScreen(
     return captions().at(index());
   }
 
-  /** Which line of the code each event comes from. */
+  /** The mapping from events to source lines. */
   public EventLines places() {
     return new EventLines(timeline);
   }

@@ -5,22 +5,22 @@ import java.nio.file.Path;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** The titles under which the window shows runs. */
+/** Formats the titles of runs. */
 public final class RunTitles {
   private RunTitles() {}
 
-  /** The title of a run, with the id of its lesson; without a title that of its scenario. */
+  /** A run's title with its test's id; without a title, its scenario. */
   public static String withId(Header header) {
     boolean named = header.scenario().matches("[A-Z]\\d+") || header.title().isBlank();
     return named ? (header.scenario() + " " + header.title()).strip() : header.title();
   }
 
-  /** The same without the id. */
+  /** A run's title without the id. */
   public static String plain(Header header) {
     return header.title().isBlank() ? header.scenario() : header.title();
   }
 
-  /** The title that the trace gives itself; its name if it can't be read. */
+  /** The title in a trace's header, or the file name if it can't be read. */
   public static String of(Path trace) {
     try {
       return plain(TraceFile.header(trace));

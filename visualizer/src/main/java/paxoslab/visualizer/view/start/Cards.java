@@ -8,9 +8,9 @@ import javafx.scene.layout.GridPane;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Cards in rows: the fewer they are, the more room each has. */
+/** A grid of cards. The fewer there are, the more room each gets. */
 final class Cards extends GridPane {
-  /** So few cards have a row each. */
+  /** Up to this many cards get a row each. */
   static final int FEW = 2;
 
   /** A narrower page has room for two cards in a row, and not for three. */
@@ -23,7 +23,7 @@ final class Cards extends GridPane {
     widthProperty().addListener((o, was, is) -> arrange(getWidth()));
   }
 
-  /** A part of the start page: its title, what it is for, and what it offers. */
+  /** A section of the start page, with a title, a description and content. */
   static VBox page(String title, String words, Node... content) {
     VBox page = new VBox(new VBox(Styles.label(title, "title"), Styles.text(words, "second")));
     page.getChildren().addAll(content);

@@ -15,14 +15,14 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 import paxoslab.visualizer.playback.file.TraceFile;
 
-/** The runs of a course, by its labs, in the order in which a class sees them. */
+/** Lists a course's gallery runs by lab, in lecture order. */
 public final class Chapters {
   private Chapters() {}
 
   /**
-   * The runs of each lab by its title; none is empty.
+   * The runs of each lab, by the lab's title. Labs without runs are omitted.
    *
-   * @param gallery the folder of the runs that come with the lab
+   * @param gallery the folder of the built-in runs
    */
   static Map<String, List<Path>> in(Path gallery) {
     Path root = ProjectRoot.ofProcess();
@@ -34,8 +34,8 @@ public final class Chapters {
   }
 
   /**
-   * The title of the lab at which somebody is: that of the lecture that they opened last, else that
-   * of their mistake, else the first.
+   * The title of the user's current lab: that of the lecture opened last, else that of their first
+   * failed test, else the first lab.
    */
   static String current(Map<String, List<Path>> labs, List<Path> recent, List<Mistake> mistakes) {
     Optional<String> failed = mistakes.stream().findFirst().map(one -> lab(one.trace()));
@@ -52,7 +52,7 @@ public final class Chapters {
     try {
       return TraceFile.header(trace).lab();
     } catch (IOException e) {
-      return ""; // Opening it says what is wrong.
+      return ""; // Opening the trace reports the error.
     }
   }
 
@@ -60,11 +60,11 @@ public final class Chapters {
     try {
       return TaughtLabs.in(root);
     } catch (IOException | CourseException e) {
-      return LabContents.all(root); // The window says what is wrong with the course's file.
+      return LabContents.all(root); // The window reports the error in the course file.
     }
   }
 
-  /** True if the course teaches Paxos itself, whose peers can be played by hand. */
+  /** True if the course teaches Paxos itself, whose peers support manual runs. */
   public static boolean teachPaxos() {
     return labs(ProjectRoot.ofProcess()).stream().anyMatch(lab -> lab.name().equals("A"));
   }
@@ -77,12 +77,15 @@ public final class Chapters {
     return in(gallery).values().stream().flatMap(List::stream).map(Chapters::normal).toList();
   }
 
-  /** The path that the list of the latest runs has. */
+  /** Normalizes a path as the list of recent runs does. */
   static Path normal(Path run) {
     return run.toAbsolutePath().normalize();
   }
 
-  /** The run that follows one in the lecture; empty after the last, and for a run of its own. */
+  /**
+   * The run that follows one in the lecture; empty after the last, and for a run outside the
+   * gallery.
+   */
   public static Optional<Path> after(Path run, Path gallery) {
     return all(gallery).stream().dropWhile(one -> !one.equals(normal(run))).skip(1).findFirst();
   }

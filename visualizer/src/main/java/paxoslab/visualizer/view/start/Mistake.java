@@ -12,18 +12,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A rule that the last {@code ./lab test} found broken, with the trace of the first lesson that
+ * A rule that the last {@code ./lab test} found violated, with the trace of the first test that
  * shows it.
  *
- * @param lesson its id and title
+ * @param id the test's id
  */
 record Mistake(String id, String title, String text, Path trace) {
-  /** The test, with its id. */
+  /** The test's id and title. */
   String lesson() {
     return id + " " + title;
   }
 
-  /** Reads results, in the order of the lessons; what can't be read holds no mistakes. */
+  /** Reads the failures in a results file, in test order. An unreadable file has none. */
   static List<Mistake> in(Path results) {
     List<Mistake> mistakes = new ArrayList<>();
     try {
@@ -45,7 +45,7 @@ record Mistake(String id, String title, String text, Path trace) {
       }
       return mistakes;
     } catch (IOException | RuntimeException e) {
-      // There is none yet, or another program wrote it; the page then offers what else there is.
+      // The file is missing or from another program, so the page shows no failures.
       return List.of();
     }
   }

@@ -27,15 +27,15 @@ import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * Makes the cards that open a run: its picture, its title, and what it shows.
+ * Creates the cards that open a run, each with a thumbnail, a title and a summary.
  *
  * @param background reads the runs
  */
 record RunCards(Consumer<Path> open, Executor background) {
-  /** A picture's height, as a share of its card's width. */
+  /** A thumbnail's height, as a fraction of its card's width. */
   private static final double HIGH = 0.265;
 
-  /** The lectures of a lab, each with its opening, which needs no context. */
+  /** The cards for a lab's lectures. Each shows its opening sentence, which needs no context. */
   List<Node> of(List<Path> runs) {
     List<Node> cards = new ArrayList<>();
     List<Runnable> readings = new ArrayList<>();
@@ -52,14 +52,14 @@ record RunCards(Consumer<Path> open, Executor background) {
     return cards;
   }
 
-  /** Pictures in a row are equally high, whatever the words below them need. */
+  /** A tile. Thumbnails in a row have the same height, whatever the text below them needs. */
   private static Pane tile(CanvasView picture, VBox words) {
     VBox card = new VBox(picture, words);
     picture.prefHeightProperty().bind(card.widthProperty().multiply(HIGH));
     return card;
   }
 
-  /** Over the whole width, a picture has room for its words. */
+  /** A full-width card, whose diagram has room for its labels. */
   private static Pane banner(CanvasView picture, VBox words) {
     HBox card = Styles.styled(new HBox(words, Styles.growing(picture)), "banner");
     words.getChildren().add(Styles.label("Open ▸", "primary"));
@@ -82,12 +82,14 @@ record RunCards(Consumer<Path> open, Executor background) {
     return Styles.clickable(card, name, () -> open.accept(mistake.trace()), "card", "mistake");
   }
 
-  /** Draws a run in small, and gives a label its lecture's first words, or else its headline. */
+  /**
+   * Draws a run's thumbnail, and sets a label to its lecture's first sentence, or else its verdict.
+   */
   private static void read(Path trace, CanvasView picture, Label label, boolean lecture) {
     try {
       Timeline run = new Timeline(TraceFile.open(trace).trace(), lecture ? Notes.of(trace) : null);
       Diagram diagram = RunScreen.of(run).diagram();
-      Selection.of(run); // This takes long, so the window's thread is spared it.
+      Selection.of(run); // This is slow, so compute it off the UI thread.
       List<Slide> slides = Slide.all(Stops.of(run), run);
       String words = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
       String faulty = run.trace().failure().isPresent() ? "Buggy code. " : "";
@@ -101,7 +103,7 @@ record RunCards(Consumer<Path> open, Executor background) {
     } catch (IOException e) {
       Platform.runLater(() -> label.setText("This run can't be read; open it to see why."));
     } catch (RuntimeException e) {
-      // A mistake of the lab's own is reported like any other, and the next cards are still drawn.
+      // Report a bug in the visualizer as usual, but still draw the remaining cards.
       Thread reader = Thread.currentThread();
       reader.getUncaughtExceptionHandler().uncaughtException(reader, e);
     }

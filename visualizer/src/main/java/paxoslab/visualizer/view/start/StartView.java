@@ -36,14 +36,14 @@ import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The start page: a course. First what the last grading found, and the runs that were opened last;
- * then the labs in their order, and beside them the runs of one.
+ * The start page. The last test run's failures and the recent runs come first, then the course's
+ * labs in order, beside the selected lab's runs.
  */
 public final class StartView extends BorderPane {
   private static final int MOST_MISTAKES = 2;
   private static final int MOST_RECENT = 3;
 
-  /** The window's width in sizes of the font: letters grow with a large window. */
+  /** The window's width in em, so that the font grows with a large window. */
   private static final int LETTERS = 85;
 
   private final RunCards cards;
@@ -56,12 +56,12 @@ public final class StartView extends BorderPane {
   private boolean remoteHasChosen;
 
   /**
-   * The page.
+   * Creates the page.
    *
    * @param results the file that holds the results of the last test run
    * @param recent the runs opened last, the latest first
    * @param cluster starts a live cluster
-   * @param background draws the runs, which takes longer than to show their titles
+   * @param background draws the thumbnails, which takes longer than showing the titles
    */
   public StartView(
       Path gallery,
@@ -128,7 +128,7 @@ public final class StartView extends BorderPane {
     clusters.setSelected(true);
   }
 
-  /** The card that most people will want first gets the keyboard. */
+  /** Focuses the card that most users will want first. */
   @Override
   public void requestFocus() {
     Node mistake = lookup(".mistake");
@@ -187,7 +187,7 @@ public final class StartView extends BorderPane {
     }
   }
 
-  // ---- one's own work ----
+  // ---- the user's own runs ----
 
   private void mistakes(List<Mistake> all) {
     if (all.isEmpty()) {
@@ -200,7 +200,7 @@ public final class StartView extends BorderPane {
     own.getChildren().add(Styles.growing(found));
   }
 
-  /** By their titles; where two are the same, by the names of their files as well. */
+  /** Lists the recent runs by title, adding the file name where two titles are equal. */
   private void recent(List<Path> latest) {
     List<String> titles = latest.stream().map(RunTitles::of).toList();
     for (Path trace : latest) {
@@ -246,7 +246,7 @@ public final class StartView extends BorderPane {
     }
   }
 
-  /** A line of the menu; its page is made when somebody selects it. */
+  /** Adds a menu entry, whose page is built when it is selected. */
   private ToggleButton entry(Node sign, String title, Supplier<Node> content) {
     ToggleButton entry = new ToggleButton(title, sign);
     entry.setMnemonicParsing(false);
@@ -258,7 +258,10 @@ public final class StartView extends BorderPane {
     return entry;
   }
 
-  /** A second click would select none. After a click, Enter and Page Down work on the page. */
+  /**
+   * Keeps the entry selected on a second click, and moves the focus so that Enter and Page Down
+   * work on its page.
+   */
   private void choose(ToggleButton entry) {
     entry.setSelected(true);
     page.applyCss();
@@ -274,7 +277,7 @@ public final class StartView extends BorderPane {
 
   // ---- runs that begin without a trace ----
 
-  /** Peers, and nothing that they did. */
+  /** The page that starts a manual run of new peers. */
   private static Node newPeers(Branches live) {
     ChoiceBox<Integer> peers =
         choice("How many peers", IntStream.rangeClosed(1, LiveRun.MOST_PEERS).boxed().toList());
@@ -303,7 +306,7 @@ public final class StartView extends BorderPane {
     return choice;
   }
 
-  /** Two groups of peers, of which one lacks a rule. */
+  /** The page that starts two clusters, one of which lacks a rule. */
   private static Node without(List<WithoutRule> rules, Branches live) {
     return Cards.page(
         "Switch off a rule",

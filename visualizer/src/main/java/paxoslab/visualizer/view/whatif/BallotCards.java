@@ -23,16 +23,16 @@ import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * Below a run by hand, a card for each proposer: the votes for its last ballot, or else an offer to
- * begin one. Two proposers duel if somebody goes back and forth between their cards.
+ * The cards below a manual run, one per proposer: the votes for its last ballot, or else an offer
+ * to start one. Alternating between two cards makes their proposers duel.
  *
- * @param asked the message that the window asks about; null for none
+ * @param asked the message that the user is being asked about; null for none
  */
 record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
-  /** The cards, with the keys from some digit on. */
+  /** The cards, with shortcut digits from {@code firstKey} on. */
   List<Node> all(int firstKey) {
     List<Node> cards = new ArrayList<>();
-    List<Integer> idle = HandTools.living(shown).limit(3).toList(); // More have no room.
+    List<Integer> idle = HandTools.living(shown).limit(3).toList(); // No more fit.
     for (int peer : shown.timeline().peerLanes()) {
       String key = "" + (firstKey + cards.size());
       Ballot ballot = Ballot.last(shown.timeline(), peer).orElse(null);
@@ -45,11 +45,11 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
         cards.add(Boxes.signed(branches.asking.offer(key, words, starts), Icon.ADD));
       }
     }
-    cards.sort(Comparator.comparing(HBox.class::isInstance)); // Rivals stand side by side.
+    cards.sort(Comparator.comparing(HBox.class::isInstance)); // Keep rival ballots side by side.
     return cards;
   }
 
-  /** False after a mistake, and while the class follows prepared steps. */
+  /** False after a violation, and while the class follows prepared steps. */
   private boolean isFree() {
     return asked != null
         || (shown.trace().failure().isEmpty() && branches.now().upcoming().isEmpty());
@@ -78,14 +78,14 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
     return Styles.growing(Styles.styled(card, "ballot"));
   }
 
-  /** A sign for each peer, which is filled if its yes counts, and struck out if it has refused. */
+  /** A symbol for each peer, filled if its vote counts and struck out if it has rejected. */
   private HBox votes(Ballot ballot, Phase phase, String deed) {
     HBox row =
         Styles.styled(
             new HBox(Styles.label(deed)), phase == Phase.PREPARE ? "promises" : "accepted");
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     Map<Integer, String> votes = new HashMap<>();
-    // A value is chosen whether its proposer hears of that or not; a promise counts once it has.
+    // An acceptance counts even if the proposer never receives it, but a promise must arrive.
     Predicate<Arrow> counts = vote -> vote.isHeard() || phase == Phase.ACCEPT;
     ballot.votes(phase, false).filter(counts).forEach(no -> votes.put(no.from(), "no"));
     ballot.votes(phase, true).filter(counts).forEach(yes -> votes.put(yes.from(), "yes"));

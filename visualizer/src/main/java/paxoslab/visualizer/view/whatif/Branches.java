@@ -38,11 +38,11 @@ import paxoslab.visualizer.view.widgets.SaveDialog;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * Somebody chooses how a run goes on: "what if" with a run that was recorded, by hand with peers
- * that were just created.
+ * Controls the modes in which the user chooses how a run continues: what-if on a recorded run, and
+ * manual runs of new peers.
  */
 public final class Branches {
-  /** The solution that is played by hand unless somebody names another. */
+  /** The default solution for manual runs. */
   public static final String USUAL = "skeleton";
 
   private final Opener opener;
@@ -52,25 +52,25 @@ public final class Branches {
   final MessageFatePrompt asking = new MessageFatePrompt(this, view);
   final BackgroundRunner playing;
 
-  /** That of the run that is open; null until somebody asks. */
+  /** The open run's session; null until the user starts a what-if. */
   private @Nullable Session session;
 
-  /** The last one by hand: it is kept while something else is looked at. */
+  /** The last manual session, which is kept while the user looks at something else. */
   private @Nullable Session byHand;
 
-  /** The index of the event at which somebody left the recorded run, and comes back to it. */
+  /** The index at which the user left the recorded run, and will return to it. */
   private int left;
 
-  /** The run by hand that was saved last. */
+  /** The manual run that was saved last. */
   private @Nullable Branch saved;
 
-  /** Finds solutions, and gets their runs ready to be played on. */
+  /** Finds solutions, and prepares their runs for branching. */
   @FunctionalInterface
   public interface Opener {
-    /** Gets a recorded run ready to be branched. */
+    /** Prepares a recorded run for branching. */
     WhatIf open(Trace trace) throws NoWhatIfException, IOException;
 
-    /** Gets a run by hand ready, of a solution as {@link SolutionFinder#find} knows it. */
+    /** Starts a manual run of a solution, named as for {@link SolutionFinder#find}. */
     default WhatIf begin(String solution, int peers) throws NoWhatIfException {
       return WhatIf.begin(SolutionFinder.find(solution, ProjectRoot.ofProcess()), peers);
     }
@@ -82,7 +82,7 @@ public final class Branches {
     this.playing = new BackgroundRunner("branches", window::progress, window::say);
   }
 
-  /** The screen of what-ifs, runs by hand and comparisons. */
+  /** The screen of what-ifs, manual runs and comparisons. */
   public Node screen() {
     return view;
   }
@@ -94,7 +94,7 @@ public final class Branches {
     window.put(view);
   }
 
-  /** Twice as wide steps, or half as wide if negative; 0 for the default. */
+  /** Doubles the step width, or halves it if negative. Zero resets it. */
   public void zoom(int by) {
     view.zoom(by);
   }
@@ -105,7 +105,7 @@ public final class Branches {
     view.moved();
   }
 
-  /** True while somebody can choose. */
+  /** True while a what-if or a manual run is on screen. */
   public boolean isOn() {
     return session != null && window.screen() == view;
   }
@@ -114,19 +114,19 @@ public final class Branches {
     return session != null && session.isByHand();
   }
 
-  /** True once a run has left what was recorded. */
+  /** True once the shown run differs from the recording. */
   public boolean hasChosen() {
     return session != null && (session.isByHand() || session.shown().number() > 0);
   }
 
-  /** For what is done on the screen of somebody who chooses. */
+  /** The current session, which must exist. */
   Session now() {
     return Objects.requireNonNull(session);
   }
 
-  // ---- to begin, to leave, to come back ----
+  // ---- starting, leaving and resuming ----
 
-  /** The solutions that can be played, the most useful first, by what the window calls them. */
+  /** The available solutions by display name, the most useful first. */
   public static Map<String, String> solutions() {
     Map<String, String> solutions = new LinkedHashMap<>();
     if (Files.isDirectory(ProjectRoot.ofProcess().resolve(SolutionFinder.REFERENCE_SOURCES))) {
@@ -136,20 +136,23 @@ public final class Branches {
     return solutions;
   }
 
-  /** Another trace is open: its branches are its own. What was played by hand stays. */
+  /** Discards the branches when another trace is opened. The manual session is kept. */
   public void opened() {
     session = null;
     playing.forget();
   }
 
-  /** The runs of a lab's gallery name no code, so only the staff's solution can play them on. */
+  /**
+   * True if a run can be branched. A lab's gallery runs name no solution, so they need the
+   * reference.
+   */
   public static boolean canPlay(Header header) {
     return header.lab().isEmpty()
         || header.solution() != null
         || SolutionFinder.hasDurable(ProjectRoot.ofProcess());
   }
 
-  /** Asks what could happen otherwise at the present event; or leaves that. */
+  /** Starts a what-if at the current event, or leaves it. */
   public void toggle() {
     if (session != null && isOn() && !session.isByHand()) {
       Session original = session.showing(session.tree().original());
@@ -172,7 +175,9 @@ public final class Branches {
         "What if: replaying the run …", () -> opener.open(trace), tree -> ready(tree, null));
   }
 
-  /** A run by hand goes on from its end; a recorded one is asked about where somebody stands. */
+  /**
+   * Shows a new session. A manual run continues from its end, and a recorded one near the playhead.
+   */
   private void ready(WhatIf tree, @Nullable TwoClusters two) {
     Branch first = tree.original();
     Session begun = new Session(tree, two, first);
@@ -198,7 +203,7 @@ public final class Branches {
         two -> ready(two.live(), two));
   }
 
-  /** Goes on by hand where that is possible; false if nothing was begun yet. */
+  /** Resumes a manual run; false if none has been started. */
   public boolean resume(boolean atStart) {
     Header recorded = window.recorded().timeline().trace().header();
     if (!atStart && recorded.scenario().equals(LiveRun.SCENARIO)) {
@@ -213,7 +218,7 @@ public final class Branches {
     return true;
   }
 
-  /** Saves the run by hand that was shown last; false if it has no unsaved steps. */
+  /** Saves the last manual run; false if it has no unsaved steps. */
   public boolean keep(Path file) throws IOException {
     if (byHand == null || byHand.shown().number() == 0 || byHand.shown() == saved) {
       return false;
@@ -230,23 +235,23 @@ public final class Branches {
     window.put(view);
   }
 
-  /** Opens a session's run. The screen stays, as JavaFX would style all of another one. */
+  /** Opens a session's run on the same screen, because JavaFX would restyle all of a new one. */
   private void switchTo(Session next, int at) {
-    session = null; // Meanwhile there is nothing to ask about.
+    session = null; // Suppress prompts during the switch.
     window.show(next.shown(), at, next.isByHand());
     session = next;
   }
 
-  /** Shows what can be chosen at the present event. */
+  /** Shows the choices at the current event. */
   public void moved() {
     if (session != null && isOn()) {
       asking.at(session, window.run());
     }
   }
 
-  /** Does what a key asks for, after what is being played; false if it asks for nothing here. */
+  /** Queues a key's action after the running job; false if the key has none here. */
   public boolean press(KeyEvent key) {
-    // Whoever knows the question may answer it before it is shown.
+    // A user who knows the question may answer before it is shown.
     Runnable early = KeyEvents.digit(key) > 0 && !playing.work.isDone() ? () -> press(key) : null;
     Runnable action = isOn() ? asking.press(key) : early;
     if (action != null) {
@@ -257,7 +262,7 @@ public final class Branches {
 
   // ---- steps ----
 
-  /** Plays on from the run that is shown. */
+  /** Continues the shown run with a move, in the background. */
   private void play(Function<Session, Optional<Branch>> move) {
     Session from = now();
     Runnable idle =
@@ -270,7 +275,7 @@ public final class Branches {
     play(from -> Optional.of(from.tree().play(from.shown(), change)));
   }
 
-  /** Takes the last choice back, and makes another one. */
+  /** Replaces the last choice with another. */
   void instead(Change change) {
     play(from -> from.shown().parent().map(before -> from.tree().play(before, change)));
   }
@@ -283,7 +288,7 @@ public final class Branches {
     play(from -> from.tree().passToNext(from.shown()));
   }
 
-  /** Plays the next prepared step, or takes the last one back; false if none is prepared. */
+  /** Executes the next prepared step, or undoes the last one; false if none is prepared. */
   public boolean walk(boolean forwards) {
     TwoClusters two = session == null ? null : session.two();
     if (isOn() && !isByHand()) {
@@ -317,7 +322,7 @@ public final class Branches {
     now().shown().parent().ifPresentOrElse(before -> show(now(), before, now().back()), asksAgain);
   }
 
-  /** The rest that can be done, and the runs that were played so far. */
+  /** The menu of further commands, and of the runs so far. */
   List<MenuItem> offered() {
     Session now = now();
     List<MenuItem> items = new ArrayList<>();

@@ -39,19 +39,21 @@ import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * A run in which somebody chooses how it goes on; or two recorded runs, or two clusters, above each
+ * The screen for a what-if or manual run, or for two recorded runs or two clusters, one above the
  * other.
  */
 final class CompareView extends BorderPane {
-  /** Beside the pictures, letters are at least so large; at most larger by a share of the width. */
+  /**
+   * The font size beside the diagrams: its minimum, and its maximum increase per pixel of width.
+   */
   private static final int SMALLEST = 11;
 
   private static final double LARGER = 1 / 120.0;
 
-  /** The words take this share of the width. */
+  /** The summaries take this fraction of the width. */
   private static final double WORDS = 0.3;
 
-  /** By hand, a ballot takes so many columns from its start until all have learned its value. */
+  /** In a manual run, the columns that a ballot takes until all peers have learned its value. */
   private static final double BALLOT = 6.5;
 
   final HeadlinePane headline = new HeadlinePane();
@@ -63,7 +65,7 @@ final class CompareView extends BorderPane {
   final Boxes steps = Styles.styled(new Boxes(), "steps");
   private final VBox runs = new VBox(upper, lower, steps);
 
-  /** True if the headline tells of a broken rule. */
+  /** True if the headline reports a violation. */
   private boolean broken;
 
   Words said = new Words("", "");
@@ -78,14 +80,14 @@ final class CompareView extends BorderPane {
   /** True if both runs were recorded, and step together. */
   private boolean together;
 
-  /** The words on both runs, and on each; without words of its own the upper run is hidden. */
+  /** The headline, and a summary of each run. The upper run is hidden if it has no summary. */
   record Words(String heading, String detail, RunSummary upper, RunSummary lower) {
     Words(String heading, String detail) {
       this(heading, detail, RunSummary.NONE, RunSummary.NONE);
     }
   }
 
-  /** An empty screen, with some tools at its foot. */
+  /** Creates an empty screen, with the tools at the bottom. */
   CompareView(Node tools) {
     getStyleClass().add("compare");
     setTop(headline);
@@ -107,7 +109,7 @@ final class CompareView extends BorderPane {
     lower.requestFocus();
   }
 
-  /** Gives the words beside the pictures the largest letters that have room. */
+  /** Gives the summaries the largest font that fits. */
   private void fit() {
     if (!tales.isVisible()) {
       return;
@@ -121,12 +123,12 @@ final class CompareView extends BorderPane {
     } while (--size >= SMALLEST && Math.max(above.needs(wide), below.needs(wide)) > high);
   }
 
-  /** The run above the open one; that one itself if they are the same. */
+  /** The run above the open one, or the open run itself if they are the same. */
   RunScreen compared() {
     return other == null ? run : other;
   }
 
-  /** Shows the run that is open below another recorded one, from where they part. */
+  /** Shows the open run below another recorded one, from where they diverge. */
   void compare(RunScreen open, RunScreen recorded) {
     show(open, recorded, true);
     Words words = new Words("Both runs are the same from beginning to end", "");
@@ -155,7 +157,7 @@ final class CompareView extends BorderPane {
     Styles.shown(getBottom(), !recorded);
   }
 
-  /** Says what happens, and what one can choose, or which steps prove a mistake. */
+  /** Shows the headline and summaries, with boxes for the choices or the proof steps. */
   void tell(Words words, @Nullable Finding broken, List<Node> boxes) {
     said = words;
     this.broken = broken != null;
@@ -180,7 +182,7 @@ final class CompareView extends BorderPane {
     }
     BitSet kept = Selection.of(run.timeline()).all();
     BitSet others = Selection.of(compared().timeline()).all();
-    // Until they part, both runs get the same events.
+    // Until they diverge, both runs show the same events.
     kept.or(others.get(0, parting.index()));
     others.or(kept.get(0, parting.index()));
     Axis own = Axis.of(run.timeline(), kept, Set.of());
@@ -197,16 +199,16 @@ final class CompareView extends BorderPane {
   }
 
   /**
-   * Draws the open run alone, as far as it has come.
+   * Draws the open run alone, up to the playhead.
    *
-   * @param message the index of the event at which the message leaves whose end is chosen, or was
+   * @param message the send index of the message whose fate is or was chosen
    */
   void draw(int message, WhatIfLayout.Choice choice) {
     boolean byHand = choice.byHand();
     Timeline timeline = run.timeline();
     Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), RunSummary.NONE);
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    // A student keeps the steps of their mistake in sight while they are asked.
+    // Keep the steps of a student's violation visible during the question.
     boolean own = !byHand && Stops.of(timeline).notes().isEmpty();
     List<Integer> past = proof.stream().sorted().filter(i -> own && i <= run.index()).toList();
     BitSet all = byHand ? played(timeline) : excerpt.before(run.index(), past);
@@ -217,18 +219,18 @@ final class CompareView extends BorderPane {
     double place = timeline.size() == 0 ? 0 : axis.at(run.index());
     double free = place;
     if (choice.asks()) {
-      // After a long run, the question still needs room for its words.
+      // After a long run, the question still needs room for its label.
       double least = byHand ? 0 : Math.min(1.6, place / 6);
       double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
-      ahead += byHand && axis.at(message) + 2 < place ? 1 : 0; // It passes what has just left.
-      // After a mistake, an older message waits until it has passed the mistake's sign.
+      ahead += byHand && axis.at(message) + 2 < place ? 1 : 0; // It overtakes those just sent.
+      // After a violation, an older message waits until it has passed the violation's symbol.
       boolean waits = broken && axis.at(message) < place;
       place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));
       free = Math.max(place + (byHand ? 1 : 0.5), free + 1.5 + 1.5 * least);
     }
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
 
-    // Numbers in the picture need words that speak of them.
+    // Numbers in the diagram need captions that explain them.
     boolean proves = broken || (timeline.trace().failure().isPresent() && !choice.asks());
     ViewFilter look = (proves ? ViewFilter.ALL : ViewFilter.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? FindingText.told(timeline, timeline.size()) : Map.of();
@@ -240,7 +242,10 @@ final class CompareView extends BorderPane {
     lower.strip(run, run.index(), look.in(strip));
   }
 
-  /** By hand all messages are drawn; a yes that comes after the majority stays a stub. */
+  /**
+   * The events drawn in a manual run: all messages, except that a vote after the majority is a
+   * stub.
+   */
   private static BitSet played(Timeline timeline) {
     BitSet all = Selection.of(timeline).all();
     all.or(timeline.arrows().events(arrow -> !arrow.loopback()));
@@ -249,7 +254,7 @@ final class CompareView extends BorderPane {
     return all;
   }
 
-  /** Draws two clusters that get the same messages, with the steps that are told of each. */
+  /** Draws two clusters that get the same messages, each with its captioned steps. */
   void drawClusters(WhatIfLayout.Choice choice) {
     Axis own = axis(run.timeline(), said.lower(), said.upper(), choice);
     Axis its = axis(compared().timeline(), said.upper(), said.lower(), choice);
@@ -269,9 +274,9 @@ final class CompareView extends BorderPane {
   }
 
   /**
-   * Draws the run that a choice leads to, or the one before it, with its steps.
+   * Draws the run that a choice leads to, or the run without it, with its steps.
    *
-   * @param message the index of the event at which the message of the choice leaves; else -1
+   * @param message the send index of the chosen message; else -1
    */
   void drawOutcome(int message, Change.Kind choice, Consequence came, boolean before) {
     int first = parting.index();
@@ -281,7 +286,7 @@ final class CompareView extends BorderPane {
     Excerpt shown = before ? their : own;
     boolean clients = own.needsClients() || their.needsClients();
     BitSet events = shown.around(clients);
-    // Both begin alike, unless a law's proof says what belongs to the picture.
+    // Both runs begin with the same events, unless an invariant's proof selects them.
     int shared = Selection.of(shown.run()).steps().isPresent() ? 0 : first;
     events.or((before ? own : their).around(clients).get(0, shared));
     Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.told()), null).axis();
@@ -294,19 +299,21 @@ final class CompareView extends BorderPane {
     Styles.toggle(this, "result", true);
   }
 
-  /** The index of the first event of the step in which the open run parts from the other. */
+  /** The index of the first event of the step in which the two runs diverge. */
   private int fork() {
     return run.timeline().firstOfStep(Math.min(parting.index(), run.timeline().size() - 1));
   }
 
-  /** The places of a cluster, with room for its numbers; before the two part, for all. */
+  /**
+   * A cluster's axis, with room for its own numbers and, before the divergence, for the other's.
+   */
   private Axis axis(Timeline of, RunSummary tale, RunSummary other, WhatIfLayout.Choice choice) {
     Set<Integer> marked = new HashSet<>(tale.events());
     other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
     return new Columns(of, played(of), marked, choice).axis();
   }
 
-  /** Both have the same columns. */
+  /** Zooms both runs, so that they keep the same columns. */
   void zoom(int by) {
     lower.zoom(by);
     upper.zoomTo(lower.frame().zoom());

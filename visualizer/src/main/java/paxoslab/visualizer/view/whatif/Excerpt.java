@@ -32,20 +32,20 @@ import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * The events of a run that are drawn where somebody chooses how it goes on.
+ * Selects the events that a what-if diagram draws.
  *
- * @param message the index of the event at which the message leaves whose end is chosen, or was
- * @param parting the index of the first event that another run doesn't share
- * @param tale the steps below the picture
+ * @param message the send index of the message whose fate is or was chosen
+ * @param parting the index of the first event that the other run doesn't share
+ * @param tale the summary whose steps are listed below the diagram
  */
 public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
-  /** Of the steps that two runs share, so many are drawn. */
+  /** The number of shared steps drawn before the divergence. */
   private static final int SHARED = 2;
 
-  /** Before a question, so many are. */
+  /** The number of steps drawn before a question. */
   private static final int ASKED = 7;
 
-  /** So many steps, times the lanes, can be told apart. */
+  /** The maximum product of steps and lanes that stays legible. */
   private static final int ROOM = 120;
 
   /** The indexes of the events that have a number. */
@@ -53,7 +53,7 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return tale.events().stream().filter(index -> index < run.size()).toList();
   }
 
-  /** How its steps are drawn; those of a hidden mistake have the original run's words. */
+  /** The drawing hints for the steps. Those of a hidden bug get the original run's labels. */
   WhatIfLayout.Steps steps(Timeline original, Kind choice) {
     Map<Integer, String> words = new HashMap<>();
     boolean hidden = run.trace().failure().isEmpty() && original.trace().failure().isPresent();
@@ -68,7 +68,7 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return new WhatIfLayout.Steps(tale.wrong(), words, turns, tale.outcome(), fate);
   }
 
-  /** True for the reply that commits what the message and those beside it bring. */
+  /** True for the reply that commits the entries in the chosen message and its broadcast. */
   private boolean commits(Arrow ack) {
     int asked = ServerTable.of(run).isAck(ack.start()) ? run.matter().sentAt(ack.start()) : -1;
     boolean beside =
@@ -80,7 +80,7 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
         && committed.applyAsInt(run.lastOfStep(got)) > committed.applyAsInt(got - 1);
   }
 
-  /** Where logs show what clients have written, these need lanes only for what is told. */
+  /** True if clients need lanes. Where logs show their writes, only a captioned step needs one. */
   boolean needsClients() {
     Predicate<Arrow> tells =
         a -> a.start() == message || (tale.broken() && told().contains(a.start()));
@@ -90,7 +90,7 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
         || run.arrows().stream().filter(a -> a.isOfClient(run)).anyMatch(tells);
   }
 
-  /** All that matters up to an event. */
+  /** The relevant events up to an event. */
   private BitSet until(int now) {
     BitSet kept = Selection.of(run).all();
     kept.clear(Math.min(now + 1, run.size()), run.size());
@@ -99,16 +99,18 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
       if (arrow.start() == message || (isBeside(arrow.start()) && !underway && !arrow.loopback())) {
         arrow.addTo(kept);
       } else if (underway && timeout(arrow) >= 0 && !isBeside(arrow.start())) {
-        kept.set(arrow.start(), run.killedAt(arrow.to()) > now); // A rival belongs to the question.
+        kept.set(arrow.start(), run.killedAt(arrow.to()) > now); // Keep a rival candidate.
       } else if (underway) {
-        kept.clear(arrow.start()); // No other loose end competes with the choice.
+        kept.clear(arrow.start()); // Other in-flight messages would distract from the choice.
       }
     }
     addReplies(kept, 0);
     return kept;
   }
 
-  /** True where a lab's client gets the answer to what it asked before the runs part. */
+  /**
+   * True where a lab's client gets the result of an operation that it called before the divergence.
+   */
   private boolean isAnswer(int index) {
     Stream<ClientOperation> asked = Operations.of(run).at(index).stream();
     return !run.isPaxos() && asked.anyMatch(one -> one.result() == index && one.call() < parting);
@@ -118,14 +120,17 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return message >= 0 && sent >= 0 && run.column(sent) == run.column(message);
   }
 
-  /** No client shall seem to get its answer before another server has its entry. */
+  /**
+   * Adds the replies behind each result, so that no client seems to get it before its entry is
+   * replicated.
+   */
   private void addReplies(BitSet kept, int first) {
     List<Integer> answers = kept.stream().filter(this::isAnswer).boxed().toList();
     answers.forEach(i -> Operations.of(run).at(i).ifPresent(one -> kept.set(one.call())));
     Selection.of(run).withReplies(answers).stream().filter(i -> i >= first).forEach(kept::set);
   }
 
-  /** The last steps before the runs part, and what leads to the events that are told. */
+  /** The last steps before the divergence, and the causes of the captioned events. */
   BitSet around(boolean withClients) {
     BitSet proof = run.trace().failure().flatMap(any -> Selection.of(run).steps()).orElse(null);
     if (proof != null && Stops.of(run).notes().isEmpty()) {
@@ -142,19 +147,19 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     }
     int first = first(until(parting - 1).get(0, parting), SHARED);
     BitSet kept = origins(told());
-    // Terms and logs beside the picture tell what came before the message and its request.
+    // The terms and logs beside the diagram summarize what preceded the message and its request.
     kept.clear(0, Math.min(first, begin()));
     kept.or(Selection.of(run).needed(told()));
     if (tale.broken()) {
-      // A rule may be found broken long after the last step that proves it.
+      // A violation may be detected long after the last step that proves it.
       int last = told().stream().map(run::lastOfStep).reduce(parting, Math::max);
       kept.clear(last + 1, run.size() + 1);
     }
-    // Both runs shall be seen to commit, or the choice would seem to bring that about.
+    // Show the commit in both runs, or the choice would seem to cause it.
     kept.or(run.arrows().events(this::commits));
     BitSet all = Selection.of(run).all();
     int end = Math.max(parting, kept.length());
-    // A server's term or log would change without a cause, so there all that matters is drawn.
+    // Outside Paxos, draw all relevant events, or a term or log would change without a cause.
     long steps = all.get(parting, end).stream().map(run::column).distinct().count();
     boolean whole = steps * run.laneNames().size() <= ROOM && !run.isPaxos();
     IntStream inSight = all.stream().filter(i -> i >= first && i < end);
@@ -181,7 +186,7 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     Predicate<Arrow> stands = a -> kept.get(a.start()) && timeout(a) >= 0;
     Stream<Arrow> arrived = run.arrows().stream().filter(own.or(stands).and(heard));
     arrived.forEach(a -> a.refusal(run).ifPresent(no -> no.addTo(kept)));
-    // A late message that ends after all steps is drawn as under way.
+    // A late message that ends after all steps is drawn as in flight.
     Stream<Arrow> late = run.arrows().leaving(message).filter(a -> a.isDelayed(run));
     late.map(Arrow::end).filter(i -> i >= end).forEach(kept::clear);
     List<Integer> numbered = told().stream().map(run::firstOfStep).toList();
@@ -201,7 +206,7 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     run.arrows().stream()
         .filter(a -> a.end() >= 0 && kept.get(a.start()) && kept.get(a.end()) && !a.loopback())
         .forEach(arrow -> addRequest(kept, arrow.start()));
-    // How a new leader searches a follower's log would be a second story.
+    // Omit a new leader's search of a follower's log, which would be a distraction.
     int leads = Roles.of(run).begins(run).filter(i -> i > message + 1).findFirst().orElse(end);
     Predicate<Arrow> fails = a -> a.rejected() || a.refusal(run).isPresent();
     Predicate<Arrow> after = a -> a.start() >= leads && a.start() < end;
@@ -211,7 +216,10 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return withClients ? kept : Selection.of(run).withoutClients(kept, told());
   }
 
-  /** In Paxos, neither the table after an event nor a refusal names a ballot that isn't drawn. */
+  /**
+   * In Paxos, adds events so that neither the table nor a rejection names a ballot that isn't
+   * drawn.
+   */
   private void addBallots(BitSet kept, int now) {
     Stream<Arrow> since = run.arrows().stream().filter(a -> a.end() >= parting && a.end() <= now);
     // Where two values are chosen, a third proposal would crowd them.
@@ -243,7 +251,10 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return cause >= 0 && ServerTable.of(run).beginsElection(cause) ? cause : -1;
   }
 
-  /** True for the round of a chosen reply: another server may make the majority. */
+  /**
+   * True for a message in the round of a chosen reply, because another server may complete the
+   * majority.
+   */
   private boolean isFellow(Arrow one) {
     boolean votes = run.isPaxosAlone() && !tale.broken() && one.phase() != Phase.DECIDE;
     return isOfRound(one) && (votes || ServerTable.of(run).isAck(message));
@@ -254,7 +265,7 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return replies && Objects.equals(run.matter().asked(message), run.matter().asked(one.start()));
   }
 
-  /** The index of the event with which the message's step begins; for a reply, its request's. */
+  /** The index of the first event of the message's step; for a reply, of its request's step. */
   private int begin() {
     int asked = message < 0 ? -1 : run.matter().sentAt(message);
     int cause = asked < 0 ? -1 : Origins.trigger(run, asked);
@@ -262,7 +273,10 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return asked < 0 ? run.size() : run.firstOfStep(elects ? cause : asked);
   }
 
-  /** True for a crash, a healing and an election timeout: else lanes change without a cause. */
+  /**
+   * True for a crash, a heal and an election timeout, without which lanes would change for no
+   * reason.
+   */
   private boolean explains(int index) {
     TraceEvent event = run.event(index);
     return event instanceof TraceEvent.Kill
@@ -270,13 +284,13 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
         || ServerTable.of(run).beginsElection(index);
   }
 
-  /** No election shall begin without its timeout. */
+  /** Adds the timeout that starts each drawn election. */
   private void addTimeouts(BitSet kept) {
     Stream<Arrow> drawn = run.arrows().stream().filter(a -> kept.get(a.start()));
     drawn.map(this::timeout).filter(i -> i >= 0).toList().forEach(kept::set);
   }
 
-  /** No reply shall come from nowhere. */
+  /** Adds the request that a reply answers. */
   private void addRequest(BitSet kept, int sent) {
     boolean replies = sent >= 0 && run.event(sent) instanceof TraceEvent.Reply;
     int got = replies ? Origins.trigger(run, sent) : -1;
@@ -286,17 +300,17 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     }
   }
 
-  /** The index of the event with which a picture of some events ends. */
+  /** The index of the last event of a diagram of the given events. */
   public int last(BitSet kept) {
     int broken = run.trace().failure().map(run::indexOf).orElse(0);
     int last = run.lastOfStep(Math.max(broken, kept.length() - 1));
-    // A proposer's own vote belongs to the step in which it asks the others.
+    // A proposer's own vote belongs to the step in which it sends its requests.
     Predicate<Arrow> own = a -> a.loopback() && a.kind() == Arrow.Kind.REQUEST;
     BitSet votes = run.arrows().events(own.and(a -> run.column(a.start()) == run.column(last)));
     return run.lastOfStep(Math.max(last, votes.length() - 1));
   }
 
-  /** The last steps up to an event; where some of them have numbers, those alone. */
+  /** The last steps up to an event; only the numbered ones if there are any. */
   BitSet before(int now, List<Integer> numbered) {
     BitSet kept = numbered.isEmpty() ? until(now) : Selection.of(run).alone(numbered);
     // A short run is drawn whole, as in its lecture.
@@ -316,11 +330,11 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     addRequest(kept, message);
     kept.or(run.arrows().events(a -> a.isHeard() && a.end() <= now && isFellow(a)));
     addTimeouts(kept);
-    // A client's answer needs the majority that came before it.
+    // A reply to a client needs the majority that preceded it.
     IntStream causes =
         message < 0 ? IntStream.empty() : Selection.of(run).withReplies(List.of(message)).stream();
     causes.filter(i -> i >= begin() && !run.isPaxos()).forEach(kept::set);
-    // A refusal whose request is out of sight would explain nothing.
+    // A rejection whose request isn't visible would explain nothing.
     Stream<Integer> noes = run.arrows().stream().filter(Arrow::rejected).map(Arrow::start);
     noes.filter(no -> no < begin() && !kept.get(Math.max(0, run.matter().sentAt(no))))
         .forEach(no -> kept.clear(run.firstOfStep(no), no + 1));
@@ -331,17 +345,17 @@ public record Excerpt(Timeline run, int message, int parting, RunSummary tale) {
     return clients ? kept : Selection.of(run).withoutClients(kept, numbered);
   }
 
-  /** The index of the event with which the last steps among some begin. */
+  /** The index of the first event of the last {@code steps} steps among the events. */
   private int first(BitSet events, int steps) {
     int[] all = events.stream().map(run::firstOfStep).distinct().toArray();
     return all.length > steps ? all[all.length - steps] : 0;
   }
 
-  /** The events that lead to some that are told. */
+  /** The causes of the given captioned events. */
   private BitSet origins(List<Integer> events) {
     BitSet few = events.isEmpty() ? new BitSet() : Selection.of(run).only(events);
     BitSet way = run.trace().failure().isEmpty() ? Selection.of(run).withReplies(events) : few;
-    // A Paxos peer's messages to itself need no arrows, nor does a store's agreement.
+    // A Paxos peer's messages to itself need no arrows, and neither does a store's consensus.
     way.and(run.isPaxos() ? few : way);
     return way;
   }

@@ -33,8 +33,8 @@ import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The tools below a run in which somebody chooses, besides the ends of a message; and the
- * application's calls, in a row that opens when somebody asks for it.
+ * The toolbar below a what-if or manual run, with all commands except a message's fates. A row for
+ * the application's calls opens on request.
  */
 final class HandTools extends VBox {
   private static final String VALUES = "xyzuvwabc";
@@ -54,7 +54,7 @@ final class HandTools extends VBox {
   private final TextField value = new TextField();
   private final HBox row;
 
-  /** The run for which that row was opened. */
+  /** The run for which the row of calls was opened. */
   private @Nullable Branch opened;
 
   HandTools(Branches branches) {
@@ -121,9 +121,9 @@ final class HandTools extends VBox {
   }
 
   /**
-   * Offers what can be done at a moment.
+   * Shows the commands that are available at a moment.
    *
-   * @param asked the message that is asked about; null for none
+   * @param asked the message that the user is being asked about; null for none
    */
   void show(Branch run, Moment moment, @Nullable InFlight asked) {
     boolean prepared = asked == null && !branches.now().upcoming().isEmpty();
@@ -142,7 +142,7 @@ final class HandTools extends VBox {
     another.setText(prepared ? "Choose yourself…" : "Other messages…");
   }
 
-  /** The messages that wait: each leads to the question about it. */
+  /** A menu of the in-flight messages. Each item opens the prompt for its message. */
   List<MenuItem> underWay() {
     List<MenuItem> items = new ArrayList<>();
     for (InFlight one : branches.asking.moment.waiting()) {
@@ -165,7 +165,7 @@ final class HandTools extends VBox {
     return String.valueOf(VALUES.charAt((int) (started % VALUES.length())));
   }
 
-  /** Asks what the application of a peer calls. */
+  /** Opens the row in which the user enters a peer's call of start or done. */
   void ask() {
     Branch run = branches.now().shown();
     opened = run;
@@ -173,7 +173,7 @@ final class HandTools extends VBox {
     peer.getSelectionModel().selectFirst();
     value.setText(nextValue(run));
     Styles.shown(row, peer.getValue() != null);
-    // Not at once, or the key that asked would be typed there.
+    // Defer, so that the key that opened the row isn't typed into the field.
     Platform.runLater(value::requestFocus);
   }
 
@@ -196,7 +196,7 @@ final class HandTools extends VBox {
     branches.play(done ? LiveStep.done(lane, seq) : LiveStep.start(lane, seq, value.getText()));
   }
 
-  /** The changes of peers and network that a run by hand offers, besides a message's ends. */
+  /** The menu items for a manual run's faults: cuts, heals and kills. */
   List<MenuItem> network(Branch run, Optional<InFlight> asked) {
     List<LiveStep> steps = new ArrayList<>();
     asked.ifPresent(message -> steps.add(LiveStep.cut(message.from(), message.to())));

@@ -37,7 +37,7 @@ import paxoslab.visualizer.view.whatif.CompareView.Words;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 
-/** Asks what becomes of one message under way, and says what came of that. */
+/** Asks the user for the fate of one in-flight message, and shows the outcome. */
 final class MessageFatePrompt {
   private static final String OPENING =
       "Page Down shows what goes wrong, and then compares that with peers that keep the rule.";
@@ -45,7 +45,7 @@ final class MessageFatePrompt {
   private static final String NO_CHOICE = "Nothing can be chosen here. " + OTHERS;
   private static final String CHOOSE = "Choose, and the same code runs on from here. " + OTHERS;
 
-  /** The first key of the ballots' cards; the lower ones belong to the ends of a message. */
+  /** The first shortcut digit of the ballot cards. Lower digits select a message's fate. */
   private static final int CARDS = 5;
 
   private final Branches branches;
@@ -57,7 +57,7 @@ final class MessageFatePrompt {
 
   Moment moment = Moment.NOTHING;
 
-  /** The id of the message that is asked about. */
+  /** The id of the message that the user is being asked about. */
   private int asked = TraceEvent.NONE;
 
   private @Nullable Branch of;
@@ -65,13 +65,13 @@ final class MessageFatePrompt {
   /** The choice whose outcome is shown; null on other screens. */
   private @Nullable Change outcomeOf;
 
-  /** True if somebody wants to choose, although a next step is prepared. */
+  /** True if the user wants to choose, although a next step is prepared. */
   private boolean decides;
 
-  /** True while somebody looks at the run with the rule, or at that without their choice. */
+  /** True while the user views the run with the rule, or the run without their choice. */
   boolean compares;
 
-  /** True if somebody has chosen the run as it ran, until that is shown. */
+  /** True from when the user picks the recorded fate until that outcome is shown. */
   private boolean unchanged;
 
   MessageFatePrompt(Branches branches, CompareView view) {
@@ -80,7 +80,7 @@ final class MessageFatePrompt {
     this.outcome = new Outcome(this, branches, new WeakHashMap<>());
   }
 
-  /** Shows what can be chosen at an event. */
+  /** Shows the choices at the run's current event. */
   void at(Session now, RunScreen run) {
     Branch shown = now.shown();
     boolean end = run.index() >= shown.lastStep();
@@ -103,7 +103,7 @@ final class MessageFatePrompt {
 
     Finding broken = end ? shown.trace().failure().orElse(null) : null;
     String next = decides || broken != null ? "" : now.upcoming();
-    // By hand nobody wants to be asked about a reply that changes nothing, or asked again.
+    // In a manual run, don't ask about a reply that changes nothing, or about a delayed message.
     boolean over = now.isByHand() && ManualRunCaptions.isOver(run.timeline());
     Predicate<InFlight> due = one -> decides || !now.isByHand() || (one.isUrgent() && !over);
     InFlight message = next.isEmpty() ? asked().filter(due).orElse(null) : null;
@@ -125,7 +125,7 @@ final class MessageFatePrompt {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
       boxes.addAll(Boxes.of(slide, run, false, branches.window::goTo, answer -> {}));
     } else if (end && broken == null && now.isByHand()) {
-      // Letters, as the digit that delivers each message shall stop here.
+      // Use letter keys, so that repeatedly pressing the deliver digit stops here.
       Node idle =
           over
               ? offer("R", "Start again", branches::restart)
@@ -136,7 +136,7 @@ final class MessageFatePrompt {
       String two = "Two values need a violated rule: switch one off";
       rules.limit(1).forEach(one -> boxes.add(offer("B", two, () -> branches.without(one.rule()))));
     }
-    // A rule that only one of two clusters breaks doesn't end the run.
+    // A violation in only one of two clusters doesn't end the run.
     boolean shows = words.lower().broken() || (message == null && breaks(now));
     Finding wrong = shows ? shown.trace().findings().get(0) : broken;
     view.tell(words, wrong, boxes);
@@ -162,7 +162,7 @@ final class MessageFatePrompt {
     branches.moved();
   }
 
-  /** True if the cluster without a rule has broken one for the first time in its last step. */
+  /** True if the last step is the first violation of the cluster without the rule. */
   private static boolean breaks(Session now) {
     Predicate<Branch> kept = run -> run.trace().findings().isEmpty();
     boolean first = now.shown().parent().filter(kept).isPresent();
@@ -187,33 +187,36 @@ final class MessageFatePrompt {
     }
   }
 
-  /** A run is told by what sets it apart from another one, so that is played, but not shown. */
+  /**
+   * Shows the recorded outcome. A summary needs a run to contrast with, so one is computed but not
+   * shown.
+   */
   private void showUnchanged(InFlight message) {
     unchanged = true;
     Stream<Change> others = message.ends().stream().filter(end -> !end.asItRan());
     others.max(Comparator.comparing(end -> end.kind() == Kind.DROP)).ifPresent(branches::play);
   }
 
-  /** A box that does something, as its key does. */
+  /** A box that runs an action on a click or on its key. */
   HBox offer(String key, String words, Runnable action) {
     offered.put(key, action);
     HBox box = Boxes.choice("key " + key, words, action, "open", "keyed");
-    box.getChildren().get(0).toFront(); // Before the words, a key would read as a step's number.
+    box.getChildren().get(0).toFront(); // A leading key would read as a step's number.
     return box;
   }
 
-  /** The box for an end of a message, with the sign that the picture gives it. */
+  /** The box for one fate of a message, with the symbol that the diagram uses for it. */
   HBox answer(Branch run, Change end, Runnable action) {
     List<Icon> signs = List.of(Icon.ARRIVES, Icon.CLOSE, Icon.LATE, Icon.TWICE, Icon.SOONER);
     return Boxes.signed(offer(end.key(), run.answer(end), action), signs.get(end.kind().ordinal()));
   }
 
-  /** The message that is asked about. */
+  /** The message that the user is being asked about. */
   Optional<InFlight> asked() {
     return moment.waiting().stream().filter(message -> message.message() == asked).findFirst();
   }
 
-  // ---- words ----
+  // ---- text ----
 
   private Words words(
       Session now, RunScreen run, @Nullable InFlight message, @Nullable Finding broken) {
@@ -229,7 +232,7 @@ final class MessageFatePrompt {
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
       heading = compares ? without.verdict() + ", but only without the rule" : heading;
       heading = without.broken() ? heading : "The clusters do different things";
-      // Until the prepared steps are over, a class follows one picture.
+      // Until the prepared steps are over, a class follows one diagram.
       return over
           ? new Words(heading, two.rule(), compares ? two.with(shown) : RunSummary.NONE, without)
           : new Words(heading, two.rule());
@@ -277,7 +280,7 @@ final class MessageFatePrompt {
     };
   }
 
-  /** By hand, delivers what isn't late of the ballot that is asked about. */
+  /** In a manual run, delivers all undelayed messages of the prompted message's ballot. */
   void deliverAll() {
     Branch run = branches.now().shown();
     Predicate<InFlight> own = one -> asked().orElseThrow().ballot() == one.ballot();
@@ -287,7 +290,7 @@ final class MessageFatePrompt {
     }
   }
 
-  /** Goes to where an earlier or a later message is under way; from an outcome, without it. */
+  /** Goes to an earlier or later in-flight message. From an outcome, it first undoes the choice. */
   private void move(int by) {
     if (outcomeOf != null) {
       branches.undo();
@@ -316,7 +319,7 @@ final class MessageFatePrompt {
     branches.window.focus();
   }
 
-  /** Asks about the next message under way, or about the one before. */
+  /** Asks about the next or previous in-flight message. */
   void next(int by) {
     // The first press leaves the prepared steps.
     int step = !branches.now().upcoming().isEmpty() && !decides ? 0 : by;

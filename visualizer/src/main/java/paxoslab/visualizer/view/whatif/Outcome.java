@@ -15,10 +15,10 @@ import paxoslab.visualizer.view.whatif.CompareView.Words;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The screen after a what-if's choice. It shows one run at a time, as large as a lecture does; the
- * answers of the question stay above it, say what came of each that was tried, and lead there.
+ * The screen after a what-if's choice. It shows one run at a time, at lecture size. The options
+ * stay above it, and each one that was tried shows its outcome and leads there.
  *
- * @param tried by the run that was asked about, what came of each answer
+ * @param tried by parent run, the consequence of each option tried
  */
 record Outcome(
     MessageFatePrompt asking, Branches branches, Map<Branch, Map<Change, Consequence>> tried) {

@@ -8,9 +8,9 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.view.run.Boxes;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Beside the picture of one of two runs: how it goes, and how it ends. */
+/** Shows one compared run's steps and verdict beside its diagram. */
 final class RunSummaryView extends VBox {
-  /** The height of its words, if it has so much width. */
+  /** The height that the text needs at the given width. */
   double needs(double width) {
     return computePrefHeight(width);
   }

@@ -24,16 +24,16 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.view.run.RunScreen;
 
 /**
- * The runs that were played from one beginning.
+ * A what-if tree, and the branch that is on screen.
  *
  * @param two the cluster to compare with, if the peers lack a rule
- * @param shown the one of them that is on the screen
+ * @param shown the branch on screen
  */
 record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
-  /** In virtual microseconds: a lecture has left behind what was sent earlier. */
+  /** In virtual microseconds. At a lecture's stop, older messages are no longer relevant. */
   private static final long RECENT = 100_000;
 
-  /** So many steps are searched for a message: in a long run each takes time. */
+  /** The number of steps searched for a message, because each takes time in a long run. */
   private static final int NEAR = 60;
 
   Session showing(Branch run) {
@@ -58,19 +58,19 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return RunScreen.of(same ? recorded : before.timeline());
   }
 
-  /** The next step of a prepared schedule, in words; empty for none. */
+  /** Describes the next step of a prepared schedule; empty for none. */
   String upcoming() {
     return two == null ? "" : two.upcoming(shown).orElse("");
   }
 
-  /** The message that a prepared schedule decides about, or else the most telling one. */
+  /** The message that a prepared schedule decides next, or else the most instructive one. */
   InFlight first(List<InFlight> waiting) {
     Timeline run = shown.timeline();
     String next = upcoming();
     int proposed = run.where(TraceEvent.Call.class::isInstance).length();
     int last = shown.change() == null ? -1 : run.indexOf(shown.change().message());
-    // By hand the same ballot goes on, or else the last proposal's oldest round: its requests, then
-    // a reported value. If a neighbour comes before another peer, no replies cross.
+    // In a manual run, continue the same ballot, or else the last proposal's oldest round: its
+    // requests, then a reported value. Preferring neighbours keeps replies from crossing.
     ToIntFunction<InFlight> sent = message -> run.indexOf(message.message());
     Comparator<InFlight> order =
         isByHand()
@@ -89,7 +89,10 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return prepared.orElseGet(() -> Collections.max(waiting, order));
   }
 
-  /** True for what was heard, and was more than a polite answer; of a lab, what has an effect. */
+  /**
+   * True for a delivered message that is more than an acknowledgement. In a lab, it must have an
+   * effect.
+   */
   private static boolean matters(Timeline run, InFlight message) {
     int sent = run.indexOf(message.message());
     Predicate<Arrow> effect = a -> !a.rejected() && Selection.of(run).all().get(sent);
@@ -101,9 +104,10 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   }
 
   /**
-   * The last event before a rule breaks, and up to a given one, at which one can choose.
+   * The last event with a choice that is before the violation and not after {@code index}.
    *
-   * @param stop true at a stop of a lecture: there, as at a mistake, nobody has picked a message
+   * @param stop true at a lecture's stop, where, as at a violation, the user hasn't picked a
+   *     message
    */
   int lastChoice(int index, boolean stop) {
     Timeline run = shown.timeline();
@@ -134,7 +138,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return nearest(from, by, other.and(this::isAboutLogs)).or(() -> nearest(from, by, other));
   }
 
-  /** The servers' messages about logs teach more than their answers to clients. */
+  /** True for a message between servers with logs, which teaches more than a reply to a client. */
   private boolean isAboutLogs(InFlight one) {
     Timeline run = shown.timeline();
     return !ServerTable.of(run).log().isEmpty()
@@ -157,7 +161,7 @@ record Session(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
         .filter(i -> !shown.at(i).waiting().isEmpty());
   }
 
-  /** Where one stood when the last choice was made. */
+  /** The event index at which the last choice was made. */
   int back() {
     Change change = shown.change();
     Branch before = shown.parent().orElseThrow();

@@ -4,7 +4,7 @@ import javafx.scene.Node;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.view.run.RunScreen;
 
-/** What {@link Branches} needs from the window that shows its runs. */
+/** The services that {@link Branches} needs from the window that shows its runs. */
 public interface WhatIfHost {
   /** The run on the screen. */
   RunScreen run();
@@ -34,7 +34,7 @@ public interface WhatIfHost {
   /** Opens the student's code at the desk. */
   void showCode();
 
-  /** Gives the keyboard back to the screen. */
+  /** Returns the focus to the screen. */
   void focus();
 
   void say(String text);

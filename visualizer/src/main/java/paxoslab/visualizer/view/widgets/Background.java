@@ -3,9 +3,9 @@ package paxoslab.visualizer.view.widgets;
 import java.util.concurrent.Executor;
 
 /**
- * Runs what would make the window wait, each in a thread of its own that ends with the window.
+ * Runs each task on its own daemon thread, so that the UI doesn't block.
  *
- * @param thread what a debugger calls it
+ * @param thread the threads' name
  */
 public record Background(String thread) implements Executor {
   @Override

@@ -14,8 +14,8 @@ import paxoslab.solution.SolutionException;
 import paxoslab.visualizer.branch.NoWhatIfException;
 
 /**
- * Plays runs on another thread, one at a time, while the window stays usable. All methods are for
- * the window's thread.
+ * Runs jobs on another thread, one at a time, while the UI stays responsive. Call all methods on
+ * the UI thread.
  */
 public final class BackgroundRunner {
   private final Consumer<String> progress;
@@ -23,7 +23,7 @@ public final class BackgroundRunner {
   private final Executor background;
   private final Queue<Runnable> waiting = new ArrayDeque<>();
 
-  /** Ends when what is being played was shown, or said to have failed. */
+  /** Completes once the current job's result or failure has been shown. */
   public CompletableFuture<Void> work = CompletableFuture.completedFuture(null);
 
   public BackgroundRunner(String thread, Consumer<String> progress, Consumer<String> say) {
@@ -32,7 +32,7 @@ public final class BackgroundRunner {
     this.background = new Background(thread);
   }
 
-  /** Does something as soon as nothing is being played: no key press is lost. */
+  /** Runs an action as soon as no job is running, so that no key press is lost. */
   public void inTurn(Runnable action) {
     waiting.add(action);
     if (waiting.size() == 1) {
@@ -49,7 +49,7 @@ public final class BackgroundRunner {
     }
   }
 
-  /** Nobody wants what is being played any more. */
+  /** Discards the current job's result and all queued actions. */
   public void forget() {
     waiting.clear();
     work.cancel(false);
@@ -57,10 +57,10 @@ public final class BackgroundRunner {
   }
 
   /**
-   * Plays something, after what is being played.
+   * Runs a job after the current one.
    *
-   * @param saying what is said meanwhile; nothing if it is empty
-   * @param then gets what came of it
+   * @param saying the progress text; nothing is shown if it is empty
+   * @param then receives the job's result
    */
   public <T> void play(String saying, Callable<T> job, Consumer<T> then) {
     if (!work.isDone()) {

@@ -10,7 +10,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 
-/** A drawing as large as its place in the window. */
+/** A canvas that fills its space in the window and paints a drawing. */
 public class CanvasView extends StackPane {
   private final Canvas canvas = new Canvas();
   private @Nullable Function<DrawingOptions, Drawing> painter;
@@ -25,7 +25,7 @@ public class CanvasView extends StackPane {
     getStyleClass().add("picture");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setAccessibleText(accessibleName);
-    // The colours may be others by now.
+    // The theme may have changed meanwhile.
     sceneProperty().addListener((o, was, is) -> repaint());
   }
 
@@ -34,20 +34,20 @@ public class CanvasView extends StackPane {
     repaint();
   }
 
-  /** Draws it anew with the next layout: once, however often that is asked for until then. */
+  /** Schedules a repaint for the next layout pass. Repeated calls are coalesced. */
   public void repaint() {
     stale = true;
     setNeedsLayout(true);
   }
 
-  /** How the drawing is made now. */
+  /** The current size and theme. */
   public DrawingOptions frame() {
     Appearance window = window();
     return new DrawingOptions(
         getWidth(), getHeight(), window == null ? Theme.DARK : window.theme(), 1);
   }
 
-  /** The settings of the window that it is in; null while it is in none. */
+  /** The settings of the enclosing window; null if there is none. */
   public final @Nullable Appearance window() {
     Node node = this;
     while (node != null && !(node instanceof Appearance)) {

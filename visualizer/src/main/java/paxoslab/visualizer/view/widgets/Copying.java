@@ -59,7 +59,7 @@ public final class Copying {
     return item;
   }
 
-  /** Copies the selected rows of the list that has the keyboard, or else a screen's text. */
+  /** Copies the selected rows of the focused list, or else a screen's text. */
   public static void copySelectionOr(Node screen) {
     if (screen.getScene().getFocusOwner() instanceof ListView<?> list
         && !list.getSelectionModel().isEmpty()) {

@@ -5,7 +5,7 @@ import javafx.scene.Node;
 import javafx.scene.layout.StackPane;
 import javafx.scene.shape.SVGPath;
 
-/** Icons of one family: one stroke on a grid of 24. */
+/** The icon set: single strokes on a 24-pixel grid. */
 public enum Icon {
   HOME("M4 11 12 4l8 7M6 10v9h4v-5h4v5h4v-9"),
   OPEN("M3 7v11h18V8h-9l-2-2H3z"),
@@ -41,7 +41,7 @@ public enum Icon {
     SVGPath shape = new SVGPath();
     shape.setContent(path);
     shape.getStyleClass().setAll(this == MORE ? List.of("icon", "dots") : List.of("icon"));
-    // As large as the grid, whatever it shows.
+    // The box has the grid's size, whatever the icon's shape.
     StackPane box = new StackPane(shape);
     box.getStyleClass().add("icon-box");
     return box;

@@ -13,7 +13,7 @@ public final class KeyEvents {
     boolean takes(KeyEvent key);
   }
 
-  /** Gives a key a meaning of its own while a node has the keyboard. */
+  /** Binds a key to an action while a node has the focus. */
   public static void on(Node node, KeyCode code, Runnable action) {
     node.addEventFilter(
         KeyEvent.KEY_PRESSED,
@@ -25,7 +25,7 @@ public final class KeyEvents {
         });
   }
 
-  /** The digit from 1 to 9 that a key types, wherever a keyboard has it; else 0. */
+  /** The digit from 1 to 9 that a key types, on any keyboard layout; else 0. */
   public static int digit(KeyEvent key) {
     String typed = key.getText().isEmpty() ? key.getCode().getName() : key.getText();
     return typed.matches("[1-9]") ? Integer.parseInt(typed) : 0;

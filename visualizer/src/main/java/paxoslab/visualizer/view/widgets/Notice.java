@@ -8,8 +8,8 @@ import javafx.scene.layout.StackPane;
 import javafx.util.Duration;
 
 /**
- * Tells how far something is, or what went wrong, in a few lines over the lower edge: it moves
- * nothing, and leaves by itself.
+ * A toast at the bottom edge that shows progress or an error. It doesn't shift the layout, and
+ * disappears by itself.
  */
 public final class Notice extends HBox {
   private static final Duration SHORT = Duration.seconds(6);

@@ -27,7 +27,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.canvas.Typeface;
 
-/** The style sheet, the colours that it gets from the theme of the pictures, and small parts. */
+/** The style sheet, its colours from the diagram theme, and factories for small controls. */
 public final class Styles {
   public static final String SHEET =
       Objects.requireNonNull(Styles.class.getResource("/paxoslab/visualizer/view/lab.css"))
@@ -39,7 +39,7 @@ public final class Styles {
   /** Words that stay together must fit a narrow card, or the line would break inside one. */
   private static final int LONGEST_PIECE = 12;
 
-  // The toolkit then finds the lab's own faces by name, for drawings and style sheets.
+  // Registers the bundled fonts, so that drawings and style sheets can find them by name.
   static {
     for (Typeface face : Typeface.values()) {
       try (InputStream in = face.open()) {
@@ -79,13 +79,13 @@ public final class Styles {
     return "%s: #%06x; ".formatted(name, argb & 0xffffff);
   }
 
-  /** Gives a node classes of the style sheet. */
+  /** Adds style classes to a node. */
   public static <T extends Node> T styled(T node, String... styles) {
     node.getStyleClass().addAll(styles);
     return node;
   }
 
-  /** Gives a node a class, or takes it away. */
+  /** Adds or removes a style class. */
   public static void toggle(Node node, String style, boolean on) {
     // Any change of the classes makes the toolkit style the node and all its children again.
     if (!on) {
@@ -106,7 +106,7 @@ public final class Styles {
     return styled(new Label(text), styles);
   }
 
-  /** A text that takes as many lines as it needs. */
+  /** A label that wraps to as many lines as it needs. */
   public static Label text(String text, String... styles) {
     Label label = label(text, styles);
     label.setWrapText(true);
@@ -115,10 +115,10 @@ public final class Styles {
   }
 
   /**
-   * A button that says what it does, also to those who only see an icon, or none.
+   * A button with a tooltip and an accessible name.
    *
    * @param text empty for the icon alone
-   * @param name what it does and which key does the same
+   * @param name its description and shortcut key
    */
   public static Button button(
       @Nullable Icon icon, String text, String name, Runnable action, String... styles) {
@@ -140,7 +140,7 @@ public final class Styles {
         });
   }
 
-  /** Makes a box act as a button. A button's own text would not know how wide it may be. */
+  /** Makes a box act as a button. A real button's text wouldn't know how wide it may be. */
   public static <T extends Node> T clickable(
       T box, String name, Runnable action, String... styles) {
     box.setAccessibleRole(AccessibleRole.BUTTON);
@@ -156,7 +156,7 @@ public final class Styles {
     return styled(box, styles);
   }
 
-  /** A line of a menu, with a capital letter. */
+  /** A menu item with a capitalized text. */
   public static MenuItem item(String text, Runnable action) {
     return plainItem(capital(text), action);
   }
@@ -172,7 +172,7 @@ public final class Styles {
     return text.substring(0, 1).toUpperCase(Locale.ROOT) + text.substring(1);
   }
 
-  /** The number of a piece of evidence, as the pictures have it. */
+  /** A numbered evidence disc, as in the diagrams. */
   public static StackPane disc(String sign) {
     return styled(new StackPane(new Label(sign)), "disc");
   }
@@ -184,7 +184,7 @@ public final class Styles {
     return styled(new HBox(disc(sign), new TextFlow(styled(text, "words"))), "step");
   }
 
-  /** The same words, in which a number, a value or a unit stays with the word before it. */
+  /** Joins each number, value or unit to the preceding word with a non-breaking space. */
   public static String unbroken(String words) {
     StringBuilder glued = new StringBuilder();
     int piece = 0;
@@ -201,7 +201,7 @@ public final class Styles {
     return growing(new Region());
   }
 
-  /** Shows a node, or hides it with its place. */
+  /** Shows a node, or hides it and frees its space. */
   public static void shown(Node node, boolean shown) {
     node.setVisible(shown);
     node.setManaged(shown);
