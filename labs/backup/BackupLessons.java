@@ -210,7 +210,8 @@ class BackupLessons {
     // The student's view service has made the first view, and a scripted one continues from it.
     // A shortened run may get here before there is a view.
     View first = view(bank);
-    HonestViews views = new HonestViews(first.primary().isEmpty() ? 1 : first.number(), "b0");
+    ScriptedViewService views =
+        new ScriptedViewService(first.primary().isEmpty() ? 1 : first.number(), "b0");
     Storm storm = bank.storm(List.of(1, 2, 3), (same, server) -> views);
     firstViewComesLate(bank);
     oldBackupAnswersLate(bank, views);
@@ -232,7 +233,7 @@ class BackupLessons {
   }
 
   /** b1's acknowledgement arrives after b2, which has no state yet, has become the backup. */
-  private static void oldBackupAnswersLate(Service<Teller> bank, HonestViews views) {
+  private static void oldBackupAnswersLate(Service<Teller> bank, ScriptedViewService views) {
     bank.run(millis(500));
     bank.rule(requests(CopyArgs.class).to(bank.node("b2")).lost());
     bank.rule(repliesTo(CopyArgs.class).late(millis(450)));
@@ -244,7 +245,7 @@ class BackupLessons {
   }
 
   /** Duplicates of a deposit and its state transfer arrive late, and then the backup takes over. */
-  private static void oldRequestsComeAgain(Service<Teller> bank, HonestViews views) {
+  private static void oldRequestsComeAgain(Service<Teller> bank, ScriptedViewService views) {
     bank.run(seconds(2));
     bank.client(0).ask(c -> c.deposit("bob", 0));
     bank.await();

@@ -137,7 +137,7 @@ final class PrimaryLaws {
                                             now.other(),
                                             copy.view(),
                                             primary(its.view())),
-                                    its.told().label("not the primary"))))
+                                    its.learnedStep().label("not the primary"))))
         .answers(
             DepositArgs.class,
             (now, deposit, answer) -> {
@@ -156,7 +156,7 @@ final class PrimaryLaws {
                                             now.other(),
                                             kind(deposit),
                                             primary(its.view())),
-                                    its.told().label("not the primary")));
+                                    its.learnedStep().label("not the primary")));
               }
             });
   }
@@ -230,7 +230,7 @@ final class PrimaryLaws {
   private static void answersAlone(
       Moment now, String request, String rejecter, Views.Known known, @Nullable Installed state) {
     View view = known.view();
-    List<Moment> proof = new ArrayList<>(List.of(known.told()));
+    List<Moment> proof = new ArrayList<>(List.of(known.learnedStep()));
     String reason =
         "%s is the backup of view %d, so %s needs that server's acknowledgement, or must wait for view %d"
             .formatted(view.backup(), view.number(), now.node(), view.number() + 1);

@@ -29,7 +29,7 @@ final class StuckView {
   /** When the view service first and last announced the current view. */
   private @Nullable Moment begun;
 
-  private @Nullable Moment told;
+  private @Nullable Moment lastAnnounced;
 
   /** The first answered ping in which the primary is ready for that view. */
   private @Nullable Moment ready;
@@ -74,7 +74,7 @@ final class StuckView {
       boolean alone = view.primary().equals(before.primary()) && view.backup().isEmpty();
       removed = alone && last != null && now.millisSince(last) < SILENCE ? last : null;
     }
-    told = now;
+    lastAnnounced = now;
     vacant = !answer.primary().isEmpty() ? null : vacant == null ? now : vacant;
     heard.put(ping.server(), now);
     if (ping.server().equals(view.primary())) {
@@ -91,11 +91,11 @@ final class StuckView {
   }
 
   private void stalled() {
-    if (vacant != null && told != null && told.millisSince(vacant) > OVERDUE) {
-      lacksPrimary(vacant, told);
-    } else if (begun == null || told == null) {
+    if (vacant != null && lastAnnounced != null && lastAnnounced.millisSince(vacant) > OVERDUE) {
+      lacksPrimary(vacant, lastAnnounced);
+    } else if (begun == null || lastAnnounced == null) {
       return;
-    } else if (removed != null && told.millisSince(begun) <= IDLE) {
+    } else if (removed != null && lastAnnounced.millisSince(begun) <= IDLE) {
       removedEarly(begun, removed);
     } else if (ready == null) {
       if (unready != null
@@ -109,25 +109,27 @@ final class StuckView {
                 "%s has gone %d ms without reporting that it is ready for view %d, so the view must not change."
                     .formatted(view.primary(), unready.millisSince(begun), view.number()),
                 begun.step("{p} announces view %d", view.number()));
-      } else if (isSilent(view.primary(), told) || isSilent(view.backup(), told)) {
-        neverReady(begun, told);
+      } else if (isSilent(view.primary(), lastAnnounced)
+          || isSilent(view.backup(), lastAnnounced)) {
+        neverReady(begun, lastAnnounced);
       }
     } else if (idle != null) {
       lacksBackup(begun, ready, idle);
-    } else if (isSilent(view.primary(), told) != isSilent(view.backup(), told)
+    } else if (isSilent(view.primary(), lastAnnounced) != isSilent(view.backup(), lastAnnounced)
         && !view.backup().isEmpty()) {
-      boolean primary = isSilent(view.primary(), told);
+      boolean primary = isSilent(view.primary(), lastAnnounced);
       Moment last = requireNonNull(heard.get(primary ? view.primary() : view.backup()));
-      told.step("{p} still keeps view %d", view.number())
+      lastAnnounced
+          .step("{p} still keeps view %d", view.number())
           .asks("What should {p} do when the primary or the backup stops pinging?")
           .breaks(
               "%s keeps %s as the %s of view %d, although it last answered a ping from that server %d ms ago."
                   .formatted(
-                      told.node(),
+                      lastAnnounced.node(),
                       last.other(),
                       primary ? "primary" : "backup",
                       view.number(),
-                      told.millisSince(last)),
+                      lastAnnounced.millisSince(last)),
               last.step("{p} answers a ping from {other} for the last time"));
     }
   }

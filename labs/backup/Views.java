@@ -17,7 +17,7 @@ final class Views {
   /** A view, and the moment at which a server learned or announced it. */
   record Known(View view, Moment since) {
     /** The report's step in which a bank server learns the view. */
-    Moment told() {
+    Moment learnedStep() {
       return step("is told of");
     }
 

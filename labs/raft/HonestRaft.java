@@ -156,7 +156,7 @@ public final class HonestRaft implements HonestServer {
       raft.latest(WriteArgs.class).ifPresent(this::write);
       others().forEach(other -> send(other, random));
     } else {
-      stand(random);
+      requestVotes(random);
     }
   }
 
@@ -168,7 +168,7 @@ public final class HonestRaft implements HonestServer {
    * Requests votes, again in the same term or in a later one. It may jump to another candidate's
    * term, as a server would that had timed out several times while it was partitioned.
    */
-  private void stand(Random random) {
+  private void requestVotes(Random random) {
     int latest = raft.latest(VoteArgs.class).map(VoteArgs::term).orElse(0);
     if (!votedFor.equals(name) || !patient) {
       learn(latest > term && random.nextBoolean() ? latest : term + 1);

@@ -115,7 +115,7 @@ class MasterLessons {
         "the master's latest reply isn't balanced: it has the groups %s and the shards' owners %s. Each shard must belong to one of these groups, and their shard counts may differ by at most one"
             .formatted(after.groups(), after.owners()));
     int moved = moved(before, after);
-    int enough = enough(before, after.groups());
+    int enough = fewestMovesNeeded(before, after.groups());
     store.expect(
         moved <= enough,
         "%d shards moved, but moving %d would balance the groups: the owners were %s, and are now %s"
@@ -160,7 +160,7 @@ class MasterLessons {
   }
 
   /** The fewest moves that balance the shards: the largest groups keep the extra ones. */
-  private static int enough(Config before, List<Integer> groups) {
+  private static int fewestMovesNeeded(Config before, List<Integer> groups) {
     List<Integer> sizes = sizes(before.owners(), groups);
     int kept = 0;
     for (int i = 0; i < sizes.size(); i++) {

@@ -39,7 +39,7 @@ final class ShardLaws {
   }
 
   /** A configuration, and the moment at which a group's first server received it. */
-  private record Told(Config config, Moment moment) {
+  private record ReceivedConfig(Config config, Moment moment) {
     boolean gives(int shard, int group) {
       return shard < config.owners().size() && config.owners().get(shard) == group;
     }
@@ -60,7 +60,7 @@ final class ShardLaws {
   private final Map<Integer, HandOver> owners = new HashMap<>();
 
   /** By group and the configuration's number. */
-  private final Map<List<Integer>, Told> told = new HashMap<>();
+  private final Map<List<Integer>, ReceivedConfig> told = new HashMap<>();
 
   /** By key: the clients that have asked to put a value there. */
   private final Map<String, Set<Integer>> replacers = new HashMap<>();
@@ -139,7 +139,7 @@ final class ShardLaws {
               if (now.node().startsWith("g")) { // Clients query the master, too.
                 told.putIfAbsent(
                     List.of(groupOf(now), answer.config().number()),
-                    new Told(answer.config(), now));
+                    new ReceivedConfig(answer.config(), now));
               }
             })
         .sends(
@@ -214,7 +214,7 @@ final class ShardLaws {
   }
 
   private void lacksWrite(Moment now, int config, int to, Answered write) {
-    Told news = told.get(List.of(groupOf(now), config));
+    ReceivedConfig news = told.get(List.of(groupOf(now), config));
     List<Moment> proof = new ArrayList<>(List.of(write.step()));
     String when = "";
     if (news != null && news.gives(write.shard(), to) && write.moment().follows(news.moment())) {
@@ -240,7 +240,7 @@ final class ShardLaws {
   }
 
   /** Compares log positions, because a server may finish writes that precede the configuration. */
-  private static boolean isAfter(Answered write, Told news) {
+  private static boolean isAfter(Answered write, ReceivedConfig news) {
     Moment answer = write.moment();
     OptionalInt moved = answer.chosenAt(news.config());
     OptionalInt written = answer.chosenAt((Record) write.asked());

@@ -57,7 +57,8 @@ final class ShardStatus {
   static Law addedTo(Law law) {
     ShardStatus status = new ShardStatus();
     return law.answers(QueryArgs.class, (now, query, reply) -> status.reports(reply.config()))
-        .receivesAnswer(QueryArgs.class, (now, query, reply) -> status.told(now, reply.config()))
+        .receivesAnswer(
+            QueryArgs.class, (now, query, reply) -> status.onConfig(now, reply.config()))
         .sends(GiveArgs.class, (now, give) -> status.sends(now, give.config(), give.shards(), true))
         .answers(
             FetchArgs.class,
@@ -80,7 +81,7 @@ final class ShardStatus {
     }
   }
 
-  private void told(Moment now, Config config) {
+  private void onConfig(Moment now, Config config) {
     if (now.node().startsWith("g")) {
       received.merge(group(now.node()), config.number(), Math::max);
     }

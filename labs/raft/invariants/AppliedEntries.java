@@ -23,7 +23,7 @@ import raft.api.WriteArgs;
  */
 final class AppliedEntries {
   /** An AppendEntries request, and the moment at which a follower received it. */
-  private record Told(EntriesArgs args, Moment since) {
+  private record ReceivedRequest(EntriesArgs args, Moment since) {
     int end() {
       return args.prevLogIndex() + args.entries().size();
     }
@@ -52,7 +52,7 @@ final class AppliedEntries {
   /** By server: the term of the latest leader that it knows of, itself included. */
   private final Map<String, Integer> latest = new HashMap<>();
 
-  private final Map<String, List<Told>> told = new HashMap<>();
+  private final Map<String, List<ReceivedRequest>> receivedRequests = new HashMap<>();
 
   /** All requests of clients, and the latest one of each client. */
   private final Set<WriteArgs> asked = new HashSet<>();
@@ -81,7 +81,7 @@ final class AppliedEntries {
             "Up to which entry does this request show that the logs match, and how far does {p} advance its commit index?")
         .sendsNew(EntriesArgs.class, this::sends)
         .receives(EntriesArgs.class, this::hears)
-        .restarts(now -> told.remove(now.node()))
+        .restarts(now -> receivedRequests.remove(now.node()))
         .answers(
             WriteArgs.class,
             (now, write, reply) -> {
@@ -147,7 +147,9 @@ final class AppliedEntries {
 
   private void hears(Moment now, EntriesArgs args) {
     latest.merge(now.node(), args.term(), Math::max);
-    told.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(new Told(args, now));
+    receivedRequests
+        .computeIfAbsent(now.node(), any -> new ArrayList<>())
+        .add(new ReceivedRequest(args, now));
   }
 
   /** The log of a server's latest leader, as far as messages have shown its entries. */
@@ -252,8 +254,8 @@ final class AppliedEntries {
             entries.step(place));
   }
 
-  private List<Told> told(Moment now) {
-    return told.getOrDefault(now.node(), List.of());
+  private List<ReceivedRequest> receivedRequests(Moment now) {
+    return receivedRequests.getOrDefault(now.node(), List.of());
   }
 
   /** Checks whether a server that replied for an entry without a majority had applied it. */
@@ -278,14 +280,14 @@ final class AppliedEntries {
   }
 
   /** The event that made a server apply an entry which its leader lacks, and an explanation. */
-  private record Deed(Moment at, String text) {}
+  private record Explanation(Moment at, String text) {}
 
-  private Optional<Deed> tooEarly(Moment now, Place own) {
+  private Optional<Explanation> tooEarly(Moment now, Place own) {
     int index = own.index();
     String server = now.node();
     String word = entries.inFull(own);
-    List<Told> news = new ArrayList<>();
-    for (Told message : told(now)) {
+    List<ReceivedRequest> news = new ArrayList<>();
+    for (ReceivedRequest message : receivedRequests(now)) {
       EntriesArgs args = message.args();
       if (message.since().follows(entries.first(own)) && args.term() > own.term()) {
         if (args.leaderCommit() >= index) {
@@ -296,7 +298,7 @@ final class AppliedEntries {
         }
       }
     }
-    Told message =
+    ReceivedRequest message =
         news.stream()
             .filter(its -> its.end() < index)
             .findFirst()
@@ -313,7 +315,7 @@ final class AppliedEntries {
                 message.args().leaderCommit(),
                 message.end());
     return Optional.of(
-        new Deed(
+        new Explanation(
             message
                 .since()
                 .cause(
@@ -325,14 +327,14 @@ final class AppliedEntries {
   }
 
   /** Explains the case in which no later leader had sent a commit index that covers the entry. */
-  private Optional<Deed> unasked(Moment now, Place own, String word) {
+  private Optional<Explanation> unasked(Moment now, Place own, String word) {
     Moment had = entries.first(own);
     boolean replaced = logs.replaced(now.node(), own).isPresent();
     String crash = now.crashedSince(had) ? " It had crashed since that entry was sent." : "";
     return !replaced || (had.node().equals(now.node()) && !now.crashedSince(had))
         ? Optional.empty()
         : Optional.of(
-            new Deed(
+            new Explanation(
                 now,
                 "%s replied as if an uncommitted entry were committed: %s. A later leader had sent it another entry for that index.%s"
                     .formatted(now.node(), word, crash)));

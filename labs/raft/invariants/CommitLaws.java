@@ -113,7 +113,7 @@ final class CommitLaws {
   }
 
   static Law ownTerm(ServerLogs<List<Integer>> logs, SentEntries entries, MatchIndex matches) {
-    Map<String, Integer> told = new HashMap<>();
+    Map<String, Integer> knownCommitIndex = new HashMap<>();
     return Law.of(
             "own-term",
             "A leader commits by counting replicas only for entries of its current term.")
@@ -122,13 +122,13 @@ final class CommitLaws {
             "What could a later leader still do to an entry from an earlier term that is stored on a majority?")
         .receives(
             EntriesArgs.class,
-            (now, args) -> told.merge(now.node(), args.leaderCommit(), Math::max))
+            (now, args) -> knownCommitIndex.merge(now.node(), args.leaderCommit(), Math::max))
         .sendsNew(
             EntriesArgs.class,
             (now, args) -> {
               int index = args.leaderCommit();
               // Each commit is checked once, at the leader that first announces it.
-              if (index > told.getOrDefault(now.node(), 0)
+              if (index > knownCommitIndex.getOrDefault(now.node(), 0)
                   && index > logs.committed(now)
                   && index <= logs.onMajority(now)) {
                 Place place = logs.at(args.term(), index).orElse(new Place(index, 0));
@@ -162,7 +162,7 @@ final class CommitLaws {
                             .formatted(now.node(), entries.name(place), args.term(), other),
                         proof.stream().filter(at -> !now.crashedSince(at)).toList());
               }
-              told.merge(now.node(), index, Math::max);
+              knownCommitIndex.merge(now.node(), index, Math::max);
             });
   }
 

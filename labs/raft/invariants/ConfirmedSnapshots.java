@@ -11,7 +11,7 @@ import raft.api.SnapshotArgs;
 /** Detects a leader that ignores a snapshot's acknowledgement, or credits it with too much. */
 final class ConfirmedSnapshots {
   /** Milliseconds for which a leader may keep resending while a reply is in flight. */
-  private static final long TO_GO_ON_MILLIS = 1_000;
+  private static final long GRACE_MILLIS = 1_000;
 
   /** The snapshot up to {@code sent} was acknowledged when the leader's ended at {@code own}. */
   private record Overtaken(int sent, int own, Moment since) {}
@@ -85,7 +85,7 @@ final class ConfirmedSnapshots {
   }
 
   private static boolean isLongAfter(Moment now, Moment earlier) {
-    return now.time().minus(earlier.time()).toMillis() > TO_GO_ON_MILLIS;
+    return now.time().minus(earlier.time()).toMillis() > GRACE_MILLIS;
   }
 
   private void hears(Moment now, SnapshotArgs args) {

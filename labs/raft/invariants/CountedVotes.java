@@ -22,14 +22,14 @@ final class CountedVotes {
   }
 
   /** Milliseconds for which a winner may wait for its disk before it sends anything. */
-  private static final int AT_ONCE = 5;
+  private static final int SYNC_MILLIS = 5;
 
   private final Map<String, List<Answer>> answers = new HashMap<>();
 
   /** By server and term: when it first learned of that term from another server. */
   private final Map<List<Object>, Moment> learned = new HashMap<>();
 
-  private final Map<List<Object>, Moment> stood = new HashMap<>();
+  private final Map<List<Object>, Moment> candidacies = new HashMap<>();
 
   /** By server: the latest election that it is known to have won. */
   private final Map<String, Integer> won = new HashMap<>();
@@ -44,7 +44,7 @@ final class CountedVotes {
             "Which replies does {p} count, from which term, and what else can make it act as the leader?")
         .sends(
             VoteArgs.class,
-            (now, vote) -> all.stood.putIfAbsent(List.of(now.node(), vote.term()), now))
+            (now, vote) -> all.candidacies.putIfAbsent(List.of(now.node(), vote.term()), now))
         .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
         .receivesAnswer(EntriesArgs.class, (now, args, reply) -> all.learns(now, reply.term()))
@@ -81,7 +81,7 @@ final class CountedVotes {
     Moment heard = learned.get(election);
     if (voters.size() >= now.majority()) {
       won.put(now.node(), term);
-    } else if (!stood.containsKey(election) && heard != null) {
+    } else if (!candidacies.containsKey(election) && heard != null) {
       now.step("{p} leads term %d without an election", term)
           .breaks(
               "%s sent as the leader of term %d without asking for votes in it: it had heard of that term from %s."
@@ -100,7 +100,7 @@ final class CountedVotes {
     String leads =
         "leads term %d without a majority: for that term, it had received %s".formatted(term, got);
     List<Moment> proof = new ArrayList<>();
-    Moment began = stood.get(List.of(now.node(), term));
+    Moment began = candidacies.get(List.of(now.node(), term));
     if (began != null && !now.crashedSince(began)) {
       proof.add(began.step("{p} is a candidate in term %d", term).label("runs in term %d", term));
     }
@@ -114,7 +114,7 @@ final class CountedVotes {
                 "{p} leads term %d with at most %d of %d votes, but needs %d",
                 term, voters, now.servers(), now.majority())
             .label("got at most %d of %d votes", voters, now.servers());
-    List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= AT_ONCE);
+    List<Answer> recent = where(now, its -> now.millisSince(its.since()) <= SYNC_MILLIS);
     Answer last = recent.isEmpty() ? null : recent.get(recent.size() - 1);
     if (last != null && last.ok() && last.term() < term) {
       proof.add(

@@ -18,10 +18,10 @@ final class ElectionTimeout {
   /** A server may reset its timer shortly before it replies, or time out while it is replying. */
   private static final Duration SLACK = Duration.ofMillis(50);
 
-  private record Calm(String reason, Moment since) {}
+  private record TimerReset(String reason, Moment since) {}
 
-  private final Map<String, Calm> calm = new HashMap<>();
-  private final Map<String, Integer> stood = new HashMap<>();
+  private final Map<String, TimerReset> lastReset = new HashMap<>();
+  private final Map<String, Integer> candidateTerms = new HashMap<>();
 
   static Law law() {
     ElectionTimeout timeout = new ElectionTimeout();
@@ -39,30 +39,30 @@ final class ElectionTimeout {
                     reply.ok()
                         ? "accepted a request of its leader "
                         : "rejected a request of its leader ";
-                timeout.calms(now, deed + args.leaderId());
+                timeout.recordReset(now, deed + args.leaderId());
               }
             })
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
               if (reply.ok() && !vote.candidateId().equals(now.node())) {
-                timeout.calms(now, "voted for " + vote.candidateId());
+                timeout.recordReset(now, "voted for " + vote.candidateId());
               }
             })
-        .sends(VoteArgs.class, timeout::stands)
-        .restarts(now -> timeout.calm.remove(now.node()));
+        .sends(VoteArgs.class, timeout::onCandidacy)
+        .restarts(now -> timeout.lastReset.remove(now.node()));
   }
 
-  private void calms(Moment now, String reason) {
-    calm.put(now.node(), new Calm(reason, now));
+  private void recordReset(Moment now, String reason) {
+    lastReset.put(now.node(), new TimerReset(reason, now));
   }
 
-  private void stands(Moment now, VoteArgs vote) {
-    if (vote.term() <= stood.getOrDefault(now.node(), 0)) {
+  private void onCandidacy(Moment now, VoteArgs vote) {
+    if (vote.term() <= candidateTerms.getOrDefault(now.node(), 0)) {
       return; // Another request of the same election.
     }
-    stood.put(now.node(), vote.term());
-    Calm its = calm.get(now.node());
+    candidateTerms.put(now.node(), vote.term());
+    TimerReset its = lastReset.get(now.node());
     if (its != null) {
       Duration waited = now.time().minus(its.since().time());
       if (waited.compareTo(SLACK) > 0 && waited.compareTo(SHORTEST.minus(SLACK)) < 0) {
@@ -81,6 +81,6 @@ final class ElectionTimeout {
                     .label("must now wait %d ms", SHORTEST.toMillis()));
       }
     }
-    calms(now, "requested votes for term " + vote.term());
+    recordReset(now, "requested votes for term " + vote.term());
   }
 }

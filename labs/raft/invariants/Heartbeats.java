@@ -21,7 +21,7 @@ final class Heartbeats {
   private static final int TIMEOUT = 290;
 
   /** Milliseconds since its last message during which a leader still counts as active. */
-  private static final int AT_WORK = 1_000;
+  private static final int ACTIVE_MILLIS = 1_000;
 
   /** Milliseconds: a longer pause is a bug, and an older one doesn't explain the failure. */
   private static final int LONG = 3_000;
@@ -72,7 +72,7 @@ final class Heartbeats {
                 its.answered.put(now.other(), now);
               }
             })
-        .sends(VoteArgs.class, (now, vote) -> all.stands(now, vote.term()))
+        .sends(VoteArgs.class, (now, vote) -> all.onCandidacy(now, vote.term()))
         .restarts(now -> all.leaders.remove(now.node()))
         .stalls(all::stalled);
   }
@@ -86,7 +86,7 @@ final class Heartbeats {
     leaders.computeIfPresent(now.node(), (node, its) -> term > its.term ? null : its);
   }
 
-  private void stands(Moment now, int term) {
+  private void onCandidacy(Moment now, int term) {
     learns(now, term);
     leaders.values().stream().filter(its -> its.term + 1 == term).forEach(its -> misses(now, its));
   }
@@ -101,7 +101,7 @@ final class Heartbeats {
             .findFirst();
     Moment last = its.sent.get(now.node());
     long followers =
-        its.answered.values().stream().filter(at -> now.millisSince(at) < AT_WORK).count();
+        its.answered.values().stream().filter(at -> now.millisSince(at) < ACTIVE_MILLIS).count();
     if (last == null) {
       last = awaited.map(its.sent::get).orElse(null);
     } else if (its.waitsFor(now.node()) || followers + 1 < now.majority()) {
@@ -135,7 +135,7 @@ final class Heartbeats {
 
   private void stalled(Moment end) {
     for (Leader its : leaders.values()) {
-      if (its.sent.values().stream().anyMatch(at -> end.millisSince(at) < AT_WORK)) {
+      if (its.sent.values().stream().anyMatch(at -> end.millisSince(at) < ACTIVE_MILLIS)) {
         its.sent.values().stream()
             .filter(last -> !last.isDown() && end.millisSince(last) > LONG)
             .forEach(

@@ -25,10 +25,10 @@ import raft.api.WriteArgs;
  */
 final class IdleLeader {
   /** Milliseconds after which each step is overdue. */
-  private static final int LONG = 3_000;
+  private static final int OVERDUE_MILLIS = 3_000;
 
   /** Milliseconds since its last message during which a server still counts as active. */
-  private static final int AT_WORK = 1_000;
+  private static final int ACTIVE_MILLIS = 1_000;
 
   /** Consecutive replies of a follower that show no progress. */
   private record Stuck(boolean ok, int index, Moment first, Moment last) {
@@ -135,18 +135,18 @@ final class IdleLeader {
 
   private void stalled(Moment end) {
     Moment now = latest;
-    if (now == null || now.isDown() || end.millisSince(now) > AT_WORK) {
+    if (now == null || now.isDown() || end.millisSince(now) > ACTIVE_MILLIS) {
       return;
     }
     open.forEach(
         (write, asked) -> {
-          if (asked.last().millisSince(asked.first()) > LONG) {
+          if (asked.last().millisSince(asked.first()) > OVERDUE_MILLIS) {
             unserved(now, write, asked);
           }
         });
     followers.values().stream()
-        .filter(its -> end.millisSince(its.last()) < AT_WORK)
-        .filter(its -> its.last().millisSince(its.first()) > LONG)
+        .filter(its -> end.millisSince(its.last()) < ACTIVE_MILLIS)
+        .filter(its -> its.last().millisSince(its.first()) > OVERDUE_MILLIS)
         .forEach(its -> behind(end, its));
   }
 
@@ -231,7 +231,7 @@ final class IdleLeader {
                   .label("doesn't go back"));
     } else if (its.ok()
         && its.index() < entries.size()
-        && end.millisSince(entries.get(its.index())) > LONG) {
+        && end.millisSince(entries.get(its.index())) > OVERDUE_MILLIS) {
       last.sent()
           .step("{p} still sends {other} messages without that entry")
           .breaks(

@@ -29,10 +29,10 @@ final class MajorityFirst {
   private final Map<String, Moment> latest = new HashMap<>();
 
   /** By server: the highest commit index that it has received from a leader. */
-  private final Map<String, Integer> told = new HashMap<>();
+  private final Map<String, Integer> receivedCommitIndex = new HashMap<>();
 
   /** By server: the highest commit index that it has sent, and that has been checked. */
-  private final Map<String, Integer> judged = new HashMap<>();
+  private final Map<String, Integer> checkedCommitIndex = new HashMap<>();
 
   /** By client: its latest request. Nobody reads the reply to an earlier one. */
   private final Map<Integer, WriteArgs> awaited = new HashMap<>();
@@ -52,7 +52,8 @@ final class MajorityFirst {
             "What made {p} treat this entry as committed, and which servers had acknowledged it by then?")
         .receives(
             EntriesArgs.class,
-            (now, args) -> all.told.merge(now.node(), args.leaderCommit(), Math::max))
+            (now, args) ->
+                all.receivedCommitIndex.merge(now.node(), args.leaderCommit(), Math::max))
         .sends(EntriesArgs.class, all::sends)
         .sends(WriteArgs.class, (now, write) -> all.awaited.put(write.clientId(), write))
         .answers(WriteArgs.class, all::answers);
@@ -62,10 +63,13 @@ final class MajorityFirst {
     led.put(now.node(), args.term());
     latest.put(now.node(), now);
     int index = args.leaderCommit();
-    if (index <= Math.max(told.getOrDefault(now.node(), 0), judged.getOrDefault(now.node(), 0))) {
+    if (index
+        <= Math.max(
+            receivedCommitIndex.getOrDefault(now.node(), 0),
+            checkedCommitIndex.getOrDefault(now.node(), 0))) {
       return;
     }
-    judged.put(now.node(), index);
+    checkedCommitIndex.put(now.node(), index);
     // An earlier leader may have replicated the entry to a majority, but this one can't know that.
     if (index > logs.onMajority(now)
         || (index > logs.committed(now)

@@ -54,7 +54,7 @@ final class MatchIndex {
   private final Map<String, List<Answer>> answers = new HashMap<>();
 
   /** By server: its latest request for votes. */
-  private final Map<String, VoteArgs> stood = new HashMap<>();
+  private final Map<String, VoteArgs> latestVoteRequest = new HashMap<>();
 
   Law law() {
     return Law.of(
@@ -63,7 +63,7 @@ final class MatchIndex {
         .from("Raft, figure 2, Leaders rule 3, and Volatile state on leaders")
         .asks(
             "How does {p} set nextIndex and matchIndex after each reply, and when it wins an election?")
-        .sends(VoteArgs.class, (now, vote) -> stood.put(now.node(), vote))
+        .sends(VoteArgs.class, (now, vote) -> latestVoteRequest.put(now.node(), vote))
         .sendsNew(
             EntriesArgs.class,
             (now, args) -> won.putIfAbsent(List.of(now.node(), args.term()), now))
@@ -76,7 +76,7 @@ final class MatchIndex {
   }
 
   private void hears(Moment now, EntriesArgs args, EntriesReply reply) {
-    VoteArgs vote = stood.get(now.node());
+    VoteArgs vote = latestVoteRequest.get(now.node());
     if (vote == null || now.isPlayed() || now.other().equals(now.node())) {
       return;
     }
@@ -146,16 +146,16 @@ final class MatchIndex {
     List<Answer> fresh =
         where(others, its -> its.args().term() == term && its.since().follows(sent));
     Moment elected = won.get(List.of(leader, term));
-    return enough(where(old, its -> its.leads() == term), missing)
+    return latestIfEnough(where(old, its -> its.leads() == term), missing)
         .map(its -> new Miscount(late(its), List.of(counted(its))))
         .or(
             () ->
                 elected == null
                     ? Optional.empty()
-                    : enough(old, missing)
-                        .flatMap(any -> enough(where(old, its -> its.leads() < term), 1))
+                    : latestIfEnough(old, missing)
+                        .flatMap(any -> latestIfEnough(where(old, its -> its.leads() < term), 1))
                         .map(its -> kept(its, elected, term)))
-        .or(() -> enough(fresh, missing).map(its -> tooMuch(its, index)));
+        .or(() -> latestIfEnough(fresh, missing).map(its -> tooMuch(its, index)));
   }
 
   /** The leader counted a reply correctly in an earlier term, but kept that match index. */
@@ -192,7 +192,7 @@ final class MatchIndex {
   }
 
   /** The latest of these replies, if they come from enough servers to complete a majority. */
-  private static Optional<Answer> enough(List<Answer> misread, int missing) {
+  private static Optional<Answer> latestIfEnough(List<Answer> misread, int missing) {
     long servers = misread.stream().map(its -> its.since().other()).distinct().count();
     return missing > 0 && servers >= missing
         ? Optional.of(misread.get(misread.size() - 1))

@@ -12,14 +12,14 @@ import raft.api.EntriesArgs;
 /** Detects a leader whose nextIndex falls below 1. Messages don't show it, but exceptions do. */
 final class NextIndex {
   /** A rejection, and the index of the entry that the follower lacked. */
-  private record Refusal(int previous, Moment since) {}
+  private record Rejection(int previous, Moment since) {}
 
   private record Follower(String leader, int term, String name) {}
 
   private NextIndex() {}
 
   static Law law() {
-    Map<Follower, List<Refusal>> refusals = new HashMap<>();
+    Map<Follower, List<Rejection>> refusals = new HashMap<>();
     // By follower: why the latest request to it can't succeed.
     Map<String, Runnable> negative = new TreeMap<>();
     return Law.of(
@@ -43,8 +43,8 @@ final class NextIndex {
                 refusals.remove(follower);
                 return;
               }
-              List<Refusal> all = refusals.computeIfAbsent(follower, any -> new ArrayList<>());
-              all.add(new Refusal(args.prevLogIndex(), now));
+              List<Rejection> all = refusals.computeIfAbsent(follower, any -> new ArrayList<>());
+              all.add(new Rejection(args.prevLogIndex(), now));
               if (all.size() > all.get(0).previous()) {
                 tooFar(now, all);
               }
@@ -58,10 +58,10 @@ final class NextIndex {
   }
 
   /** There are more rejections than entries to go back over, so blames the latest repeated one. */
-  private static void tooFar(Moment now, List<Refusal> all) {
+  private static void tooFar(Moment now, List<Rejection> all) {
     for (int i = all.size() - 1; i > 0; i--) {
       int lacked = all.get(i).previous();
-      for (Refusal earlier : all.subList(0, i)) {
+      for (Rejection earlier : all.subList(0, i)) {
         if (earlier.previous() == lacked) {
           all.get(i)
               .since()

@@ -39,7 +39,7 @@ final class OverdueElection {
     /** The latest event that had to reset the timer, and the server's action at that event. */
     private @Nullable Moment due;
 
-    private Deed deed = Deed.FOLLOWED;
+    private Action deed = Action.FOLLOWED;
     private int stood;
 
     /** The term that it led, unless it has been a candidate since; otherwise 0. */
@@ -54,7 +54,7 @@ final class OverdueElection {
     private @Nullable Runnable breach;
   }
 
-  private enum Deed {
+  private enum Action {
     FOLLOWED,
     STOOD,
     LED
@@ -63,7 +63,7 @@ final class OverdueElection {
   private final Map<String, Timer> timers = new TreeMap<>();
 
   /** True once any server has started two elections in a row. */
-  private boolean standsAgain;
+  private boolean hasRepeatedElection;
 
   private OverdueElection() {}
 
@@ -75,18 +75,18 @@ final class OverdueElection {
         .from("Raft, figure 2, Followers rule 2 and Candidates rule 4")
         .asks(
             "Which messages reset {p}'s election timer, and what does {p} send when it expires, as a follower and as a candidate?")
-        .sends(VoteArgs.class, (now, own) -> all.stands(now, own.term()))
+        .sends(VoteArgs.class, (now, own) -> all.onCandidacy(now, own.term()))
         .sends(
             EntriesArgs.class,
             (now, own) -> {
-              all.resets(now, own.term(), Deed.LED);
+              all.resets(now, own.term(), Action.LED);
               all.of(now).led = own.term();
             })
         .restarts(
             now -> {
               all.of(now).led = 0;
               all.of(now).breach = null;
-              all.resets(now, 0, Deed.FOLLOWED);
+              all.resets(now, 0, Action.FOLLOWED);
             })
         .receives(WriteArgs.class, (now, write) -> all.runs(now))
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term() - 1))
@@ -94,7 +94,7 @@ final class OverdueElection {
             EntriesArgs.class,
             (now, args) -> {
               if (args.term() >= all.of(now).term) {
-                all.resets(now, args.term(), Deed.FOLLOWED);
+                all.resets(now, args.term(), Action.FOLLOWED);
               }
             })
         .receivesAnswer(VoteArgs.class, (now, vote, reply) -> all.learns(now, reply.term() - 1))
@@ -106,7 +106,7 @@ final class OverdueElection {
                 all.ignores(now, "request from the old term " + args.term());
               } else if (args.term() < all.of(now).term) {
                 // It follows this leader, also if it has disregarded candidates of later terms.
-                all.resets(now, args.term(), Deed.FOLLOWED);
+                all.resets(now, args.term(), Action.FOLLOWED);
               }
             })
         .answers(
@@ -116,7 +116,7 @@ final class OverdueElection {
                 all.of(now).refused++;
                 all.ignores(now, "vote request");
               } else if (!now.other().equals(now.node())) {
-                all.resets(now, vote.term(), Deed.FOLLOWED);
+                all.resets(now, vote.term(), Action.FOLLOWED);
               }
             })
         .stalls(end -> all.timers.values().forEach(timer -> all.stalled(end, timer)));
@@ -133,24 +133,24 @@ final class OverdueElection {
     }
   }
 
-  private void stands(Moment now, int term) {
+  private void onCandidacy(Moment now, int term) {
     Timer timer = of(now);
     timer.asked = now;
     timer.refused = 0;
-    if (term == timer.stood && timer.deed == Deed.STOOD) {
+    if (term == timer.stood && timer.deed == Action.STOOD) {
       learns(now, Math.max(timer.term, term));
       return;
     }
     if (timer.breach != null) {
       timer.breach.run();
     }
-    standsAgain |= timer.deed == Deed.STOOD && !now.isPlayed();
+    hasRepeatedElection |= timer.deed == Action.STOOD && !now.isPlayed();
     timer.led = 0;
     timer.stood = term;
-    resets(now, term, Deed.STOOD);
+    resets(now, term, Action.STOOD);
   }
 
-  private void resets(Moment now, int term, Deed deed) {
+  private void resets(Moment now, int term, Action deed) {
     Timer timer = of(now);
     learns(now, Math.max(timer.term, term));
     timer.due = now;
@@ -197,7 +197,7 @@ final class OverdueElection {
 
   /** Describes a candidate whose timer may not run at all. */
   private Optional<String> lost(Timer timer) {
-    if (timer.deed == Deed.STOOD && !standsAgain) {
+    if (timer.deed == Action.STOOD && !hasRepeatedElection) {
       return Optional.of("It had been a candidate in term %d.".formatted(timer.stood));
     }
     return Optional.empty();
@@ -211,7 +211,7 @@ final class OverdueElection {
 
   private void stalled(Moment end, Timer timer) {
     Moment due = timer.due;
-    boolean leads = timer.deed == Deed.LED && timer.reset == due;
+    boolean leads = timer.deed == Action.LED && timer.reset == due;
     if (due == null || due.isDown() || leads || end.millisSince(due) < STALLED) {
       return;
     }

@@ -27,7 +27,7 @@ final class RandomTimeout {
   private static final int WAITS = 11;
 
   /** Times that differ by fewer milliseconds count as equal. */
-  private static final int AT_ONCE = 5;
+  private static final int TOLERANCE_MILLIS = 5;
 
   /** Milliseconds per term that a candidate needs if it waits for its calls to time out. */
   private static final int CALL = 495;
@@ -72,7 +72,7 @@ final class RandomTimeout {
               }
             })
         .sends(EntriesArgs.class, (now, args) -> all.reset.remove(now.node()))
-        .sends(VoteArgs.class, (now, vote) -> all.stands(now, vote.term()))
+        .sends(VoteArgs.class, (now, vote) -> all.onCandidacy(now, vote.term()))
         .restarts(
             now -> {
               all.reset.remove(now.node());
@@ -80,7 +80,7 @@ final class RandomTimeout {
             });
   }
 
-  private void stands(Moment now, int term) {
+  private void onCandidacy(Moment now, int term) {
     Map<String, Moment> rivals = candidates.computeIfAbsent(term, any -> new LinkedHashMap<>());
     if (rivals.putIfAbsent(now.node(), now) == null) {
       if (rivals.size() > 1) {
@@ -131,20 +131,23 @@ final class RandomTimeout {
         .at(".random()", "Millis()")
         .breaks(
             "%s and %s keep starting elections together: they asked for votes within %d ms of each other in %d terms in a row."
-                .formatted(now.node(), other, AT_ONCE, TERMS),
+                .formatted(now.node(), other, TOLERANCE_MILLIS, TERMS),
             proof);
   }
 
   private static boolean isSteady(List<Moment> stood) {
     long first = stood.get(1).millisSince(stood.get(0));
     return IntStream.range(2, stood.size())
-        .allMatch(i -> Math.abs(stood.get(i).millisSince(stood.get(i - 1)) - first) < AT_ONCE);
+        .allMatch(
+            i -> Math.abs(stood.get(i).millisSince(stood.get(i - 1)) - first) < TOLERANCE_MILLIS);
   }
 
   private static boolean met(String one, String other, Map<String, Moment> candidates) {
     Moment first = candidates.get(one);
     Moment second = candidates.get(other);
-    return first != null && second != null && Math.abs(first.millisSince(second)) < AT_ONCE;
+    return first != null
+        && second != null
+        && Math.abs(first.millisSince(second)) < TOLERANCE_MILLIS;
   }
 
   private void repeats(Moment now, int term) {
@@ -157,7 +160,7 @@ final class RandomTimeout {
     all.add(new Wait(waited, term, now));
     if (all.size() == WAITS
         && waited < CALL
-        && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < AT_ONCE)) {
+        && all.stream().allMatch(wait -> Math.abs(wait.millis() - waited) < TOLERANCE_MILLIS)) {
       now.cause("{p} waits about %d ms again", waited)
           .label("after %d ms again", waited)
           .at(".random()", "Millis()")

@@ -151,7 +151,7 @@ final class SnapshotContents {
               entries.step(last));
       return;
     }
-    Optional<String> wrong = wrongText(snapshot).or(() -> wrongAnswer(snapshot));
+    Optional<String> wrong = wrongState(snapshot).or(() -> wrongDuplicateTable(snapshot));
     if (wrong.isEmpty()) {
       taken.remove(now.node());
     } else if (before.isEmpty()) {
@@ -176,7 +176,7 @@ final class SnapshotContents {
         : saved.length() == state.length() && saved.equals(text.substring(0, state.length()));
   }
 
-  private Optional<String> wrongText(Snapshot snapshot) {
+  private Optional<String> wrongState(Snapshot snapshot) {
     int index = snapshot.lastIncludedIndex();
     String saved = String.valueOf(snapshot.text());
     if (isAfter(index, saved)) {
@@ -212,7 +212,7 @@ final class SnapshotContents {
   /**
    * Checks the duplicate table. A later read may replace a client's write there without an entry.
    */
-  private Optional<String> wrongAnswer(Snapshot snapshot) {
+  private Optional<String> wrongDuplicateTable(Snapshot snapshot) {
     Map<Integer, After> latest = new TreeMap<>();
     for (After state : states.subList(1, snapshot.lastIncludedIndex() + 1)) {
       if (state.counts()) {

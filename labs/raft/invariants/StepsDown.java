@@ -55,7 +55,7 @@ final class StepsDown {
                 all.of(now).agreed.putIfAbsent(args.term(), now);
               }
             })
-        .sends(VoteArgs.class, (now, vote) -> all.stands(now, vote.term()))
+        .sends(VoteArgs.class, (now, vote) -> all.onCandidacy(now, vote.term()))
         .sendsNew(EntriesArgs.class, (now, args) -> all.leads(now, args.term()))
         .restarts(now -> all.servers.remove(now.node()));
   }
@@ -64,7 +64,7 @@ final class StepsDown {
     return servers.computeIfAbsent(now.node(), any -> new Own());
   }
 
-  private void stands(Moment now, int term) {
+  private void onCandidacy(Moment now, int term) {
     Own own = of(now);
     @Nullable Moment agreed = own.agreed.get(term);
     if (term > own.stood

@@ -13,10 +13,10 @@ import raft.api.WriteArgs;
 /** Explains a slow test by a leader that commits each command but replies only to a retry. */
 final class UnansweredCommits {
   /** Milliseconds; longer than any sync takes. */
-  private static final int LONG = 50;
+  private static final int DELAY_MILLIS = 50;
 
   /** Consecutive unanswered commands that count as a bug. */
-  private static final int HABIT = 15;
+  private static final int MIN_CONSECUTIVE = 15;
 
   /** Milliseconds before the run's end within which a retry shows that the bug persisted. */
   private static final int RECENT = 1_000;
@@ -62,7 +62,7 @@ final class UnansweredCommits {
   private void receives(Moment now, WriteArgs write) {
     for (Open before : List.copyOf(open.values())) {
       if (before.announced != null
-          && now.millisSince(before.announced) > LONG
+          && now.millisSince(before.announced) > DELAY_MILLIS
           && RaftLaws.operation(before.write).equals(RaftLaws.operation(write))) {
         inARow++;
         latest = new Missed(before, before.announced, now);
@@ -99,7 +99,7 @@ final class UnansweredCommits {
   }
 
   private void stalled(Moment end) {
-    if (latest == null || inARow < HABIT || end.millisSince(latest.retry()) > RECENT) {
+    if (latest == null || inARow < MIN_CONSECUTIVE || end.millisSince(latest.retry()) > RECENT) {
       return;
     }
     Open request = latest.request();

@@ -27,7 +27,7 @@ final class UnseenEntries {
   private final Map<String, Map<Integer, Integer>> shown = new HashMap<>();
 
   /** By server and term: its first vote request. */
-  private final Map<List<Object>, Moment> stood = new HashMap<>();
+  private final Map<List<Object>, Moment> candidacies = new HashMap<>();
 
   UnseenEntries(ServerLogs<List<Integer>> logs, SentEntries entries) {
     this.logs = logs;
@@ -41,7 +41,8 @@ final class UnseenEntries {
         .asks("Does {p} compare prevLogIndex and prevLogTerm with its log in every case?")
         .shows("prevLogIndex", "prevLogTerm")
         .sends(
-            VoteArgs.class, (now, vote) -> stood.putIfAbsent(List.of(now.node(), vote.term()), now))
+            VoteArgs.class,
+            (now, vote) -> candidacies.putIfAbsent(List.of(now.node(), vote.term()), now))
         .sendsNew(EntriesArgs.class, this::shows)
         .answers(EntriesArgs.class, this::answers);
   }
@@ -56,7 +57,7 @@ final class UnseenEntries {
   private void answers(Moment now, EntriesArgs args, EntriesReply reply) {
     if (!reply.ok()) {
       // A server may store entries, and still reject because a later term began meanwhile.
-      Moment later = stood.get(List.of(now.node(), reply.term()));
+      Moment later = candidacies.get(List.of(now.node(), reply.term()));
       if (reply.term() == args.term() || (later != null && now.follows(later))) {
         logs.refused(now, RaftLaws.piece(args));
       }

@@ -111,7 +111,7 @@ final class WonElections {
                 }
               }
             })
-        .sends(VoteArgs.class, all::stands)
+        .sends(VoteArgs.class, all::onCandidacy)
         .restarts(now -> all.elections.remove(now.node()))
         .stalls(
             end ->
@@ -159,7 +159,7 @@ final class WonElections {
             began);
   }
 
-  private void stands(Moment now, VoteArgs vote) {
+  private void onCandidacy(Moment now, VoteArgs vote) {
     Election its = elections.get(now.node());
     if (its != null && its.term >= vote.term()) {
       return;

@@ -25,7 +25,7 @@ public final class ChildBench {
   private static final int STARTS = 5;
 
   /** The number of peers that a course's rubric replays alone by default. */
-  private static final int PLAYED_ALONE = 6;
+  private static final int REPLAYED_ALONE = 6;
 
   private static final RunOptions ONE_SEED = new RunOptions(1, null, false);
 
@@ -44,12 +44,12 @@ public final class ChildBench {
   /** Runs the same tests in this JVM and in a child, and measures child starts and solo replays. */
   public List<Figure> measure() {
     Stopwatch here = new Stopwatch();
-    play(new LocalHosts(solution));
+    runTests(new LocalHosts(solution));
     double local = here.cpuSeconds();
     Stopwatch there = new Stopwatch();
     ChildHosts hosts = children();
     try (hosts) {
-      play(hosts);
+      runTests(hosts);
     }
     double child = there.cpuSeconds() + hosts.cpuSeconds();
     double wall = there.wallSeconds();
@@ -77,16 +77,16 @@ public final class ChildBench {
           new GradedHosts(
               hosts, new Hmac(new byte[] {1}), (lesson, seed) -> OptionalInt.of(0), elsewhere);
       LessonRunner runner = new LessonRunner(solution, pool, graded);
-      for (int i = 0; i < PLAYED_ALONE; i++) {
-        runner.run(lessons.get(i * lessons.size() / PLAYED_ALONE), ONE_SEED);
+      for (int i = 0; i < REPLAYED_ALONE; i++) {
+        runner.run(lessons.get(i * lessons.size() / REPLAYED_ALONE), ONE_SEED);
       }
     }
     double cpu = elsewhere.cpuSeconds();
-    String what = PLAYED_ALONE + " peers replayed alone, in a separate child";
+    String what = REPLAYED_ALONE + " peers replayed alone, in a separate child";
     return new Figure(what, cpu, "CPU-s", cpu, watch.wallSeconds(), "");
   }
 
-  private void play(HostFactory factory) {
+  private void runTests(HostFactory factory) {
     LessonRunner runner = new LessonRunner(solution, pool, factory);
     lessons.forEach(lesson -> runner.run(lesson, RunOptions.defaults()));
   }

@@ -25,12 +25,12 @@ public final class HistoryBench {
   public List<Figure> measure() {
     History history = history();
     for (int i = 0; i < WARM_UPS; i++) {
-      judge(history);
+      requireLinearizable(history);
     }
     System.gc();
     Stopwatch watch = new Stopwatch();
     for (int i = 0; i < RUNS; i++) {
-      judge(history);
+      requireLinearizable(history);
     }
     double perSecond = RUNS * OPERATIONS / watch.cpuSeconds();
     String what =
@@ -38,7 +38,7 @@ public final class HistoryBench {
     return List.of(watch.figure(what, perSecond, "a CPU second", "in 0.10 CPU-s"));
   }
 
-  private static void judge(History history) {
+  private static void requireLinearizable(History history) {
     HistoryVerdict verdict = Linearizability.check(history);
     if (verdict.outcome() != HistoryVerdict.Outcome.LINEARIZABLE) {
       throw new IllegalStateException("a linearizable history was found " + verdict.outcome());

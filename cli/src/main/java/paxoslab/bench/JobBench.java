@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * /proc}.
  */
 public final class JobBench {
-  private static final int LOOK_EVERY_MILLIS = 50;
+  private static final int SAMPLE_MILLIS = 50;
   private static final double MEGABYTE = 1 << 20;
   private static final Pattern RESIDENT = Pattern.compile("(?m)^VmRSS:\\s+(\\d+) kB$");
   private static final int SUBMISSIONS = 200;
@@ -41,8 +41,8 @@ public final class JobBench {
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
     try {
-      while (!process.waitFor(LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS)) {
-        look(process);
+      while (!process.waitFor(SAMPLE_MILLIS, TimeUnit.MILLISECONDS)) {
+        sample(process);
       }
     } finally {
       process.descendants().forEach(ProcessHandle::destroy);
@@ -63,7 +63,7 @@ public final class JobBench {
         new Figure(many, minutes, "minutes", used, wall, "at most 50"));
   }
 
-  private void look(Process process) {
+  private void sample(Process process) {
     long bytes = 0;
     for (ProcessHandle one :
         Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList()) {

@@ -114,7 +114,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
       for (Service service : services) {
         double cpu = service.cpuSeconds();
         Stopwatch watch = new Stopwatch();
-        play(service.requests, clients);
+        runRound(service.requests, clients);
         service.cpu = round == 0 ? 0 : service.cpu + service.cpuSeconds() - cpu;
         service.wall = round == 0 ? 0 : service.wall + watch.wallSeconds();
       }
@@ -133,7 +133,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
     return figures;
   }
 
-  private void play(Requests requests, int clients)
+  private void runRound(Requests requests, int clients)
       throws InterruptedException, ExecutionException {
     ExecutorService threads = Executors.newFixedThreadPool(clients);
     try {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import paxoslab.explore.Exhaustive;
-import paxoslab.explore.PlayedRun;
+import paxoslab.explore.RunResult;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.explore.Search;
@@ -41,7 +41,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
   private List<Figure> peers() {
     Stopwatch watch = new Stopwatch();
     Exhaustive all = new Exhaustive(solution, pool, new Scope(3, 2, 1));
-    Optional<PlayedRun> failing = all.run(() -> true, traces -> {});
+    Optional<RunResult> failing = all.run(() -> true, traces -> {});
     if (failing.isPresent()) {
       throw new IllegalStateException("a rule was violated: " + failing.get().failure());
     }
@@ -88,11 +88,11 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
             scope,
             rule -> !fault.agreementOnly() || AGREEMENT.contains(rule));
     Stopwatch watch = new Stopwatch();
-    List<PlayedRun> found = new ArrayList<>();
+    List<RunResult> found = new ArrayList<>();
     long runs = 0;
     for (int i = 0; i < SEARCHES; i++) {
       Search search = new Search(schedules);
-      Optional<PlayedRun> failing =
+      Optional<RunResult> failing =
           search.run(1 + (long) i * MOST_RUNS, () -> search.coverage().runs() < MOST_RUNS, c -> {});
       runs += search.coverage().runs();
       failing.ifPresent(found::add);
@@ -107,9 +107,9 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     }
   }
 
-  private static Figure shrunk(Schedules schedules, List<PlayedRun> found) {
+  private static Figure shrunk(Schedules schedules, List<RunResult> found) {
     Stopwatch watch = new Stopwatch();
-    List<PlayedRun> some = found.subList(0, Math.min(SHRUNK, found.size()));
+    List<RunResult> some = found.subList(0, Math.min(SHRUNK, found.size()));
     double steps =
         some.stream().mapToInt(run -> schedules.shortest(run).steps()).average().orElse(0);
     String what = "its shortest run: starts and arrivals, %d runs".formatted(some.size());

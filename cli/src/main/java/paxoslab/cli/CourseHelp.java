@@ -70,7 +70,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
     if (taught.isEmpty()) {
       return;
     }
-    words()
+    replacementTexts()
         .forEach(
             (place, text) -> {
               String[] names = place.split(" ");
@@ -145,7 +145,7 @@ record CourseHelp(Path root, List<LabContents> taught) {
   }
 
   /** The replacement help texts, by command, or by command and option. */
-  private Map<String, String> words() {
+  private Map<String, String> replacementTexts() {
     String all;
     try (InputStream in = CourseHelp.class.getResourceAsStream(WORDS)) {
       all = new String(Objects.requireNonNull(in, WORDS).readAllBytes(), StandardCharsets.UTF_8);

@@ -22,7 +22,7 @@ import paxoslab.cli.bundle.UpdateCommand;
 import paxoslab.cli.common.ClassArchive;
 import paxoslab.cli.common.CommandProvider;
 import paxoslab.cli.common.ExitStatus;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.LabVersion;
 import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.Surroundings;
@@ -353,7 +353,7 @@ public final class Main implements Runnable, RootCommand {
     }
     Throwable cause = e instanceof UncheckedIOException ? e.getCause() : e;
     return cause instanceof IOException trouble
-        ? FileTrouble.inWords(trouble)
+        ? FileErrors.inWords(trouble)
         : String.valueOf(e.getMessage());
   }
 

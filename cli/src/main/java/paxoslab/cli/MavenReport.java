@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.TestSources;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Terminal;
 import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
@@ -151,16 +151,16 @@ public final class MavenReport implements LessonListener {
     if (played != null && replayed.isEmpty()) {
       printResults(played);
     } else if (played != null) {
-      FileTrouble.unchecked(() -> print(Section.GRADE, replay(played)));
+      FileErrors.unchecked(() -> print(Section.GRADE, replay(played)));
     }
     IOException trouble = unwritten;
     if (trouble != null) {
-      throw new UncheckedIOException(FileTrouble.inWords(trouble), trouble);
+      throw new UncheckedIOException(FileErrors.inWords(trouble), trouble);
     }
   }
 
   /** Writes a file of the report. If that fails the student still gets the report. */
-  private void write(FileTrouble.Work file) {
+  private void write(FileErrors.Work file) {
     try {
       file.run();
     } catch (IOException e) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.LabKit;
-import paxoslab.solution.StaffPeers;
+import paxoslab.solution.ReferencePeers;
 
 /**
  * Packs an autograder for Gradescope: the grader and its libraries, with the two scripts that
@@ -103,11 +103,11 @@ public record Autograder(SortedMap<String, byte[]> files) {
     InstalledLab below = lab == null ? null : lab.below();
     Map<String, byte[]> classes =
         below == null
-            ? StaffPeers.classes(root, lab != null && !lab.durable().isEmpty())
-            : StaffPeers.classes(below.asCarrier(InstalledLab.REFERENCE, root));
+            ? ReferencePeers.classes(root, lab != null && !lab.durable().isEmpty())
+            : ReferencePeers.classes(below.asCarrier(InstalledLab.REFERENCE, root));
     Autograder all = new Autograder(new TreeMap<>(files));
     all.files.put(
-        StaffPeers.jar(below == null ? LabKit.PAXOS : below.kit()), ZipFile.ofClasses(classes));
+        ReferencePeers.jar(below == null ? LabKit.PAXOS : below.kit()), ZipFile.ofClasses(classes));
     return all;
   }
 

@@ -13,8 +13,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.lab.Labs;
+import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.solution.StaffPeers;
 
 /**
  * The student's tree, made from the staff's, with a check that nothing secret is in it.
@@ -118,7 +118,7 @@ public record Bundle(
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       String path = file.getKey();
       // The one exception: a course may hand out the staff's peers, as bare classes.
-      if (!StaffPeers.isJar(path)) {
+      if (!ReferencePeers.isJar(path)) {
         problems.addAll(leaks.check(path, file.getValue()));
       }
       if (path.startsWith(STUB) && path.endsWith(".java")) {

@@ -80,14 +80,14 @@ public record ExcludedLabFiles(List<String> begins) {
         next++;
       }
       List<String> block = lines.subList(i, next);
-      if (!item && !lines.get(i).startsWith("| ") || !leadsAway(page, block, sections)) {
+      if (!item && !lines.get(i).startsWith("| ") || !hasDeadLink(page, block, sections)) {
         kept.addAll(block);
       }
     }
     return kept;
   }
 
-  private boolean leadsAway(String page, List<String> block, Set<String> sections) {
+  private boolean hasDeadLink(String page, List<String> block, Set<String> sections) {
     return LINK.matcher(String.join("\n", block))
         .results()
         .map(link -> link.group(1))

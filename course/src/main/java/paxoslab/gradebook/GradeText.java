@@ -11,7 +11,7 @@ import paxoslab.course.rubric.Base;
 import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.CodeLines;
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 
 /** Builds the sentences that several export formats share. */
 final class GradeText {
@@ -56,7 +56,7 @@ final class GradeText {
   }
 
   static String bugs(GradeResult result, Hints hints) {
-    if (result.parts().stream().noneMatch(PartResult::played)) {
+    if (result.parts().stream().noneMatch(PartResult::wasRun)) {
       return "";
     }
     StringBuilder out = new StringBuilder(result.headline()).append('\n');
@@ -94,7 +94,7 @@ final class GradeText {
     StringBuilder out = new StringBuilder(why(part, hints)).append('\n');
     int seeds = part.seeds().size();
     if (seeds > 1) {
-      out.append(PricedMistake.seeds(part.failedSeeds().size(), seeds)).append('\n');
+      out.append(ScoredBug.seeds(part.failedSeeds().size(), seeds)).append('\n');
     }
     if (failure.sameAs() != null) {
       out.append("The same bug as in ").append(failure.sameAs()).append(".\n");

@@ -48,7 +48,7 @@ record GradesCsv(CourseRubric rubric) {
       row.put("comment", grade.comment());
       result.leaderboard().forEach(measure -> row.put(measure.name(), measure.value()));
       result.parts().stream()
-          .filter(PartResult::played)
+          .filter(PartResult::wasRun)
           .forEach(part -> row.put(part.label(), part.earned()));
       GradedPart graded = result.graded();
       if (graded != null) {

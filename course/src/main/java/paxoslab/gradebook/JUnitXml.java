@@ -34,7 +34,7 @@ record JUnitXml(Grade grade, Hints hints) {
 
   private String head(String element, String name, List<PartResult> parts) {
     boolean staff = grade.result().status().needsStaff();
-    long notRun = parts.stream().filter(part -> !part.played()).count();
+    long notRun = parts.stream().filter(part -> !part.wasRun()).count();
     long failed = parts.stream().filter(part -> !part.passed()).count();
     return """
     <%s name="%s" tests="%d" failures="%d" errors="%d" skipped="0" time="0">
@@ -56,7 +56,7 @@ record JUnitXml(Grade grade, Hints hints) {
   }
 
   private String trouble(PartResult part) {
-    if (!part.played()) {
+    if (!part.wasRun()) {
       String element = grade.result().status().needsStaff() ? "error" : "failure";
       return "<%s type=\"not-played\" message=\"%s\"/>".formatted(element, text(grade.comment()));
     } else if (part.failure() == null) {

@@ -18,8 +18,8 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
-import paxoslab.report.PricedMistake;
 import paxoslab.report.ResultsFile;
+import paxoslab.report.ScoredBug;
 
 /** Formats one grade for an autograding platform: Gradescope, GitHub Classroom or Autolab. */
 record PlatformResults(CourseRubric rubric) {
@@ -104,7 +104,7 @@ record PlatformResults(CourseRubric rubric) {
     if (grade.daysLate() == 0) {
       return "";
     }
-    String days = PricedMistake.counted(grade.daysLate(), "day") + " late";
+    String days = ScoredBug.counted(grade.daysLate(), "day") + " late";
     int earned = grade.result().earned();
     return earned == 0
         ? days + ".\n"
@@ -146,11 +146,11 @@ record PlatformResults(CourseRubric rubric) {
   private JsonObject classroomTest(Grade grade, PartResult part, boolean graded) {
     JsonObject test = new JsonObject();
     test.addProperty("name", part.label() + " " + title(part));
-    String failure = graded || part.played() ? "fail" : "error";
+    String failure = graded || part.wasRun() ? "fail" : "error";
     test.addProperty("status", part.passed() ? "pass" : failure);
     test.addProperty("score", part.earned());
     test.addProperty("max_score", part.points());
-    String message = part.played() ? GradeText.inFull(part, rubric.hints()) : notes(grade);
+    String message = part.wasRun() ? GradeText.inFull(part, rubric.hints()) : notes(grade);
     test.addProperty("message", part.passed() ? null : message);
     test.addProperty("test_code", "./lab test --only " + part.lesson());
     test.addProperty("filename", "PaxosPeer.java");

@@ -1,6 +1,6 @@
 package paxoslab.gradebook;
 
-import static paxoslab.report.PricedMistake.counted;
+import static paxoslab.report.ScoredBug.counted;
 
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -44,7 +44,7 @@ final class PointsTable {
     for (GradedBug bug : result.bugs()) {
       bug(number++, bug);
     }
-    List<PartResult> open = result.parts().stream().filter(part -> !part.played()).toList();
+    List<PartResult> open = result.parts().stream().filter(part -> !part.wasRun()).toList();
     if (!open.isEmpty()) {
       long lessons = open.stream().map(PartResult::lesson).distinct().count();
       int points = open.stream().mapToInt(PartResult::points).sum();

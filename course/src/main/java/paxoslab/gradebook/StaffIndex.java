@@ -17,7 +17,7 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 
 /** Renders the staff's overview page: the class's results, hardest tests and violated rules. */
 record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades) {
@@ -52,7 +52,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
     long all = grades.stream().filter(g -> g.passed() == g.result().parts().size()).count();
     String median = Grade.median(grades).map(points -> " · median " + points).orElse("");
     return "<p>%s%s · %d passed everything</p>\n"
-        .formatted(PricedMistake.counted(grades.size(), "submission"), median, all);
+        .formatted(ScoredBug.counted(grades.size(), "submission"), median, all);
   }
 
   private String graded() {
@@ -117,7 +117,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> students, List<Grade> grades)
     Map<String, Tally> lessons = new LinkedHashMap<>();
     for (Grade grade : grades) {
       for (PartResult part : grade.result().parts()) {
-        if (part.played()) {
+        if (part.wasRun()) {
           lessons
               .computeIfAbsent(part.lesson(), l -> new Tally(part.title(), new HashMap<>()))
               .failed

@@ -15,7 +15,7 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 
@@ -34,7 +34,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     List<Grade> each = members.stream().map(one -> audience.view(one, rubric)).toList();
     Grade seen = Grade.bySubmission(each).get(0);
     GradeResult result = seen.result();
-    boolean played = result.parts().stream().anyMatch(PartResult::played);
+    boolean played = result.parts().stream().anyMatch(PartResult::wasRun);
     String once =
         result.bugs().isEmpty()
             ? ""
@@ -76,7 +76,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
           case OUT_OF_TIME -> "This submission ran out of time. " + grade.result().headline();
           case GRADED -> grade.result().headline();
         };
-    String late = PricedMistake.counted(grade.daysLate(), "day");
+    String late = ScoredBug.counted(grade.daysLate(), "day");
     boolean isShared = members.stream().map(Grade::inTime).distinct().count() == 1;
     return grade.reduced() && isShared
         ? "%s Handing in %s late cost %s.".formatted(state, late, PointsTable.lateCost(grade))
@@ -171,7 +171,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
                   HtmlTable.bar(earned, points),
                   earned + " of " + points);
             });
-    String lessons = PricedMistake.counted(result.lessons(), "test");
+    String lessons = ScoredBug.counted(result.lessons(), "test");
     return "<h2>What works: %d of %s</h2>\n".formatted(result.testsPassed(), lessons)
         + table.html();
   }

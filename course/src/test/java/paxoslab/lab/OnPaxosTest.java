@@ -27,11 +27,11 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
+import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.solution.StaffPeers;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -235,13 +235,13 @@ class OnPaxosTest {
         .hasMessageContaining("doesn't hand out the reference Paxos");
 
     SortedMap<String, byte[]> jar = new TreeMap<>();
-    StaffPeers.classes(PROJECT, false)
+    ReferencePeers.classes(PROJECT, false)
         .forEach((name, bytes) -> jar.put(name.replace('.', '/') + ".class", bytes));
     assertThat(jar)
         .containsKey("paxoslab/reference/PaxosPeer.class")
         .doesNotContainKey("paxoslab/reference/KvServer.class");
-    Files.createDirectories(root.resolve(StaffPeers.PATH).getParent());
-    Files.write(root.resolve(StaffPeers.PATH), ZipFile.pack(jar, Set.of()));
+    Files.createDirectories(root.resolve(ReferencePeers.PATH).getParent());
+    Files.write(root.resolve(ReferencePeers.PATH), ZipFile.pack(jar, Set.of()));
     Solution onStaffs = lock.solution("skeleton", "reference", root);
     assertThat(onStaffs.name()).isEqualTo("skeleton on the peers of reference");
     try (CarrierPool pool = new CarrierPool()) {

@@ -62,7 +62,7 @@ final class ChildChannel {
 
   FrameReader read() throws IOException {
     // Each peer gets its own strings, so that the simulator can see which still holds a value.
-    return FrameReader.read(in, mostBytes, null).fromTheLab();
+    return FrameReader.read(in, mostBytes, null).fromParent();
   }
 
   void hello() throws IOException {

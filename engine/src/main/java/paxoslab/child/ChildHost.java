@@ -29,7 +29,7 @@ final class ChildHost implements Host {
 
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
-    rules.told(stimulus);
+    rules.onStimulus(stimulus);
     Consumer<FrameWriter> body =
         out -> HostCodecs.STIMULUS.write(out.i32(peer).i64(nowMicros), stimulus);
     try {

@@ -49,7 +49,7 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
     // Stopping this JVM must not leave a student's endless loop running.
     Runtime.getRuntime().addShutdownHook(killer);
     if (first != null) {
-      first.turnsInto(WHO);
+      first.rename(WHO);
       tryToLoad(first, solution);
     }
   }
@@ -70,9 +70,9 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
       started++;
       loaded = null;
     }
-    Solution played = copy.of(solution);
-    if (played != loaded) {
-      tryToLoad(running, played);
+    Solution variant = copy.of(solution);
+    if (variant != loaded) {
+      tryToLoad(running, variant);
     }
     try {
       running.open(
@@ -100,11 +100,11 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
     return endedCpuNanos / 1e9;
   }
 
-  private void tryToLoad(ChildProcess running, Solution played) {
-    loaded = played;
+  private void tryToLoad(ChildProcess running, Solution variant) {
+    loaded = variant;
     try {
       running.ask(
-          Frame.LOAD, body -> HostCodecs.SOLUTION.write(body, played), Frame.DONE, in -> "");
+          Frame.LOAD, body -> HostCodecs.SOLUTION.write(body, variant), Frame.DONE, in -> "");
     } catch (LostChildException e) {
       // As above.
     }

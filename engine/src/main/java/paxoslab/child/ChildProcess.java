@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * LostChildException} with a one-sentence reason.
  */
 final class ChildProcess implements AutoCloseable {
-  private static final long LOOK_EVERY_NANOS = 500_000_000L;
-  private static final int BURIAL_MILLIS = 200;
-  private static final long LOOK_AT_DYING_EVERY_NANOS = 1_000_000L;
-  private static final int LONGEST_DYING_SECONDS = 10;
-  private static final int LONGEST_LAST_WORDS = 4_000;
+  private static final long POLL_NANOS = 500_000_000L;
+  private static final int REAP_MILLIS = 200;
+  private static final long EXIT_POLL_NANOS = 1_000_000L;
+  private static final int EXIT_TIMEOUT_SECONDS = 10;
+  private static final int MAX_ERROR_BYTES = 4_000;
 
   /** Shells and jails add this to the number of the signal that ended a process. */
   private static final int SIGNALLED = 128;
@@ -87,7 +87,7 @@ final class ChildProcess implements AutoCloseable {
       child.receive(Frame.HELLO);
       return child;
     } catch (LostChildException e) {
-      String words = child.lastWords();
+      String words = child.errorOutput();
       child.close();
       throw new ChildStartException(
           NO_START + e.getMessage() + (words.isEmpty() ? "" : ": " + words));
@@ -106,7 +106,7 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /** Changes the name of the child's program in error messages. */
-  void turnsInto(String other) {
+  void rename(String other) {
     who = other;
   }
 
@@ -210,10 +210,10 @@ final class ChildProcess implements AutoCloseable {
       Thread.currentThread().interrupt();
       return "was given up, as the grader was interrupted";
     }
-    return inWords(process.exitValue());
+    return describeExit(process.exitValue());
   }
 
-  private String inWords(int status) {
+  private String describeExit(int status) {
     int signal = status - SIGNALLED;
     if (status == ChildMain.OUT_OF_MEMORY) {
       return "ran out of memory (its heap has " + limits.heapMegabytes() + " MB)";
@@ -227,9 +227,9 @@ final class ChildProcess implements AutoCloseable {
   }
 
   /** The output of a child that didn't start. */
-  private String lastWords() {
+  private String errorOutput() {
     try {
-      byte[] words = process.getErrorStream().readNBytes(LONGEST_LAST_WORDS);
+      byte[] words = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
       return new String(words, StandardCharsets.UTF_8).strip().replaceAll("\\s*\\R\\s*", "; ");
     } catch (IOException e) {
       return "";
@@ -239,12 +239,12 @@ final class ChildProcess implements AutoCloseable {
   private void watch() {
     Deadline deadline = new Deadline(limits);
     while (!closed) {
-      LockSupport.parkNanos(LOOK_EVERY_NANOS);
+      LockSupport.parkNanos(POLL_NANOS);
       long now = owed;
       if (now == 0 || closed) {
         continue;
       }
-      Optional<String> late = deadline.look(now, System.nanoTime(), cpuNanos());
+      Optional<String> late = deadline.check(now, System.nanoTime(), cpuNanos());
       if (late.isPresent() && owed == now) {
         killedFor = late.get();
         kill();
@@ -275,7 +275,7 @@ final class ChildProcess implements AutoCloseable {
       all.get(i).destroyForcibly();
     }
     if (all.size() > 1) {
-      process.onExit().completeOnTimeout(process, BURIAL_MILLIS, TimeUnit.MILLISECONDS).join();
+      process.onExit().completeOnTimeout(process, REAP_MILLIS, TimeUnit.MILLISECONDS).join();
     }
     tree().forEach(ProcessHandle::destroyForcibly);
     return all;
@@ -291,10 +291,10 @@ final class ChildProcess implements AutoCloseable {
     LockSupport.unpark(watch);
     // Bounded: a process that can't even be killed must not block the grader. Polls, because onExit
     // checks a child's child only every third of a second.
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONGEST_DYING_SECONDS);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(EXIT_TIMEOUT_SECONDS);
     for (ProcessHandle killed : kill()) {
       while (killed.isAlive() && System.nanoTime() < end) {
-        LockSupport.parkNanos(LOOK_AT_DYING_EVERY_NANOS);
+        LockSupport.parkNanos(EXIT_POLL_NANOS);
       }
     }
   }

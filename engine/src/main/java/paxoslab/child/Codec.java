@@ -75,35 +75,35 @@ public final class Codec<T> {
   }
 
   @SuppressWarnings("NullAway") // NullAway doesn't accept a nullable T here.
-  public static <T> Codec<@Nullable T> optional(Codec<T> form) {
+  public static <T> Codec<@Nullable T> optional(Codec<T> codec) {
     return new Codec<>(
-        form.type,
+        codec.type,
         (out, what) -> {
           out.bool(what != null);
           if (what != null) {
-            form.write(out, what);
+            codec.write(out, what);
           }
         },
-        in -> in.bool() ? form.read(in) : null);
+        in -> in.bool() ? codec.read(in) : null);
   }
 
-  static <T> Codec<List<T>> list(Codec<T> form) {
+  static <T> Codec<List<T>> list(Codec<T> codec) {
     // Created once: without the optimizing compiler, capturing lambdas are slow to create.
-    BiConsumer<FrameWriter, T> write = form::write;
-    Reading<T> read = form::read;
+    BiConsumer<FrameWriter, T> write = codec::write;
+    Reading<T> read = codec::read;
     return new Codec<>(List.class, (out, items) -> out.list(items, write), in -> in.list(read));
   }
 
-  static <T> Codec<Map<String, T>> map(Codec<T> form) {
+  static <T> Codec<Map<String, T>> map(Codec<T> codec) {
     return new Codec<>(
         Map.class,
         (out, entries) -> {
           out.i32(entries.size());
-          entries.forEach((name, what) -> form.write(out.text(name), what));
+          entries.forEach((name, what) -> codec.write(out.text(name), what));
         },
         in -> {
           Map<String, T> entries = new LinkedHashMap<>();
-          in.list(entry -> entries.put(entry.text(), form.read(entry)));
+          in.list(entry -> entries.put(entry.text(), codec.read(entry)));
           return entries;
         });
   }
@@ -151,12 +151,12 @@ public final class Codec<T> {
    */
   @SafeVarargs
   @SuppressWarnings("unchecked")
-  public static <T> Codec<T> anyOf(String what, Codec<? extends T>... forms) {
+  public static <T> Codec<T> anyOf(String what, Codec<? extends T>... codecs) {
     List<Class<?>> types = new ArrayList<>();
-    for (Codec<?> form : forms) {
-      types.add(form.type);
+    for (Codec<?> codec : codecs) {
+      types.add(codec.type);
     }
-    List<Codec<? extends T>> known = List.of(forms);
+    List<Codec<? extends T>> known = List.of(codecs);
     Reading<T> oneOfThem = in -> in.oneOf(known, what).read(in);
     return new Codec<>(
         Object.class,

@@ -32,7 +32,7 @@ final class Deadline {
    * @param cpu CPU time of the child so far, in nanoseconds
    * @return the reason why the child must die, as the end of a sentence, or empty
    */
-  Optional<String> look(long owed, long now, long cpu) {
+  Optional<String> check(long owed, long now, long cpu) {
     if (owed != exchange) {
       exchange = owed;
       began = now;

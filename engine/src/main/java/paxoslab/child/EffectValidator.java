@@ -57,7 +57,7 @@ final class EffectValidator {
   }
 
   /** Records a stimulus that the peer is about to get. */
-  void told(Stimulus stimulus) {
+  void onStimulus(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Deliver d) {
       deliveries.put(d.delivery(), d.request());
     } else if (stimulus instanceof Stimulus.Invoke i) {

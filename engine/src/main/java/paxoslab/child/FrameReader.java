@@ -67,7 +67,7 @@ final class FrameReader {
   }
 
   /** Lifts the limit on parts for a frame from the parent, which may hold a node's whole run. */
-  FrameReader fromTheLab() {
+  FrameReader fromParent() {
     partsLeft = Integer.MAX_VALUE;
     return this;
   }

@@ -33,7 +33,7 @@ public final class GradedHosts implements HostFactory {
   private String lesson = "";
   private long seed;
   private @Nullable Solo solo;
-  private int played;
+  private int replayed;
 
   private record Solo(
       Recording recording, TokenHost host, Stage stage, NodeList cast, List<Long> seeds) {}
@@ -83,20 +83,20 @@ public final class GradedHosts implements HostFactory {
       return Optional.empty();
     }
     solo = null;
-    played++;
+    replayed++;
     int peer = chosen.recording.peer;
     // It must not learn the seeds of the others.
     List<Long> seeds = new ArrayList<>(Collections.nCopies(chosen.cast.size(), 0L));
     seeds.set(peer, chosen.seeds.get(peer));
     Host host = elsewhere.hosts(chosen.stage, chosen.cast, seeds, ClassCopy.ANY).get(peer);
     try {
-      return chosen.recording.playTo(host, chosen.host::uttered);
+      return chosen.recording.replayTo(host, chosen.host::detokenized);
     } finally {
       host.release();
     }
   }
 
-  public int played() {
-    return played;
+  public int replayed() {
+    return replayed;
   }
 }

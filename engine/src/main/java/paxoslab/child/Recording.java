@@ -55,10 +55,10 @@ final class Recording {
   /**
    * Replays the stimuli to a fresh host.
    *
-   * @param words turns an effect into one that a report can show
+   * @param readable turns an effect into one that a report can show
    * @return the first difference in its effects, if any
    */
-  Optional<SoloDifference> playTo(Host host, UnaryOperator<Effect> words) {
+  Optional<SoloDifference> replayTo(Host host, UnaryOperator<Effect> readable) {
     int heard = 0;
     try {
       for (Turn turn : turns) {
@@ -74,7 +74,8 @@ final class Recording {
             at++;
           }
           return Optional.of(
-              new SoloDifference(peer, heard, shown(was, at, words), shown(effects, at, words)));
+              new SoloDifference(
+                  peer, heard, shown(was, at, readable), shown(effects, at, readable)));
         }
       }
       return Optional.empty();
@@ -88,8 +89,9 @@ final class Recording {
         HostCodecs.EFFECTS.bytes(List.of(was)), HostCodecs.EFFECTS.bytes(List.of(is)));
   }
 
-  private static @Nullable Effect shown(List<Effect> effects, int at, UnaryOperator<Effect> words) {
-    return at < effects.size() ? words.apply(effects.get(at)) : null;
+  private static @Nullable Effect shown(
+      List<Effect> effects, int at, UnaryOperator<Effect> readable) {
+    return at < effects.size() ? readable.apply(effects.get(at)) : null;
   }
 
   /** True if a trace has an event for it; the other stimuli are the simulator's queries. */

@@ -18,16 +18,16 @@ import paxoslab.wire.Value;
  * peer's turns.
  */
 final class TokenHost implements Host {
-  private final Host behind;
+  private final Host delegate;
   private final Tokens tokens;
   private final @Nullable Recording recording;
   private long now;
-  private Stimulus told = new Stimulus.Created();
+  private Stimulus tokenized = new Stimulus.Created();
   private boolean stopping;
 
   /** Records the turns as the wrapped host sees them, if a recording is given. */
-  TokenHost(Host behind, Tokens tokens, @Nullable Recording recording) {
-    this.behind = behind;
+  TokenHost(Host delegate, Tokens tokens, @Nullable Recording recording) {
+    this.delegate = delegate;
     this.tokens = tokens;
     this.recording = recording;
   }
@@ -35,11 +35,11 @@ final class TokenHost implements Host {
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
     now = nowMicros;
-    told = told(stimulus);
-    behind.begin(nowMicros, told);
+    tokenized = tokenized(stimulus);
+    delegate.begin(nowMicros, tokenized);
   }
 
-  private Stimulus told(Stimulus stimulus) {
+  private Stimulus tokenized(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Start s) {
       return new Stimulus.Start(s.seq(), s.value().withTexts(tokens::given));
     } else if (stimulus instanceof Stimulus.Deliver d) {
@@ -63,16 +63,16 @@ final class TokenHost implements Host {
   @Override
   public boolean beginStop() {
     stopping = true;
-    return behind.beginStop();
+    return delegate.beginStop();
   }
 
   @Override
   public List<Effect> end() {
-    List<Effect> effects = behind.end();
+    List<Effect> effects = delegate.end();
     if (recording != null && !stopping) {
-      recording.add(now, told, effects);
+      recording.add(now, tokenized, effects);
     }
-    return effects.stream().filter(effect -> !isClaim(effect)).map(this::uttered).toList();
+    return effects.stream().filter(effect -> !isClaim(effect)).map(this::detokenized).toList();
   }
 
   /** The grader never sees a claim, so none can cost points, or the time to explain it. */
@@ -81,7 +81,7 @@ final class TokenHost implements Host {
   }
 
   /** Replaces the tokens in an effect by the test's strings. */
-  Effect uttered(Effect effect) {
+  Effect detokenized(Effect effect) {
     if (effect instanceof Effect.SendRequest s) {
       return new Effect.SendRequest(s.call(), s.to(), with(tokens::toParent, s.request()), s.at());
     } else if (effect instanceof Effect.SendReply r) {
@@ -104,21 +104,21 @@ final class TokenHost implements Host {
 
   @Override
   public @Nullable Task nextTask() {
-    return behind.nextTask();
+    return delegate.nextTask();
   }
 
   @Override
   public List<WaitingTask> waiting() {
-    return behind.waiting();
+    return delegate.waiting();
   }
 
   @Override
   public int tasksAlive() {
-    return behind.tasksAlive();
+    return delegate.tasksAlive();
   }
 
   @Override
   public void release() {
-    behind.release();
+    delegate.release();
   }
 }

@@ -70,7 +70,7 @@ public final class Explanation {
     this.index = new TraceIndex(trace);
     this.words = new EventText(index);
     this.evidence = finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList();
-    this.quorums = QuorumStory.of(finding, trace, words);
+    this.quorums = QuorumSummary.of(finding, trace, words);
     this.story = keyRows();
   }
 

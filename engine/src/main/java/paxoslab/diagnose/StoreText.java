@@ -89,7 +89,7 @@ public final class StoreText {
   }
 
   /** True for a lab's reply whose field {@code ok} is false. */
-  public static boolean isRefusal(Record msg) {
+  public static boolean isRejection(Record msg) {
     return msg instanceof LabReply reply && reply.isRefusal();
   }
 
@@ -102,7 +102,7 @@ public final class StoreText {
     } else if (msg instanceof LabReply reply && reply.own()) {
       return FieldLabel.of(reply).orElseThrow().text();
     } else if (msg instanceof LabReply reply) {
-      if (reply.isRefusal() && !Words.tellRefusal(reply.body())) {
+      if (reply.isRefusal() && !Words.hasRejectionLabel(reply.body())) {
         return "rejected" + numbers(reply.body());
       }
       List<String> parts = parts(reply.body());

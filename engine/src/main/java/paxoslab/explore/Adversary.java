@@ -24,7 +24,7 @@ public final class Adversary {
 
   private final World world;
   private final Strategy strategy;
-  private boolean rests;
+  private boolean faultsStopped;
 
   Adversary(World world, Strategy strategy) {
     this.world = world;
@@ -42,8 +42,8 @@ public final class Adversary {
   }
 
   /** Stops injecting new faults. */
-  void rest() {
-    rests = true;
+  void stopFaults() {
+    faultsStopped = true;
   }
 
   /**
@@ -75,7 +75,7 @@ public final class Adversary {
     world.at(
         micros,
         () -> {
-          if (!rests) {
+          if (!faultsStopped) {
             change.run();
           }
         });

@@ -104,18 +104,18 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
   }
 
   /** Reports a violation that the checks don't detect. */
-  void breaks(String rule, String text) {
+  void reportViolation(String rule, String text) {
     add(rule, TraceEvent.NONE, events.size() - 1, text, null, null);
   }
 
   /** Reports a peer whose code violated a rule of the API. */
-  void breaks(PeerFault fault) {
-    Effect.Fault told = fault.fault();
-    add(told.rule(), fault.peer(), fault.at(), told.text(), told.where(), told.cause());
+  void reportViolation(PeerFault fault) {
+    Effect.Fault error = fault.fault();
+    add(error.rule(), fault.peer(), fault.at(), error.text(), error.where(), error.cause());
   }
 
   /** Reports a peer whose code never waits. */
-  void breaks(StuckTaskException stuck, int peer) {
+  void reportViolation(StuckTaskException stuck, int peer) {
     Effect.Fault why = stuck.why();
     add(why.rule(), peer, events.size() - 1, why.text(), why.where(), why.cause());
   }

@@ -24,7 +24,7 @@ public final class Coverage {
     }
   }
 
-  void add(PlayedRun run) {
+  void add(RunResult run) {
     runs++;
     events += run.trace().events().size();
     if (run.coverage() != null) {

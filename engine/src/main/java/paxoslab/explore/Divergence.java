@@ -45,7 +45,7 @@ public record Divergence(int event, String text) {
       }
       Map<String, Long> others = failing.choiceValues();
       others.remove(choice.key());
-      PlayedRun other = experiment.play(others, MOST_TIMES_LONGER * failing.length());
+      RunResult other = experiment.play(others, MOST_TIMES_LONGER * failing.length());
       budget.spend(Shrinker.price(other.trace()));
       if (other.failure().isEmpty()) {
         of(failing, other.trace()).ifPresent(passing::add);

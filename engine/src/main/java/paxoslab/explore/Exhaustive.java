@@ -32,7 +32,7 @@ import paxoslab.wire.Value;
  *
  * <pre>{@code
  * Exhaustive all = new Exhaustive(solution, pool, new Scope(3, 2, 1));
- * Optional<PlayedRun> failing = all.run(() -> true, traces -> {});
+ * Optional<RunResult> failing = all.run(() -> true, traces -> {});
  * }</pre>
  */
 public final class Exhaustive {
@@ -79,16 +79,16 @@ public final class Exhaustive {
   /**
    * Runs one schedule after another until a rule is violated, none is left, or the budget is spent.
    *
-   * @param goesOn checked before each run
+   * @param shouldContinue checked before each run
    * @param listener receives the number of schedules run, after each
    * @return the run that failed
    */
-  public Optional<PlayedRun> run(BooleanSupplier goesOn, LongConsumer listener) {
-    while (goesOn.getAsBoolean()) {
-      if (new Play(Choices.unrecorded()).attempt().failure().isPresent()) {
+  public Optional<RunResult> run(BooleanSupplier shouldContinue, LongConsumer listener) {
+    while (shouldContinue.getAsBoolean()) {
+      if (new SingleRun(Choices.unrecorded()).attempt().failure().isPresent()) {
         // Repeat the run, now recording its choices.
         tree.again();
-        return Optional.of(new Play(Choices.recorded(Map.of())).attempt());
+        return Optional.of(new SingleRun(Choices.recorded(Map.of())).attempt());
       }
       boolean more = tree.advance();
       listener.accept(tree.traces());
@@ -111,7 +111,7 @@ public final class Exhaustive {
   }
 
   /** One run. */
-  private final class Play implements Picker {
+  private final class SingleRun implements Picker {
     private final Choices choices;
     private final CheckingRecorder watcher =
         new CheckingRecorder(peers.header(0), rule -> true, MOST_EVENTS);
@@ -122,13 +122,13 @@ public final class Exhaustive {
     private final Map<Integer, List<Integer>> seen = new HashMap<>();
     private final Map<Arrival, Integer> alike = new HashMap<>();
 
-    Play(Choices choices) {
+    SingleRun(Choices choices) {
       this.choices = choices;
     }
 
-    PlayedRun attempt() {
+    RunResult attempt() {
       peers.play(0, choices, watcher, this, this::scenario);
-      return new PlayedRun(watcher.trace(choices), List.of());
+      return new RunResult(watcher.trace(choices), List.of());
     }
 
     private void scenario(World world) {
@@ -149,17 +149,17 @@ public final class Exhaustive {
     }
 
     @Override
-    public int pick(List<UnderWay> underWay) {
-      int[] known = new int[underWay.size()];
+    public int pick(List<MessageInFlight> inFlight) {
+      int[] known = new int[inFlight.size()];
       for (int i = 0; i < known.length; i++) {
-        UnderWay message = underWay.get(i);
+        MessageInFlight message = inFlight.get(i);
         known[i] = numberOf.computeIfAbsent(message.sent(), sent -> number(message));
       }
       int next = tree.next(known::clone);
       for (int i = 0; i < known.length; i++) {
         if (known[i] == next) {
           if (comparison != null) {
-            seen.computeIfAbsent(underWay.get(i).to(), to -> new ArrayList<>()).add(next);
+            seen.computeIfAbsent(inFlight.get(i).to(), to -> new ArrayList<>()).add(next);
           }
           return i;
         }
@@ -167,7 +167,7 @@ public final class Exhaustive {
       return NOTHING;
     }
 
-    private int number(UnderWay m) {
+    private int number(MessageInFlight m) {
       Arrival first =
           new Arrival(
               m.reply(), m.from(), m.to(), m.request().getClass(), Messages.ballot(m.request()), 0);

@@ -26,15 +26,15 @@ final class ParallelRunner implements AutoCloseable {
    * The number of runs returned together: waking the thread that checks them costs as much as a
    * message.
    */
-  private static final int TOGETHER = 8;
+  private static final int BATCH_SIZE = 8;
 
   private final ExecutorService threads;
   private final Queue<CarrierPool> pools = new ConcurrentLinkedQueue<>();
   private final ThreadLocal<Schedules> schedules;
-  private final Queue<Future<List<PlayedRun>>> played = new ArrayDeque<>();
+  private final Queue<Future<List<RunResult>>> pendingBatches = new ArrayDeque<>();
   private final int most;
   private final int step;
-  private Iterator<PlayedRun> latest = Collections.emptyIterator();
+  private Iterator<RunResult> latest = Collections.emptyIterator();
   private long nextSeed;
 
   /**
@@ -67,21 +67,21 @@ final class ParallelRunner implements AutoCloseable {
   }
 
   /** The run of the next seed. */
-  PlayedRun next() {
+  RunResult next() {
     if (!latest.hasNext()) {
       latest = more().iterator();
     }
     return latest.next();
   }
 
-  private List<PlayedRun> more() {
-    while (played.size() < most) {
+  private List<RunResult> more() {
+    while (pendingBatches.size() < most) {
       long first = nextSeed;
-      played.add(threads.submit(() -> play(first)));
-      nextSeed += (long) TOGETHER * step;
+      pendingBatches.add(threads.submit(() -> play(first)));
+      nextSeed += (long) BATCH_SIZE * step;
     }
     try {
-      return played.remove().get();
+      return pendingBatches.remove().get();
     } catch (ExecutionException e) {
       throw e.getCause() instanceof RuntimeException thrown
           ? thrown
@@ -92,9 +92,9 @@ final class ParallelRunner implements AutoCloseable {
     }
   }
 
-  private List<PlayedRun> play(long firstSeed) {
-    List<PlayedRun> runs = new ArrayList<>(TOGETHER);
-    for (int i = 0; i < TOGETHER; i++) {
+  private List<RunResult> play(long firstSeed) {
+    List<RunResult> runs = new ArrayList<>(BATCH_SIZE);
+    for (int i = 0; i < BATCH_SIZE; i++) {
       runs.add(schedules.get().play(firstSeed + (long) i * step));
     }
     return runs;
@@ -108,7 +108,7 @@ final class ParallelRunner implements AutoCloseable {
   /** Ends all threads after their current runs, and discards the runs that were computed ahead. */
   @Override
   public void close() {
-    played.forEach(run -> run.cancel(false));
+    pendingBatches.forEach(run -> run.cancel(false));
     threads.shutdown();
     try {
       if (threads.awaitTermination(1, TimeUnit.MINUTES)) {

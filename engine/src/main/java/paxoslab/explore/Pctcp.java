@@ -19,17 +19,18 @@ import paxoslab.sim.Picker;
  *
  * <p>From time to time a timer or a timeout comes instead of a message, or late messages would
  * never meet a proposer that has given up on them. The announcement of a decision comes last, and
- * mostly not at all while a proposer still waits for something: see {@link Strategy#withLateNews}.
+ * mostly not at all while a proposer still waits for something: see {@link
+ * Strategy#withLateDecisions}.
  */
 final class Pctcp implements Picker {
   /** The number of the d events that may be placed freely, besides the first. */
   private static final int CHANGES = 2;
 
   private static final int EXPECTED_MESSAGES = 60;
-  private static final double OF_TIME = 0.4;
+  private static final double TIMER_PROBABILITY = 0.4;
 
   /** The probability that time passes if only announcements of a decision are in flight. */
-  private static final double OF_TIME_BEFORE_NEWS = 0.9;
+  private static final double TIMER_PROBABILITY_BEFORE_DECISION = 0.9;
 
   /** Below every priority to which a chain falls. */
   private static final double LAST = -1e6;
@@ -68,44 +69,44 @@ final class Pctcp implements Picker {
   }
 
   @Override
-  public int pick(List<UnderWay> underWay) {
+  public int pick(List<MessageInFlight> inFlight) {
     if (inOrder) {
       return 0;
-    } else if (random.nextDouble() < OF_TIME) {
+    } else if (random.nextDouble() < TIMER_PROBABILITY) {
       return NOTHING;
-    } else if (areNews(underWay) && random.nextDouble() < OF_TIME_BEFORE_NEWS) {
+    } else if (areDecisions(inFlight) && random.nextDouble() < TIMER_PROBABILITY_BEFORE_DECISION) {
       return NOTHING;
     }
     int highest = 0;
-    for (int i = 0; i < underWay.size(); i++) {
-      if (priority(underWay.get(i)) > priority(underWay.get(highest))) {
+    for (int i = 0; i < inFlight.size(); i++) {
+      if (priority(inFlight.get(i)) > priority(inFlight.get(highest))) {
         highest = i;
       }
     }
     if (changes.contains(picks++)) {
-      priorities.set(chain(underWay.get(highest)), -random.nextDouble() - picks);
+      priorities.set(chain(inFlight.get(highest)), -random.nextDouble() - picks);
     }
     return highest;
   }
 
-  private double priority(UnderWay message) {
-    return priorities.get(chain(message)) + (isNews(message) ? LAST : 0);
+  private double priority(MessageInFlight message) {
+    return priorities.get(chain(message)) + (isDecision(message) ? LAST : 0);
   }
 
-  private static boolean isNews(UnderWay message) {
-    return Strategy.isNews(false, message.request());
+  private static boolean isDecision(MessageInFlight message) {
+    return Strategy.isDecision(false, message.request());
   }
 
-  private static boolean areNews(List<UnderWay> underWay) {
-    for (UnderWay message : underWay) {
-      if (!isNews(message)) {
+  private static boolean areDecisions(List<MessageInFlight> inFlight) {
+    for (MessageInFlight message : inFlight) {
+      if (!isDecision(message)) {
         return false;
       }
     }
     return true;
   }
 
-  private int chain(UnderWay message) {
+  private int chain(MessageInFlight message) {
     return chainOf.computeIfAbsent(message.sent(), this::join);
   }
 

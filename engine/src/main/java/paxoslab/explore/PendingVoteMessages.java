@@ -25,7 +25,7 @@ final class PendingVoteMessages {
   }
 
   /** True if a message in flight may still change an acceptor, or a proposer's count. */
-  boolean isUnderWay() {
+  boolean anyInFlight() {
     while (seen < events.size()) {
       see(events.get(seen++));
     }

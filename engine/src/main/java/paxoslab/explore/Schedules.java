@@ -29,7 +29,7 @@ import paxoslab.wire.Value;
  * then, after the network has healed, until every peer knows the decision.
  *
  * <pre>{@code
- * PlayedRun attempt = new Schedules(solution, pool, new Scope(3, 2, 0)).play(seed);
+ * RunResult attempt = new Schedules(solution, pool, new Scope(3, 2, 0)).play(seed);
  * }</pre>
  */
 public final class Schedules {
@@ -91,13 +91,13 @@ public final class Schedules {
   }
 
   /** Runs the schedule of a seed. */
-  public PlayedRun play(long seed) {
-    return new Play(seed, Choices.seeded(seed), MOST_EVENTS, true).attempt();
+  public RunResult play(long seed) {
+    return new SingleRun(seed, Choices.seeded(seed), MOST_EVENTS, true).attempt();
   }
 
   /** Runs with these choices; all others take their defaults. */
-  public PlayedRun replay(long seed, Map<String, Long> choices, int mostEvents) {
-    return new Play(seed, Choices.recorded(choices), mostEvents, false).attempt();
+  public RunResult replay(long seed, Map<String, Long> choices, int mostEvents) {
+    return new SingleRun(seed, Choices.recorded(choices), mostEvents, false).attempt();
   }
 
   /**
@@ -122,7 +122,7 @@ public final class Schedules {
   }
 
   /** Shortens a failing run. */
-  public ShrinkResult shrink(PlayedRun failing) {
+  public ShrinkResult shrink(RunResult failing) {
     return Shrinker.shrink(again(failing.trace()), failing);
   }
 
@@ -134,14 +134,14 @@ public final class Schedules {
    * Finds the shortest run that violates the same rule, by shrinking this run and failing runs of
    * the following seeds. One run can't always be shrunk far, because a late ballot stays late.
    */
-  public ShrinkResult shortest(PlayedRun failing) {
+  public ShrinkResult shortest(RunResult failing) {
     String rule = failing.failure().orElseThrow().rule();
     long seed = failing.trace().header().seed();
-    Stream<PlayedRun> alike =
+    Stream<RunResult> alike =
         LongStream.rangeClosed(seed + 1, seed + ALIKE)
             .mapToObj(this::play)
-            .filter(attempt -> attempt.breaks(rule))
-            .sorted(Comparator.comparing(PlayedRun::trace, ShrinkResult.ORDER))
+            .filter(attempt -> attempt.violates(rule))
+            .sorted(Comparator.comparing(RunResult::trace, ShrinkResult.ORDER))
             .limit(MOST_SHRUNK);
     return Stream.concat(Stream.of(failing), alike)
         .map(this::shrink)
@@ -155,7 +155,7 @@ public final class Schedules {
   }
 
   /** One run. */
-  private final class Play {
+  private final class SingleRun {
     private final long seed;
     private final Choices choices;
     private final boolean drawn;
@@ -170,7 +170,7 @@ public final class Schedules {
     /** The virtual microsecond at which the network healed. */
     private long healed = NOT_YET;
 
-    Play(long seed, Choices choices, int mostEvents, boolean drawn) {
+    SingleRun(long seed, Choices choices, int mostEvents, boolean drawn) {
       this.seed = seed;
       this.choices = choices;
       this.drawn = drawn;
@@ -181,14 +181,14 @@ public final class Schedules {
       this.coverage = watcher.cover(strategy);
     }
 
-    PlayedRun attempt() {
+    RunResult attempt() {
       peers.play(seed, choices, watcher, picker, this::scenario);
-      return new PlayedRun(watcher.trace(choices), steps, coverage);
+      return new RunResult(watcher.trace(choices), steps, coverage);
     }
 
     private void scenario(World world) {
       Adversary adversary = new Adversary(world, strategy);
-      world.channel(drawn ? strategy.withLateNews(choices) : recorded());
+      world.channel(drawn ? strategy.withLateDecisions(choices) : recorded());
       if (scope.ballots() > 0) {
         world.rule(scope.ballotLimit());
       }
@@ -240,7 +240,7 @@ public final class Schedules {
      * the decision remains, which a healed network delivers as well.
      */
     private boolean isSettled(World world, PendingVoteMessages voting) {
-      if (started < proposing.size() || voting.isUnderWay()) {
+      if (started < proposing.size() || voting.anyInFlight()) {
         return false;
       }
       boolean known =
@@ -251,7 +251,7 @@ public final class Schedules {
 
     private void heal(World world, Adversary adversary) {
       healed = world.now();
-      adversary.rest();
+      adversary.stopFaults();
       world.heal();
       world.clearRules();
       // Messages that the picker held keep their recorded latencies until the run ends.
@@ -274,7 +274,7 @@ public final class Schedules {
         return;
       }
       if (!decided && !choices.isPartial() && rules.test(Rules.DECIDES_AFTER_HEAL.id())) {
-        watcher.breaks(
+        watcher.reportViolation(
             Rules.DECIDES_AFTER_HEAL.id(),
             "instance %d is decided at %d of %d peers %d s after the network healed"
                 .formatted(

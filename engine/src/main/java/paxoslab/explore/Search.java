@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  *
  * <pre>{@code
  * Search search = new Search(new Schedules(solution, pool, new Scope(3, 2, 0)));
- * Optional<PlayedRun> failing = search.run(1, () -> search.coverage().runs() < 1000, c -> {});
+ * Optional<RunResult> failing = search.run(1, () -> search.coverage().runs() < 1000, c -> {});
  * }</pre>
  */
 public final class Search {
@@ -30,9 +30,9 @@ public final class Search {
   }
 
   /** Runs each seed from the first on, as {@link #run(long, int, BooleanSupplier, Consumer)}. */
-  public Optional<PlayedRun> run(
-      long firstSeed, BooleanSupplier goesOn, Consumer<Coverage> listener) {
-    return run(firstSeed, 1, goesOn, listener);
+  public Optional<RunResult> run(
+      long firstSeed, BooleanSupplier shouldContinue, Consumer<Coverage> listener) {
+    return run(firstSeed, 1, shouldContinue, listener);
   }
 
   /**
@@ -40,25 +40,25 @@ public final class Search {
    *
    * @param step the distance from one seed to the next; more than 1 leaves the others to other
    *     machines
-   * @param goesOn checked before each run
+   * @param shouldContinue checked before each run
    * @param listener receives the coverage after each run
    * @return the run that failed
    */
-  public Optional<PlayedRun> run(
-      long firstSeed, int step, BooleanSupplier goesOn, Consumer<Coverage> listener) {
+  public Optional<RunResult> run(
+      long firstSeed, int step, BooleanSupplier shouldContinue, Consumer<Coverage> listener) {
     if (atATime == 1) {
       long[] seed = {firstSeed - step};
-      return run(() -> schedules.play(seed[0] += step), goesOn, listener);
+      return run(() -> schedules.play(seed[0] += step), shouldContinue, listener);
     }
     try (ParallelRunner players = new ParallelRunner(atATime, schedules, firstSeed, step)) {
-      return run(players::next, goesOn, listener);
+      return run(players::next, shouldContinue, listener);
     }
   }
 
-  private Optional<PlayedRun> run(
-      Supplier<PlayedRun> next, BooleanSupplier goesOn, Consumer<Coverage> listener) {
-    while (goesOn.getAsBoolean()) {
-      PlayedRun attempt = next.get();
+  private Optional<RunResult> run(
+      Supplier<RunResult> next, BooleanSupplier shouldContinue, Consumer<Coverage> listener) {
+    while (shouldContinue.getAsBoolean()) {
+      RunResult attempt = next.get();
       coverage.add(attempt);
       listener.accept(coverage);
       if (attempt.failure().isPresent()) {

@@ -48,7 +48,7 @@ public final class Shrinker {
   /**
    * Hard rules that depend on the test's expectations, and so don't apply once a step is omitted.
    */
-  private static final Set<String> OF_THE_LESSON =
+  private static final Set<String> EXPECTATION_RULES =
       Set.of(Rules.LESSON.id(), HostRules.TASK_LEAK.id(), HostRules.DETERMINISTIC.id());
 
   /** Runs one scenario repeatedly, each time with other choices. */
@@ -59,26 +59,26 @@ public final class Shrinker {
      *
      * @param mostEvents a run that has more is abandoned, without a failure
      */
-    PlayedRun play(Map<String, Long> choices, int mostEvents);
+    RunResult play(Map<String, Long> choices, int mostEvents);
 
     /** The same, but a scenario that has a seed draws its random choices from it again. */
-    default PlayedRun redraw(Map<String, Long> choices, int mostEvents) {
+    default RunResult redraw(Map<String, Long> choices, int mostEvents) {
       return play(choices, mostEvents);
     }
   }
 
   /** Gives the choices of a run that lacks the things with these keys. */
   private interface Removal {
-    Map<String, Long> of(PlayedRun run, Collection<String> keys);
+    Map<String, Long> of(RunResult run, Collection<String> keys);
   }
 
   private final Experiment experiment;
   private final Finding finding;
-  private PlayedRun best;
+  private RunResult best;
   private final Budget budget;
   private int runs;
 
-  private Shrinker(Experiment experiment, PlayedRun failing, Finding finding, Budget budget) {
+  private Shrinker(Experiment experiment, RunResult failing, Finding finding, Budget budget) {
     this.budget = budget;
     this.experiment = experiment;
     this.finding = finding;
@@ -90,12 +90,12 @@ public final class Shrinker {
    *
    * @throws IllegalArgumentException if the run passed
    */
-  public static ShrinkResult shrink(Experiment experiment, PlayedRun failing) {
+  public static ShrinkResult shrink(Experiment experiment, RunResult failing) {
     return shrink(experiment, failing, new Budget(MOST_EVENTS));
   }
 
-  /** As {@link #shrink(Experiment, PlayedRun)}, within a budget. */
-  public static ShrinkResult shrink(Experiment experiment, PlayedRun failing, Budget budget) {
+  /** As {@link #shrink(Experiment, RunResult)}, within a budget. */
+  public static ShrinkResult shrink(Experiment experiment, RunResult failing, Budget budget) {
     Finding finding =
         failing.failure().orElseThrow(() -> new IllegalArgumentException("this run passed"));
     Shrinker shrinker = new Shrinker(experiment, failing, finding, budget);
@@ -123,7 +123,7 @@ public final class Shrinker {
 
   /** True if the violation is still meaningful in a run that omits steps or messages. */
   public static boolean leavesOutSteps(Finding finding) {
-    return finding.severity() == Severity.HARD && !OF_THE_LESSON.contains(finding.rule());
+    return finding.severity() == Severity.HARD && !EXPECTATION_RULES.contains(finding.rule());
   }
 
   /** Tries every kind of change in large chunks before any kind in small ones. */
@@ -149,7 +149,7 @@ public final class Shrinker {
     }
   }
 
-  private static List<String> earlierParts(PlayedRun run, int kind) {
+  private static List<String> earlierParts(RunResult run, int kind) {
     return kind < run.parts().size() ? allButLast(run.parts().get(kind)) : List.of();
   }
 
@@ -159,7 +159,7 @@ public final class Shrinker {
   }
 
   private void removeChunks(
-      Function<PlayedRun, List<String>> parts, int chunks, Removal removal, Experiment how) {
+      Function<RunResult, List<String>> parts, int chunks, Removal removal, Experiment how) {
     int size = parts.apply(best).size();
     // With fewer, the round before has tried each of them alone.
     if (size > chunks / 2) {
@@ -171,7 +171,7 @@ public final class Shrinker {
     Trace before;
     do {
       before = best.trace();
-      takeBackChoices();
+      resetChoices();
       if (leavesOutSteps(finding)) {
         leaveOutSteps();
         silencePeers();
@@ -182,16 +182,16 @@ public final class Shrinker {
   }
 
   /** Resets faults, delays and all other choices of the network to their defaults. */
-  private void takeBackChoices() {
+  private void resetChoices() {
     leaveOut(Shrinker::randomChoices, Shrinker::without);
   }
 
-  private static List<String> randomChoices(PlayedRun run) {
+  private static List<String> randomChoices(RunResult run) {
     return run.trace().choices().stream().map(Choice::key).filter(Choices::isRandom).toList();
   }
 
   private void leaveOutSteps() {
-    leaveOut(PlayedRun::steps, Shrinker::with);
+    leaveOut(RunResult::steps, Shrinker::with);
   }
 
   private void loseMessages() {
@@ -235,7 +235,7 @@ public final class Shrinker {
     return events.isEmpty() ? 0 : events.get(events.size() - 1).t();
   }
 
-  private void leaveOut(Function<PlayedRun, List<String>> parts, Removal removal) {
+  private void leaveOut(Function<RunResult, List<String>> parts, Removal removal) {
     int size = parts.apply(best).size();
     for (int chunk = size; chunk >= 1; chunk = chunk == 1 ? 0 : (chunk + 1) / 2) {
       leaveOut(parts, chunk, removal, experiment);
@@ -244,7 +244,7 @@ public final class Shrinker {
 
   /** From the end to the beginning: late parts are needed least. */
   private void leaveOut(
-      Function<PlayedRun, List<String>> parts, int chunk, Removal removal, Experiment how) {
+      Function<RunResult, List<String>> parts, int chunk, Removal removal, Experiment how) {
     List<String> left = parts.apply(best);
     int end = left.size();
     while (end > 0 && !budget.isSpent()) {
@@ -258,27 +258,27 @@ public final class Shrinker {
     }
   }
 
-  private static Map<String, Long> without(PlayedRun run, Collection<String> keys) {
+  private static Map<String, Long> without(RunResult run, Collection<String> keys) {
     Map<String, Long> choices = run.trace().choiceValues();
     choices.keySet().removeAll(Set.copyOf(keys));
     return choices;
   }
 
-  private static Map<String, Long> with(PlayedRun run, Collection<String> keys) {
+  private static Map<String, Long> with(RunResult run, Collection<String> keys) {
     Map<String, Long> choices = run.trace().choiceValues();
     keys.forEach(key -> choices.put(key, 1L));
     return choices;
   }
 
-  private static Map<String, Long> with(PlayedRun run, String key, long value) {
+  private static Map<String, Long> with(RunResult run, String key, long value) {
     Map<String, Long> choices = run.trace().choiceValues();
     choices.put(key, value);
     return choices;
   }
 
   /** True if the run violates the same rule; a timeout must also have the same cause. */
-  private boolean isSame(PlayedRun attempt) {
-    return attempt.breaks(finding.rule())
+  private boolean isSame(RunResult attempt) {
+    return attempt.violates(finding.rule())
         && (finding.severity() != Severity.BOUND
             || attempt
                 .failure()
@@ -295,7 +295,7 @@ public final class Shrinker {
     if (budget.isSpent()) {
       return false;
     }
-    PlayedRun attempt = how.play(choices, best.trace().length() + 1);
+    RunResult attempt = how.play(choices, best.trace().length() + 1);
     runs++;
     budget.spend(COST_OF_A_RUN + choices.size() + price(attempt.trace()));
     boolean better =

@@ -95,10 +95,10 @@ final class SolutionPeers {
       world.at(0, world::begin);
       scenario.accept(world);
       if (world.fault() != null) {
-        watcher.breaks(world.fault());
+        watcher.reportViolation(world.fault());
       }
     } catch (StuckTaskException e) {
-      watcher.breaks(e, hosts.indexOf(e.host()));
+      watcher.reportViolation(e, hosts.indexOf(e.host()));
     } finally {
       hosts.forEach(RestartableHost::release);
     }

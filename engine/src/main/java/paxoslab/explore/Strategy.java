@@ -31,7 +31,7 @@ enum Strategy {
   static final long SAFETY_MICROS = 5_000_000;
 
   /** The average time until the announcement of a decision arrives, in virtual microseconds. */
-  private static final long NEWS_MICROS = 4 * SAFETY_MICROS;
+  private static final long DECISION_DELAY_MICROS = 4 * SAFETY_MICROS;
 
   private static final List<Strategy> ALL = List.of(values());
   private static final int SHARES = ALL.stream().mapToInt(s -> s.share).sum();
@@ -93,18 +93,18 @@ enum Strategy {
    * doesn't know the decision keeps proposing, and so must learn the value from the promises. Bugs
    * in later ballots then appear after half as many runs.
    */
-  Channel withLateNews(Choices choices) {
+  Channel withLateDecisions(Choices choices) {
     Latency usual = latency(choices);
     if (this == PCTCP) {
       return new Channel(usual, List.of());
     }
-    Latency late = Latency.exponential(NEWS_MICROS);
+    Latency late = Latency.exponential(DECISION_DELAY_MICROS);
     return new Channel(
-        (m, c) -> (isNews(m.reply(), m.request()) ? late : usual).micros(m, c), List.of());
+        (m, c) -> (isDecision(m.reply(), m.request()) ? late : usual).micros(m, c), List.of());
   }
 
   /** True for a message that announces a decision. */
-  static boolean isNews(boolean reply, Request<?> request) {
+  static boolean isDecision(boolean reply, Request<?> request) {
     return !reply && request instanceof ChooseArgs;
   }
 

@@ -104,21 +104,21 @@ public abstract class AnswerChecks {
   }
 
   /** The report entry for results whose linearizability couldn't be decided. */
-  protected abstract Finding notJudged(KeyVerdict.Unknown unknown);
+  protected abstract Finding undecided(KeyVerdict.Unknown unknown);
 
   /** Checks all results so far. */
-  protected final Optional<Finding> judge() {
+  protected final Optional<Finding> checkResults() {
     Map<Operation, ClientOperation> byOperation = new LinkedHashMap<>();
     log.all().forEach(one -> byOperation.put(operation(one), one));
     History history = new History(model, List.copyOf(byOperation.keySet()));
     HistoryVerdict verdict = Linearizability.check(history, limits, (done, keys) -> {});
     return verdict.failures().stream()
         .findFirst()
-        .map(failure -> fitsNowhere(failure, byOperation))
-        .or(() -> verdict.unknowns().stream().findFirst().map(this::notJudged));
+        .map(failure -> notLinearizable(failure, byOperation))
+        .or(() -> verdict.unknowns().stream().findFirst().map(this::undecided));
   }
 
-  private Finding fitsNowhere(
+  private Finding notLinearizable(
       KeyVerdict.NotLinearizable failure, Map<Operation, ClientOperation> byOperation) {
     ClientOperation misfit = Objects.requireNonNull(byOperation.get(failure.misfit()));
     List<ClientOperation> proof =
@@ -147,7 +147,7 @@ public abstract class AnswerChecks {
     Finding finding =
         plain.with(plain.facts().withValues(plain.facts().values(), failure.expected()));
     // Mark the write that completed earlier, and that the result doesn't reflect.
-    Finding told =
+    Finding original =
         explained(
             evidence.stream()
                 .filter(event -> event instanceof Result && event.id() < misfit.call().id())
@@ -158,7 +158,9 @@ public abstract class AnswerChecks {
             misfit);
     List<ClientOperation> basis =
         failure.basis().stream().map(one -> Objects.requireNonNull(byOperation.get(one))).toList();
-    return proof.size() > 1 || told.cause() != null ? told : withBasis(told, misfit, basis);
+    return proof.size() > 1 || original.cause() != null
+        ? original
+        : withBasis(original, misfit, basis);
   }
 
   /** Adds the operations that determine the correct result, if the proof is the wrong one alone. */
@@ -193,8 +195,9 @@ public abstract class AnswerChecks {
    * instead}.
    */
   protected final boolean fits(ClientOperation misfit, ClientOperation one, Value instead) {
-    Operation told = operation(one, misfit.result().id());
-    return fits(until(misfit).stream().map(o -> o.equals(told) ? o.answered(instead) : o).toList());
+    Operation original = operation(one, misfit.result().id());
+    return fits(
+        until(misfit).stream().map(o -> o.equals(original) ? o.answered(instead) : o).toList());
   }
 
   /** The operations on the same key that were called before this result, in their state then. */
@@ -227,7 +230,7 @@ public abstract class AnswerChecks {
   }
 
   /** The last reply to a request that named the operation; null if there was none. */
-  protected static @Nullable Reply ground(ClientOperation operation) {
+  protected static @Nullable Reply lastReply(ClientOperation operation) {
     Set<Integer> named =
         operation.sends().stream()
             .filter(send -> ClientOperation.numbers(send, "opId").findAny().isPresent())
@@ -252,7 +255,7 @@ public abstract class AnswerChecks {
       String text,
       List<TraceEvent> evidence) {
     Result shows = operation.result();
-    Reply ground = ground(operation);
+    Reply ground = lastReply(operation);
     List<Integer> rising =
         Stream.concat(evidence.stream(), Stream.of(ground, shows))
             .filter(event -> event != null && event.id() <= shows.id())
@@ -279,7 +282,7 @@ public abstract class AnswerChecks {
   }
 
   /** Such as {@code c0's put(k, "x")}. */
-  protected final String words(ClientOperation one) {
+  protected final String describe(ClientOperation one) {
     return name(one.call().peer()) + "'s " + call(one);
   }
 

@@ -46,8 +46,8 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
   }
 
   /** The same operation without its result, so that any result is allowed. */
-  Call unheard() {
-    return isAnswered() ? new Call(index, operation.unheard(), model) : this;
+  Call withoutResult() {
+    return isAnswered() ? new Call(index, operation.withoutResult(), model) : this;
   }
 
   String key() {

@@ -39,10 +39,10 @@ final class Cycles {
   /** The moment to look at next: those before it had no cycle the last time. */
   private int next;
 
-  Cycles(Collection<LinearizationProblem> puzzles) {
+  Cycles(Collection<LinearizationProblem> problems) {
     List<Call> calls = new ArrayList<>();
-    puzzles.forEach(puzzle -> calls.addAll(puzzle.required()));
-    puzzles.forEach(puzzle -> calls.addAll(puzzle.optional()));
+    problems.forEach(problem -> calls.addAll(problem.required()));
+    problems.forEach(problem -> calls.addAll(problem.optional()));
     calls.sort(Comparator.comparingInt(Call::index));
     Map<Integer, Call> ended = new HashMap<>();
     Map<Long, Moment> byTime = new TreeMap<>();

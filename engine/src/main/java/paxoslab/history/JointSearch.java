@@ -27,7 +27,7 @@ final class JointSearch {
   private static final int DEEPEST = 1_000;
 
   private final SearchLimits limits;
-  private final Map<String, LinearizationProblem> puzzles = new LinkedHashMap<>();
+  private final Map<String, LinearizationProblem> problems = new LinkedHashMap<>();
   private final Map<String, List<Call>> orders = new HashMap<>();
 
   /** By key: the position of each operation in its order, computed on demand. */
@@ -46,13 +46,13 @@ final class JointSearch {
   }
 
   /** Searches an order for each key, then orders that agree. */
-  static JointSearch of(LinearizationProblem puzzle, SearchLimits limits) {
+  static JointSearch of(LinearizationProblem problem, SearchLimits limits) {
     JointSearch search = new JointSearch(limits);
     Map<String, LinearizationProblem> byKey = new LinkedHashMap<>();
-    puzzle.required().forEach(call -> of(call, byKey).required().add(call));
-    puzzle.optional().forEach(call -> of(call, byKey).optional().add(call));
-    puzzle.free().forEach(call -> of(call, byKey).free().add(call));
-    search.puzzles.putAll(byKey);
+    problem.required().forEach(call -> of(call, byKey).required().add(call));
+    problem.optional().forEach(call -> of(call, byKey).optional().add(call));
+    problem.free().forEach(call -> of(call, byKey).free().add(call));
+    search.problems.putAll(byKey);
     return search;
   }
 
@@ -65,15 +65,15 @@ final class JointSearch {
   }
 
   /** Adds a key with an order that was found for it. */
-  void add(String key, LinearizationProblem puzzle, List<Call> order) {
-    puzzles.put(key, puzzle);
+  void add(String key, LinearizationProblem problem, List<Call> order) {
+    problems.put(key, problem);
     orders.put(key, order);
     places.remove(key);
   }
 
   /** Searches; call it only once. */
   Outcome run() {
-    for (Map.Entry<String, LinearizationProblem> one : puzzles.entrySet()) {
+    for (Map.Entry<String, LinearizationProblem> one : problems.entrySet()) {
       if (!orders.containsKey(one.getKey())) {
         Outcome outcome = search(one.getKey(), one.getValue());
         if (outcome != Outcome.LINEARIZABLE) {
@@ -81,16 +81,16 @@ final class JointSearch {
         }
       }
     }
-    return puzzles.size() == 1 ? Outcome.LINEARIZABLE : agree(new Cycles(puzzles.values()), 0);
+    return problems.size() == 1 ? Outcome.LINEARIZABLE : agree(new Cycles(problems.values()), 0);
   }
 
-  private Outcome search(String key, LinearizationProblem puzzle) {
-    LinearizationSearch search = new LinearizationSearch(puzzle, limits);
+  private Outcome search(String key, LinearizationProblem problem) {
+    LinearizationSearch search = new LinearizationSearch(problem, limits);
     Outcome outcome = search.run();
     configurations += search.configurations;
-    work += puzzle.required().size() + search.configurations;
+    work += problem.required().size() + search.configurations;
     if (outcome == Outcome.LINEARIZABLE) {
-      add(key, puzzle, search.order);
+      add(key, problem, search.order);
     }
     return outcome;
   }
@@ -107,9 +107,9 @@ final class JointSearch {
       if (work > MOST_WORK || depth > DEEPEST) {
         return Outcome.UNKNOWN;
       }
-      LinearizationProblem puzzle = Objects.requireNonNull(puzzles.get(key));
+      LinearizationProblem problem = Objects.requireNonNull(problems.get(key));
       List<Call> order = order(key);
-      Outcome outcome = search(key, puzzle.with(change));
+      Outcome outcome = search(key, problem.with(change));
       if (outcome == Outcome.LINEARIZABLE) {
         outcome = agree(cycles, depth + 1);
       }
@@ -117,7 +117,7 @@ final class JointSearch {
         return outcome;
       }
       result = outcome == Outcome.UNKNOWN ? outcome : result;
-      add(key, puzzle, order);
+      add(key, problem, order);
     }
     return result;
   }

@@ -60,11 +60,11 @@ public final class Linearizability {
   /** Checks a key by itself; an order that is found goes to the joint search. */
   private static KeyVerdict key(
       String key, List<Call> calls, SearchLimits limits, JointSearch joint) {
-    LinearizationProblem puzzle = LinearizationProblem.whole(calls.get(0).model(), calls);
-    LinearizationSearch search = new LinearizationSearch(puzzle, limits);
+    LinearizationProblem problem = LinearizationProblem.whole(calls.get(0).model(), calls);
+    LinearizationSearch search = new LinearizationSearch(problem, limits);
     switch (search.run()) {
       case LINEARIZABLE -> {
-        joint.add(key, puzzle, search.order);
+        joint.add(key, problem, search.order);
         return new KeyVerdict.Linearizable(key, operations(search.order));
       }
       case UNKNOWN -> {
@@ -121,12 +121,13 @@ public final class Linearizability {
             reads.size(),
             i -> search(reads.get(i), true, calls, limits).run() == Outcome.NOT_LINEARIZABLE);
     Call misfit = reads.get(last);
-    RightAnswers right = new RightAnswers(misfit, calls, limits);
+    CorrectResults right = new CorrectResults(misfit, calls, limits);
     Optional<List<Call>> dependencies = right.dependencies();
     // A model that names no keys makes every operation a candidate: too many for that search.
     List<Call> candidates = calls.size() <= MOST_CANDIDATES ? calls : dependencies.orElse(calls);
     SubHistory smallest = new SubHistory(misfit, candidates, limits);
-    WrongAnswer wrong = new WrongAnswer(misfit, calls, smallest.calls(), right, limits);
+    WrongResultExplainer wrong =
+        new WrongResultExplainer(misfit, calls, smallest.calls(), right, limits);
     return new KeyVerdict.NotLinearizable(
         misfit.key(),
         misfit.operation(),

@@ -46,7 +46,7 @@ record LinearizationProblem(
       if (call.isOverBefore(last) || (included && call.index() == last.index())) {
         required.add(call);
       } else if (!call.isRead() && call.operation().begin() <= now) {
-        optional.add(call.unheard());
+        optional.add(call.withoutResult());
       }
     }
     return new LinearizationProblem(last.model(), required, optional, List.of());

@@ -74,12 +74,12 @@ final class LinearizationSearch {
   /** Stands for all states that no result shows; null if the model knows none. */
   private final @Nullable State unseen;
 
-  LinearizationSearch(LinearizationProblem puzzle, SearchLimits limits) {
-    times = new Timetable(puzzle, limits.concurrent());
-    state = puzzle.model().initial();
-    unseen = puzzle.model().unseen();
+  LinearizationSearch(LinearizationProblem problem, SearchLimits limits) {
+    times = new Timetable(problem, limits.concurrent());
+    state = problem.model().initial();
+    unseen = problem.model().unseen();
     free =
-        puzzle.free().stream()
+        problem.free().stream()
             .map(Entry::new)
             .filter(write -> write.reset || changes(write))
             .toList();

@@ -33,7 +33,9 @@ final class LostWrite {
         .limit(MOST_CANDIDATES)
         .filter(one -> fits.test(all.stream().filter(other -> !other.equals(one)).toList()))
         // Otherwise only its result is in the way, and not its effect.
-        .filter(one -> !fits.test(all.stream().map(o -> o.equals(one) ? o.unheard() : o).toList()))
+        .filter(
+            one ->
+                !fits.test(all.stream().map(o -> o.equals(one) ? o.withoutResult() : o).toList()))
         .findFirst();
   }
 }

@@ -69,7 +69,7 @@ public record Operation(
   }
 
   /** The same operation without its result, so that any result is allowed. */
-  Operation unheard() {
+  Operation withoutResult() {
     return answered(null);
   }
 

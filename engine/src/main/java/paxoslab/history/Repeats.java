@@ -94,20 +94,20 @@ final class Repeats {
     }
 
     String or = orLost();
-    String repeat = "as if %s took effect more than once%s".formatted(checks.words(again), or);
+    String repeat = "as if %s took effect more than once%s".formatted(checks.describe(again), or);
     String retried = checks.name(again.call().peer()) + " retried an operation with a new id";
     String head = line == null ? "Results are " + repeat : retried + ", and results are " + repeat;
     String text =
         "%s: %s %s. %s."
-            .formatted(head, misfit == again ? "it" : checks.words(misfit), shows, sent);
+            .formatted(head, misfit == again ? "it" : checks.describe(misfit), shows, sent);
     List<Step> steps =
         List.of(
             new Step((line == null ? again.call() : line).id(), sent),
-            new Step(misfit.result().id(), checks.words(misfit) + " " + shows));
-    Finding told = checks.finding(once, misfit, line, text, evidence).saying(text, steps);
+            new Step(misfit.result().id(), checks.describe(misfit) + " " + shows));
+    Finding violation = checks.finding(once, misfit, line, text, evidence).saying(text, steps);
     String brief =
         "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran again";
-    Finding finding = line == null ? told.headed(head, brief) : told.headed(retried);
+    Finding finding = line == null ? violation.headed(head, brief) : violation.headed(retried);
     return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
         .because(line == null ? null : Cause.RENUMBERED.id())
         .marking(
@@ -174,7 +174,7 @@ final class Repeats {
     }
     Value result = other.result().value();
     String did =
-        checks.words(other)
+        checks.describe(other)
             + (result == null ? " had completed" : " had returned " + Brief.of(result));
     List<Integer> evidence =
         Stream.concat(

@@ -40,7 +40,7 @@ public final class ServiceChecks extends AnswerChecks {
   private final int servers;
   private final Consumer<Finding> sink;
   private final List<Kill> crashes = new ArrayList<>();
-  private boolean told;
+  private boolean reported;
   private @Nullable ClientOperation latest;
 
   /** The state after all complete operations and no other, if an order is known; or null. */
@@ -63,7 +63,7 @@ public final class ServiceChecks extends AnswerChecks {
       crashes.add(crash);
     }
     ClientOperation done = add(event);
-    if (done == null || told) {
+    if (done == null || reported) {
       return;
     }
     latest = done;
@@ -71,9 +71,9 @@ public final class ServiceChecks extends AnswerChecks {
     state = state == null ? null : state.after(operation(done));
     if (state == null) {
       Outcome outcome = search();
-      told = outcome != Outcome.LINEARIZABLE;
-      if (told) {
-        Optional<Finding> verdict = judge();
+      reported = outcome != Outcome.LINEARIZABLE;
+      if (reported) {
+        Optional<Finding> verdict = checkResults();
         // The first search may have found a result wrong for which this one hit its limits.
         boolean undecided =
             verdict.filter(it -> !it.rule().equals(LabRules.UNDECIDED.id())).isEmpty();
@@ -132,7 +132,7 @@ public final class ServiceChecks extends AnswerChecks {
 
   /** The event at which a server first gave this result: no later duplicate can explain it. */
   private static int firstGiven(ClientOperation one) {
-    Reply taken = ground(one);
+    Reply taken = lastReply(one);
     return one.replies().stream()
         .filter(reply -> taken != null && reply.msg().equals(taken.msg()))
         .findFirst()
@@ -236,7 +236,8 @@ public final class ServiceChecks extends AnswerChecks {
 
   private Finding headed(Finding finding, ClientOperation misfit) {
     List<String> right = finding.facts().expected();
-    String returned = words(misfit) + " returned " + OperationText.value(misfit.result().value());
+    String returned =
+        describe(misfit) + " returned " + OperationText.value(misfit.result().value());
     return right.size() == 1 ? finding.headed(returned + " instead of " + right.get(0)) : finding;
   }
 
@@ -288,29 +289,32 @@ public final class ServiceChecks extends AnswerChecks {
   private Optional<Finding> answeredAnew(
       Finding finding, ClientOperation one, ClientOperation misfit) {
     Reply first = firstAnswer(one).orElse(null);
-    Reply last = ground(one);
-    Value told = one.result().value();
+    Reply last = lastReply(one);
+    Value actual = one.result().value();
     if (first == null
         || last == null
-        || told == null
+        || actual == null
         || first.from() != last.from()
         || !(first.msg() instanceof LabReply was)
         || !(last.msg() instanceof LabReply is)) {
       return Optional.empty();
     }
     Value.Field now =
-        is.body().fields().stream().filter(it -> it.value().equals(told)).findFirst().orElse(null);
+        is.body().fields().stream()
+            .filter(it -> it.value().equals(actual))
+            .findFirst()
+            .orElse(null);
     if (now == null) {
       return Optional.empty();
     }
     Value right = part(was, now.name());
-    if (right == null || right.equals(told) || !fits(misfit, one, right)) {
+    if (right == null || right.equals(actual) || !fits(misfit, one, right)) {
       return Optional.empty();
     }
     Optional<ClientOperation> between = between(first, last, now);
     String why =
         between
-            .map(other -> ", which it had also answered to %s".formatted(words(other)))
+            .map(other -> ", which it had also answered to %s".formatted(describe(other)))
             .orElse("; %s would be consistent with the other results".formatted(Brief.of(right)));
     List<Integer> marks =
         Stream.concat(Stream.of(first, last), between.flatMap(ServiceChecks::firstAnswer).stream())
@@ -329,16 +333,17 @@ public final class ServiceChecks extends AnswerChecks {
         finding
             .saying(
                 "%s answered %s differently when its request arrived again: first %s, then %s%s."
-                    .formatted(name(last.from()), words(one), Brief.of(right), Brief.of(told), why),
+                    .formatted(
+                        name(last.from()), describe(one), Brief.of(right), Brief.of(actual), why),
                 List.of(
                     new Step(
                         first.id(),
                         "%s answered %s to %s"
-                            .formatted(name(last.from()), Brief.of(right), words(one))),
+                            .formatted(name(last.from()), Brief.of(right), describe(one))),
                     new Step(
                         last.id(),
                         "%s got the request again, and returned %s%s"
-                            .formatted(name(last.from()), Brief.of(told), why))))
+                            .formatted(name(last.from()), Brief.of(actual), why))))
             .at(one.result().id(), last.from())
             .because(Cause.REPEATED_READ.id())
             .shownBy(proof, last.at())
@@ -374,7 +379,7 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   private static boolean isDone(ClientOperation one) {
-    Reply answer = ground(one);
+    Reply answer = lastReply(one);
     return answer != null && !isRefusal(answer);
   }
 
@@ -383,7 +388,7 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   private Finding madeUp(Finding finding, ClientOperation one, ClientOperation misfit) {
-    Reply refusal = ground(one);
+    Reply refusal = lastReply(one);
     Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
     String instead =
         refusal != null
@@ -392,14 +397,14 @@ public final class ServiceChecks extends AnswerChecks {
     String text =
         one == misfit ? "%s completed although %s; %s" : "%s completed although %s. Then %s";
     return finding
-        .saying(text.formatted(words(one), instead, finding.text()))
+        .saying(text.formatted(describe(one), instead, finding.text()))
         .at(finding.at(), one.call().peer())
         .shownBy(finding.evidence(), last == null ? null : last.at())
         .because(Cause.MADE_UP.id());
   }
 
   @Override
-  protected Finding notJudged(KeyVerdict.Unknown unknown) {
+  protected Finding undecided(KeyVerdict.Unknown unknown) {
     String text =
         "whether the results so far are linearizable is unknown: %s; give the test fewer clients, or fewer operations at a time"
             .formatted(unknown.reason());

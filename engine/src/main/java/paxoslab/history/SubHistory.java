@@ -143,7 +143,7 @@ final class SubHistory {
     if (work > mostWork) {
       return Outcome.UNKNOWN;
     }
-    JointSearch search = JointSearch.of(puzzle(misfit, writes, some), limits);
+    JointSearch search = JointSearch.of(problem(misfit, writes, some), limits);
     Outcome outcome = search.run();
     work += 1 + search.configurations;
     return outcome;
@@ -170,7 +170,7 @@ final class SubHistory {
    * @param writes all writes, {@link #alike}; those not among the operations are free, or only
    *     optional if the model can't identify the useful ones among unlimited repetitions
    */
-  static LinearizationProblem puzzle(Call misfit, List<List<Call>> writes, Set<Call> some) {
+  static LinearizationProblem problem(Call misfit, List<List<Call>> writes, Set<Call> some) {
     List<Call> required = new ArrayList<>();
     List<Call> optional = new ArrayList<>();
     List<Call> free = new ArrayList<>();
@@ -179,13 +179,13 @@ final class SubHistory {
       if (call.isOverBefore(misfit)) {
         required.add(call);
       } else {
-        optional.add(call.unheard());
+        optional.add(call.withoutResult());
       }
     }
     for (List<Call> alike : writes) {
       for (Call write : alike) {
         if (!some.contains(write) && misfit.model().unseen() == null) {
-          optional.add(write.unheard());
+          optional.add(write.withoutResult());
         } else if (!some.contains(write)) {
           free.add(write);
           break;

@@ -68,14 +68,14 @@ final class Timetable {
   /** The first time at which too many operations were concurrent; null if there was none. */
   @Nullable Long crowdedAt;
 
-  Timetable(LinearizationProblem puzzle, int mostConcurrent) {
-    List<Entry> begins = new ArrayList<>(puzzle.required().size());
-    puzzle.required().forEach(call -> begins.add(new Entry(call)));
+  Timetable(LinearizationProblem problem, int mostConcurrent) {
+    List<Entry> begins = new ArrayList<>(problem.required().size());
+    problem.required().forEach(call -> begins.add(new Entry(call)));
     Entry[] ends = begins.toArray(Entry[]::new);
-    for (Call call : puzzle.optional()) {
+    for (Call call : problem.optional()) {
       // An optional write that no result shows can be ignored.
       if (!call.isRead()
-          && puzzle.required().stream().anyMatch(o -> o.isAnswered() && call.isShownIn(o))) {
+          && problem.required().stream().anyMatch(o -> o.isAnswered() && call.isShownIn(o))) {
         begins.add(new Entry(call));
       }
     }
@@ -84,8 +84,8 @@ final class Timetable {
     events = new Entry[begins.size() + ends.length];
     invocations = new boolean[events.length];
     merge(begins, ends);
-    if (!puzzle.precedences().isEmpty()) {
-      keep(puzzle.precedences(), begins);
+    if (!problem.precedences().isEmpty()) {
+      keep(problem.precedences(), begins);
     }
     assignBits(mostConcurrent);
     nextRead = new int[events.length + 1];

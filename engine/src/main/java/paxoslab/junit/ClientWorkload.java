@@ -25,7 +25,7 @@ final class ClientWorkload implements StormWorkload {
   public void ask() {
     for (ServiceClient<?> client : service.clients) {
       if (client.isFree() && service.random().nextBoolean()) {
-        client.askAnything(operations, service.random());
+        client.askRandom(operations, service.random());
       }
     }
   }

@@ -30,12 +30,12 @@ import paxoslab.wire.Value;
 public final class Cluster extends LessonNetwork {
 
   private final List<String> names;
-  private final PlayedServers played;
+  private final ScriptedServers played;
 
   Cluster(World world, Supervisor supervisor, ScriptPlayer player) {
     super(world, supervisor, player);
     this.names = IntStream.range(0, world.peers()).mapToObj(supervisor::name).toList();
-    this.played = PlayedServers.ofPaxos(world, names::get);
+    this.played = ScriptedServers.ofPaxos(world, names::get);
   }
 
   // ---- what the application and the network do ----
@@ -138,11 +138,11 @@ public final class Cluster extends LessonNetwork {
    * @param honest makes each of the others
    */
   public Storm storm(int student, IntFunction<HonestServer> honest) {
-    return new Storm(this, List.of(student), honest, new Proposals(this, student));
+    return new Storm(this, List.of(student), honest, new ProposalWorkload(this, student));
   }
 
   @Override
-  PlayedServers played() {
+  ScriptedServers played() {
     return played;
   }
 

@@ -93,7 +93,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   /** Adds a network fault, which applies before those of the channel. */
   public void rule(Rule rule) {
     player.step("rule", () -> world.rule(rule));
-    player.overhear();
+    player.stopDeferringStarts();
   }
 
   /** Removes the faults that {@link #rule} added. */
@@ -108,7 +108,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    * @param answers maps a request to its reply, both records of the API; null sends no reply
    */
   public void play(int server, Function<Record, @Nullable Record> answers) {
-    PlayedServers its = played();
+    ScriptedServers its = played();
     // A shortened run must script the same servers, because the test still sends for them.
     player.always(() -> its.play(server, answers));
   }
@@ -124,7 +124,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    * @param listener gets the reply, if one arrives within half a second
    */
   public void say(int from, int to, Record request, Consumer<Record> listener) {
-    PlayedServers its = played();
+    ScriptedServers its = played();
     player.step(
         "say/" + from + '/' + to,
         () -> {
@@ -133,7 +133,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
         });
   }
 
-  abstract PlayedServers played();
+  abstract ScriptedServers played();
 
   /** Adds a note, which the visualizer shows as a caption. */
   public void note(String text) {

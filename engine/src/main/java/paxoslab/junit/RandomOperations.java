@@ -24,7 +24,7 @@ final class RandomOperations {
 
   private static final long DOWN_MICROS = 1_000_000;
 
-  private static final int SECONDS_OF_TROUBLE = 10;
+  private static final int SECONDS_OF_FAULTS = 10;
 
   /** The smallest group that survives the permanent loss of one server. */
   private static final int SAFE = 3;
@@ -73,7 +73,7 @@ final class RandomOperations {
    */
   private static void settle(Service<?> service) {
     OpenOperations open = new OpenOperations(service.clients);
-    for (int time = 0; time < SECONDS_OF_TROUBLE && !open.getAsBoolean(); time++) {
+    for (int time = 0; time < SECONDS_OF_FAULTS && !open.getAsBoolean(); time++) {
       service.run(Duration.ofSeconds(1));
     }
     service.clearRules();
@@ -91,7 +91,7 @@ final class RandomOperations {
     Random random = service.random();
     for (int round = 0; round < EACH; round++) {
       for (int client = 0; client < service.clients(); client++) {
-        service.client(client).askAnything(operations, random);
+        service.client(client).askRandom(operations, random);
       }
     }
   }

@@ -49,13 +49,13 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   private final Map<Class<?>, SentRecords<?>> messages = new HashMap<>();
   private final DiskRecords disks;
-  private final Costs costs;
+  private final ResourceChecks costs;
   final List<ServiceClient<C>> clients = new ArrayList<>();
 
   /** Null for part B's store. */
   final @Nullable SearchSpace explored;
 
-  private @Nullable PlayedServers played;
+  private @Nullable ScriptedServers played;
 
   /** The number of events when an operation last completed, or an expectation last held. */
   private int served;
@@ -83,7 +83,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     this.progress = progress;
     this.explored = explored;
     this.disks = new DiskRecords(supervisor.events());
-    this.costs = new Costs(world, supervisor, player);
+    this.costs = new ResourceChecks(world, supervisor, player);
     for (int node = world.peers(); node < world.nodes(); node++) {
       clients.add(client.apply(node));
     }
@@ -133,11 +133,11 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   @Override
-  PlayedServers played() {
+  ScriptedServers played() {
     if (explored == null) {
       return cluster.played();
     } else if (played == null) {
-      played = PlayedServers.ofLab(world, this::name, explored.lab());
+      played = ScriptedServers.ofLab(world, this::name, explored.lab());
     }
     return played;
   }

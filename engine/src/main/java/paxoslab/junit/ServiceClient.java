@@ -33,7 +33,7 @@ import paxoslab.wire.Value;
  */
 public sealed class ServiceClient<C> permits Client {
   /** A queued operation, which has no number yet, and the listener for its result. */
-  private record Wanted(Invoke what, Consumer<@Nullable Value> listener) {}
+  private record QueuedOperation(Invoke what, Consumer<@Nullable Value> listener) {}
 
   /** The number of distinct random arguments; small, so that operations conflict. */
   private static final int FEW = 4;
@@ -49,8 +49,8 @@ public sealed class ServiceClient<C> permits Client {
   /** Its index among the nodes. */
   final int node;
 
-  private final ArrayDeque<Wanted> waiting = new ArrayDeque<>();
-  private @Nullable Wanted current;
+  private final ArrayDeque<QueuedOperation> waiting = new ArrayDeque<>();
+  private @Nullable QueuedOperation current;
   private int calls;
   private int asked;
   private long calledMicros;
@@ -90,16 +90,16 @@ public sealed class ServiceClient<C> permits Client {
   }
 
   /** Queues a call of a random one of these methods, with random arguments. */
-  void askAnything(List<Method> methods, Random random) {
-    askAnything(methods, random, this::unique);
+  void askRandom(List<Method> methods, Random random) {
+    askRandom(methods, random, this::unique);
   }
 
   /** Queues a random call; {@code soleText} transforms a string that is the only argument. */
-  void askAnything(List<Method> methods, Random random, UnaryOperator<String> soleText) {
+  void askRandom(List<Method> methods, Random random, UnaryOperator<String> soleText) {
     Method method = methods.get(random.nextInt(methods.size()));
     List<Value> arguments = new ArrayList<>();
     for (Class<?> wanted : method.getParameterTypes()) {
-      arguments.add(anything(wanted, random));
+      arguments.add(randomArgument(wanted, random));
     }
     if (arguments.size() == 1 && arguments.get(0) instanceof Value.Text text) {
       arguments.set(0, new Value.Text(soleText.apply(text.text())));
@@ -114,7 +114,7 @@ public sealed class ServiceClient<C> permits Client {
       arguments.add(
           wanted == String.class
               ? new Value.Text(texts.apply(arguments.size()))
-              : anything(wanted, random));
+              : randomArgument(wanted, random));
     }
     add(Invoke.of(0, method.getName(), arguments), answer -> {});
   }
@@ -124,7 +124,7 @@ public sealed class ServiceClient<C> permits Client {
     return text + (asked++ * FEW + node - world.peers());
   }
 
-  private static Value anything(Class<?> wanted, Random random) {
+  private static Value randomArgument(Class<?> wanted, Random random) {
     int number = random.nextInt(FEW);
     if (wanted == int.class) {
       return new Value.Scalar(number);
@@ -165,7 +165,7 @@ public sealed class ServiceClient<C> permits Client {
   /** Queues an operation, which gets its number when it starts. */
   void add(Invoke what, Consumer<@Nullable Value> listener) {
     if (player.takes(what.op() + '/' + node + '/' + what.key())) {
-      waiting.add(new Wanted(what, listener));
+      waiting.add(new QueuedOperation(what, listener));
       next();
     }
   }
@@ -187,7 +187,7 @@ public sealed class ServiceClient<C> permits Client {
 
   /** Describes its current operation, such as {@code append(k, "a")}; "nothing" if it is idle. */
   String doing() {
-    Wanted now = current;
+    QueuedOperation now = current;
     if (now == null) {
       return "nothing";
     }
@@ -207,7 +207,7 @@ public sealed class ServiceClient<C> permits Client {
 
   private void next() {
     if (current == null && !waiting.isEmpty()) {
-      Wanted wanted = waiting.remove();
+      QueuedOperation wanted = waiting.remove();
       current = wanted;
       calledMicros = world.now();
       world.invoke(node, wanted.what().numbered(calls++));
@@ -215,7 +215,7 @@ public sealed class ServiceClient<C> permits Client {
   }
 
   void completed(Completion completion) {
-    Wanted done = current;
+    QueuedOperation done = current;
     current = null;
     if (done != null) {
       done.listener().accept(completion.value());

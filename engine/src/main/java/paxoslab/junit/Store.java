@@ -49,7 +49,7 @@ public final class Store extends Service<KvClient> {
    */
   public void expectStalled(Client client) {
     if (client.isFree() && !player.isPartial()) {
-      supervisor.fail(UnearnedAnswer.finding(supervisor, client.node));
+      supervisor.fail(ReplyWithoutMajority.finding(supervisor, client.node));
     }
   }
 

@@ -31,7 +31,7 @@ public final class Storm {
   private static final int NOBODY = -1;
 
   /** Milliseconds for which a deaf server keeps acting; longer than any server's timeout. */
-  private static final int INSISTS = 2_200;
+  private static final int DEAF_MILLIS = 2_200;
 
   /** Milliseconds after which the student's server notices that the others are silent. */
   private static final int TO_TAKE_OVER = 600;
@@ -40,9 +40,9 @@ public final class Storm {
   private static final int TO_SETTLE = 6;
 
   /** The time for the student's server to take over and serve all clients, and the attempts. */
-  private static final long CALM_MICROS = 8_000_000;
+  private static final long RECOVERY_MICROS = 8_000_000;
 
-  private static final int PATIENCE = 4;
+  private static final int RECOVERY_ATTEMPTS = 4;
 
   /** The student's server crashes right after one in this many actions of scripted servers. */
   private static final int CRASH_ONCE_IN = 10;
@@ -51,7 +51,7 @@ public final class Storm {
   private final List<Integer> students;
   private final Map<Integer, HonestServer> others = new LinkedHashMap<>();
   private final Set<Integer> rivals = new HashSet<>();
-  private final StormWorkload demand;
+  private final StormWorkload workload;
   private final Random random;
 
   /** The student's server; if there are several, the one that the current faults target. */
@@ -67,7 +67,7 @@ public final class Storm {
       StormWorkload demand) {
     this.network = network;
     this.students = List.copyOf(students);
-    this.demand = demand;
+    this.workload = demand;
     this.random = network.random();
     for (int server : servers()) {
       if (!students.contains(server)) {
@@ -109,7 +109,7 @@ public final class Storm {
     int active = NOBODY;
     for (int round = 0; round < ROUNDS; round++) {
       if (random.nextInt(3) > 0) {
-        network.channel(weather());
+        network.channel(randomChannel());
       }
       ask();
       if (crashes && random.nextInt(4) == 0) {
@@ -119,7 +119,7 @@ public final class Storm {
       active = !change ? active : active == NOBODY ? some(List.copyOf(others.keySet())) : NOBODY;
       if (active != NOBODY) {
         if (random.nextInt(4) == 0) {
-          insist(active);
+          actWhileDeaf(active);
         } else {
           act(active, 2 + random.nextInt(8), 60);
         }
@@ -131,12 +131,12 @@ public final class Storm {
     }
     network.channel(Channel.reliable().with(this::loseFromClients));
     ask();
-    for (int time = 0; time < PATIENCE && !demand.isMet(); time++) {
+    for (int time = 0; time < RECOVERY_ATTEMPTS && !workload.isMet(); time++) {
       // The student's server may lack what the others have, and can't take over without it.
       others.keySet().forEach(other -> act(other, TO_SETTLE, 20));
-      network.player.step("run", () -> network.world.runUntil(demand::isMet, CALM_MICROS));
+      network.player.step("run", () -> network.world.runUntil(workload::isMet, RECOVERY_MICROS));
     }
-    demand.await();
+    workload.await();
   }
 
   private static boolean joins(Message m, int one, int other) {
@@ -172,14 +172,14 @@ public final class Storm {
   }
 
   /** Lets a server that receives nothing keep sending. That must not suppress the other servers. */
-  private void insist(int server) {
+  private void actWhileDeaf(int server) {
     network.channel(deaf(server));
     List<Integer> rest = others.keySet().stream().filter(other -> other != server).toList();
     if (!rest.isEmpty()) {
       act(some(rest), 2, 5);
     }
     int pause = 30 + random.nextInt(150);
-    for (int time = 0; time < INSISTS / pause; time++) {
+    for (int time = 0; time < DEAF_MILLIS / pause; time++) {
       act(server, 1, 2);
       network.run(Duration.ofMillis(pause));
     }
@@ -197,7 +197,7 @@ public final class Storm {
             .with((m, choices) -> m.from() == student ? crash.judge(m, choices) : Verdict.PASS));
     network.run(Duration.ofMillis(random.nextInt(2 * TO_TAKE_OVER)));
     act(late, 1 + random.nextInt(6), 60);
-    network.channel(weather());
+    network.channel(randomChannel());
   }
 
   /** A reliable channel, except that it drops all messages to this server. */
@@ -217,12 +217,12 @@ public final class Storm {
 
   private void ask() {
     if (asks) {
-      demand.ask();
+      workload.ask();
     }
   }
 
   /** Draws a channel with random cut links, deaf servers, delays and duplicates. */
-  private Channel weather() {
+  private Channel randomChannel() {
     List<Rule> rules = new ArrayList<>();
     student = students.size() == 1 ? student : some(students);
     List<Integer> all = new ArrayList<>(servers());

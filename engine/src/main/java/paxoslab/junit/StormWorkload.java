@@ -1,7 +1,7 @@
 package paxoslab.junit;
 
 /** The application's requests to the student's servers in a {@link Storm}. */
-sealed interface StormWorkload permits ClientWorkload, Proposals {
+sealed interface StormWorkload permits ClientWorkload, ProposalWorkload {
   /** May start further requests, at random. */
   void ask();
 

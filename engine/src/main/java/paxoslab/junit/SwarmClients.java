@@ -81,7 +81,7 @@ final class SwarmClients implements SwarmWorkload {
     operation(
         node,
         () ->
-            client.askAnything(
+            client.askRandom(
                 some, random.source(), text -> hasKeys ? text : newText(client, text, random)));
   }
 

@@ -143,18 +143,18 @@ final class CandidateCauses {
   /** A result can come only from an ok reply, and a rejection explains only a stall. */
   private boolean leadsTo(Reply explained, @Nullable TraceEvent shows) {
     if (shows instanceof Result) {
-      return !isRefusal(explained)
+      return !isRejection(explained)
           && run.before(shows.id(), DeliverReply.class)
               .filter(arrival -> arrival.to() == explained.to() && arrival.id() > explained.id())
               .flatMap(arrival -> run.reply(arrival).stream())
               .anyMatch(reply -> reply.msg().equals(explained.msg()));
     }
-    return shows instanceof Reply reply && !isRefusal(reply)
+    return shows instanceof Reply reply && !isRejection(reply)
         ? reply.msg().equals(explained.msg())
-        : isRefusal(explained);
+        : isRejection(explained);
   }
 
-  private static boolean isRefusal(Reply reply) {
+  private static boolean isRejection(Reply reply) {
     return reply.msg() instanceof LabReply lab && lab.isRefusal();
   }
 

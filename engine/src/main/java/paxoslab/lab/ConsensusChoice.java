@@ -72,14 +72,14 @@ record ConsensusChoice(List<String> offered) {
   }
 
   /** The base to use: the declared one, unless the course offers only others. */
-  String instead(String declared) {
+  String baseFor(String declared) {
     return offered.isEmpty() || offered.contains(declared)
         ? declared
         : offered.get(offered.size() - 1);
   }
 
   /** True if a course hands out the reference of a protocol instead of teaching it. */
-  static boolean leavesToStaff(Path file, ConsensusProtocol protocol) {
+  static boolean usesReference(Path file, ConsensusProtocol protocol) {
     Fields course = course(file);
     List<Fields> labs = course.named("labs", "lab", "a lab");
     List<String> own = protocol.isPaxos() ? List.of(PART_A, PART_D) : List.of(protocol.name());

@@ -48,7 +48,7 @@ record FailedLaw(Law law, RuntimeException thrown) {
     if (!(thrown instanceof NullPointerException)
         || !(value instanceof Value.Struct record)
         || !hasNull(record)
-        || run.isPlayed(source.peer())) {
+        || run.isScripted(source.peer())) {
       throw defect();
     }
     String text =

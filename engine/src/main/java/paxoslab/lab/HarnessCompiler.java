@@ -109,7 +109,7 @@ public final class HarnessCompiler {
         throw new SolutionException(
             found.getDiagnostics().stream()
                 .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
-                .map(error -> "\n  " + inWords(folder, error))
+                .map(error -> "\n  " + describe(folder, error))
                 .collect(joining("", name + " does not compile", "")));
       }
       Map<String, byte[]> classes = new LinkedHashMap<>();
@@ -120,7 +120,7 @@ public final class HarnessCompiler {
     }
   }
 
-  private static String inWords(Path folder, Diagnostic<? extends JavaFileObject> error) {
+  private static String describe(Path folder, Diagnostic<? extends JavaFileObject> error) {
     // Of the overloads that don't match, showing the first is enough.
     String message =
         error

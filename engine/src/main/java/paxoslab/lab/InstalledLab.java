@@ -20,11 +20,11 @@ import paxoslab.intake.DecodedText;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.solution.LabKit;
+import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
-import paxoslab.solution.StaffPeers;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Header.Node;
@@ -248,7 +248,7 @@ public record InstalledLab(
     if (!kit.needsPeers()) {
       return own;
     }
-    Optional<Sources> staffs = Labs.staffsBelow(this, root);
+    Optional<Sources> staffs = Labs.referenceBase(this, root);
     if (staffs.isPresent()) {
       return own.on(staffs.get(), false);
     }
@@ -269,7 +269,7 @@ public record InstalledLab(
     if (below == null) {
       return SolutionFinder.find(peers(spec, root), root);
     } else if (spec.equals(REFERENCE) && !Files.isDirectory(below.folder.resolve(REFERENCE))) {
-      return StaffPeers.of(below.kit, ConsensusProtocol.below(this).title(), root);
+      return ReferencePeers.of(below.kit, ConsensusProtocol.below(this).title(), root);
     }
     return SolutionFinder.compile(below.asCarrier(spec, root), root);
   }

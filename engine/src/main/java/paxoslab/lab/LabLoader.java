@@ -88,7 +88,7 @@ final class LabLoader {
       throw new SolutionException(shown + ": servers() is empty; a lab needs a kind of server");
     }
     LabKit kit = new LabKit(name, servers, List.of(role(shown, lab.client(), api, false)), api);
-    String base = declaredBase(lab).map(bases::instead).orElse(Role.PAXOS);
+    String base = declaredBase(lab).map(bases::baseFor).orElse(Role.PAXOS);
     InstalledLab below =
         base.equals(Role.PAXOS) ? null : carrier(shown, folder.resolveSibling(base), kept);
     if (below != null) {

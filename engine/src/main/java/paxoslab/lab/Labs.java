@@ -14,10 +14,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.Model;
 import paxoslab.solution.LabKit;
+import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
-import paxoslab.solution.StaffPeers;
 import paxoslab.trace.Header;
 import paxoslab.trace.OutputFolder;
 
@@ -98,7 +98,7 @@ public final class Labs {
       return find(lab, root).sources(spec, root);
     }
     Sources own = SolutionFinder.sources(spec, root);
-    return staffsBelow(null, root).map(staffs -> own.on(staffs, false)).orElse(own);
+    return referenceBase(null, root).map(staffs -> own.on(staffs, false)).orElse(own);
   }
 
   /**
@@ -110,7 +110,7 @@ public final class Labs {
    */
   public static boolean runsOnStaffs(@Nullable InstalledLab lab, Path course) {
     return (lab == null || lab.kit().needsPeers())
-        && ConsensusChoice.leavesToStaff(course, ConsensusProtocol.below(lab));
+        && ConsensusChoice.usesReference(course, ConsensusProtocol.below(lab));
   }
 
   /** The protocols whose reference a course gives to students. */
@@ -142,8 +142,8 @@ public final class Labs {
   /**
    * The placeholder for the reference base, in the students' tree of a course that hands it out.
    */
-  static Optional<Sources> staffsBelow(@Nullable InstalledLab lab, Path root) {
-    return StaffPeers.standIn(
+  static Optional<Sources> referenceBase(@Nullable InstalledLab lab, Path root) {
+    return ReferencePeers.standIn(
             lab == null || lab.below() == null ? LabKit.PAXOS : lab.below().kit(), root)
         .filter(staffs -> runsOnStaffs(lab, root.resolve(ConsensusChoice.FILE)));
   }

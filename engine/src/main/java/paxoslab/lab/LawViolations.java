@@ -20,45 +20,49 @@ record LawViolations(Header header, RunIndex index) {
   /**
    * Captures the evidence now, but defers the costly adaptation until the violation is reported.
    */
-  Supplier<Finding> of(Law law, Moment deed, String sentence, List<Moment> others) {
-    TraceEvent shows = deed.event();
+  Supplier<Finding> of(Law law, Moment violating, String sentence, List<Moment> others) {
+    TraceEvent shows = violating.event();
     List<Integer> evidence =
-        Stream.concat(others.stream(), Stream.of(deed))
+        Stream.concat(others.stream(), Stream.of(violating))
             .map(moment -> moment.event().id())
             .sorted()
             .distinct()
             .toList();
     String text = sentence.replace("{p}", header.nodes().get(shows.peer()).name());
     List<Finding.Step> steps =
-        Stream.concat(others.stream(), Stream.of(deed))
+        Stream.concat(others.stream(), Stream.of(violating))
             .flatMap(one -> one.asStep().stream())
             .toList();
     Finding plain =
-        Finding.of(law.rule(), text).at(shows.id(), shows.peer()).by(law.asking(deed.question));
+        Finding.of(law.rule(), text)
+            .at(shows.id(), shows.peer())
+            .by(law.asking(violating.question));
     // A proof always includes the violating event. Without its own step, it gets the sentence.
-    Finding told =
-        deed.asStep().isPresent() || steps.isEmpty()
+    Finding described =
+        violating.asStep().isPresent() || steps.isEmpty()
             ? plain.saying(text, steps)
             : plain.extended(text, steps.toArray(Finding.Step[]::new));
     // If the cause has no line, the symptom's would be shown as if it belonged to the cause.
     TraceEvent cause =
-        told.blamed()
+        described
+            .blamed()
             .flatMap(step -> index.event(step.event()))
             .map(event -> event instanceof DeliverReply ? request(event) : event)
             .orElse(shows);
     String line = line(cause);
-    return () -> adapted(told.shownBy(evidence, line).marking(evidence), law, deed, others);
+    return () ->
+        adapted(described.shownBy(evidence, line).marking(evidence), law, violating, others);
   }
 
-  private Finding adapted(Finding finding, Law law, Moment deed, List<Moment> others) {
+  private Finding adapted(Finding finding, Law law, Moment violating, List<Moment> others) {
     Finding parsed = TextOnlyFindings.adapt(finding, header, index);
     List<String> fields =
-        Stream.of(parsed.facts().fields(), law.shown, deed.shown)
+        Stream.of(parsed.facts().fields(), law.shown, violating.shown)
             .flatMap(List::stream)
             .distinct()
             .toList();
     Finding adapted = parsed.with(parsed.facts().withFields(fields));
-    return Stream.concat(Stream.of(deed), others.stream())
+    return Stream.concat(Stream.of(violating), others.stream())
         .flatMap(moment -> Stream.ofNullable(moment.bug))
         .findFirst()
         .map(bug -> adapted.with(adapted.facts().withKey(bug)))

@@ -81,7 +81,7 @@ public final class Moment {
    *     {other}} is the node at the message's other end
    */
   public Moment step(String words, Object... values) {
-    return told(false, words, values);
+    return withStep(false, words, values);
   }
 
   /**
@@ -93,7 +93,7 @@ public final class Moment {
    * the node sends that value.
    */
   public Moment cause(String words, Object... values) {
-    return told(true, words, values);
+    return withStep(true, words, values);
   }
 
   /**
@@ -169,7 +169,7 @@ public final class Moment {
     return same;
   }
 
-  private Moment told(boolean blamed, String words, Object... values) {
+  private Moment withStep(boolean blamed, String words, Object... values) {
     Moment told = copy();
     told.step = new Text(words, values);
     told.blamed = blamed;
@@ -275,7 +275,7 @@ public final class Moment {
 
   /** Whether the node is scripted, so that its actions say nothing about the student's code. */
   public boolean isPlayed() {
-    return at.checks.isPlayed(at.node);
+    return at.checks.isScripted(at.node);
   }
 
   /** The milliseconds from an earlier moment to this one. */

@@ -111,15 +111,15 @@ public final class Sentences {
 
   /** A label that omits a boolean would read the same for true and false. */
   private void requireBoth(Class<? extends Record> type, String sentence) {
-    List<String> untold =
+    List<String> omitted =
         parts(type)
             .filter(part -> part.getType() == boolean.class)
             .map(RecordComponent::getName)
             .filter(name -> !name.equals("ok") && !sentence.contains("{" + name + "}"))
             .toList();
     boolean one = parts(type).filter(part -> part.getType() == boolean.class).count() == 1;
-    if (!untold.isEmpty() && !(one && sentence.contains(" | "))) {
-      String name = untold.get(0);
+    if (!omitted.isEmpty() && !(one && sentence.contains(" | "))) {
+      String name = omitted.get(0);
       String remedy = one ? "add \" | \" and the words for false, or {%s}" : "add {%s}";
       throw wrong(
           "words()", type, sentence, "also if " + name + " is false; " + remedy.formatted(name));

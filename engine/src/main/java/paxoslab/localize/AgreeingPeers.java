@@ -19,7 +19,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.api.SeqReply;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer.Turn;
+import paxoslab.host.IsolatedPeer.Turn;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;

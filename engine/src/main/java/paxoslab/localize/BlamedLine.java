@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.diagnose.StoreText;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.solution.LineNames;
 import paxoslab.solution.Solution;
@@ -108,13 +108,13 @@ final class BlamedLine {
   }
 
   /** The effects of the last turn, and of the turns that complete its disk syncs. */
-  private List<Effect> untilSynced(List<LonePeer.Turn> before) {
-    List<LonePeer.Turn> turns = new ArrayList<>(before);
+  private List<Effect> untilSynced(List<IsolatedPeer.Turn> before) {
+    List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
     long now = turns.get(turns.size() - 1).nowMicros();
     List<Effect> effects = new ArrayList<>(node.last(turns));
     for (int i = 0; i < effects.size() && turns.size() < before.size() + MOST_SYNCS; i++) {
       if (effects.get(i) instanceof Effect.DiskSync sync) {
-        turns.add(new LonePeer.Turn(now, new Stimulus.TimerFired(sync.timer())));
+        turns.add(new IsolatedPeer.Turn(now, new Stimulus.TimerFired(sync.timer())));
         effects.addAll(node.last(turns));
       }
     }
@@ -134,7 +134,7 @@ final class BlamedLine {
         && node.heard(turns.get(0)).stimulus() instanceof Stimulus.Deliver asked) {
       return all(effects, Effect.SendReply.class)
           .filter(reply -> reply.delivery() == asked.delivery())
-          .map(reply -> StoreText.isRefusal(reply.reply()))
+          .map(reply -> StoreText.isRejection(reply.reply()))
           .toList();
     }
     return all(effects, Effect.DiskWrite.class).map(Effect.DiskWrite::value).distinct().toList();

@@ -112,13 +112,13 @@ final class Causes {
           // ---- A store's result is wrong.
 
           // A client returned without a reply.
-          known(violates(StoreRules.KV_ANSWERED), run -> new StoreMistake(run).byClient()),
+          known(violates(StoreRules.KV_ANSWERED), run -> new WrongStoreResult(run).byClient()),
           // A server replied DONE too early, or to the wrong client.
           known(
               by(Cause.ANSWERED_EARLY, Cause.ANSWERS_ANOTHER),
-              run -> new StoreMistake(run).unearned()),
+              run -> new WrongStoreResult(run).unearned()),
           // A server replied DONE to an operation that no instance has chosen.
-          known(wrongGet(), run -> new StoreMistake(run).unchosen()),
+          known(wrongGet(), run -> new WrongStoreResult(run).unchosen()),
           // A server skipped a chosen operation, or applied one twice.
           known(wrongGet(), MisappliedOperation::locate),
           // Only a replay distinguishes a skipped write from one applied after the read.
@@ -155,10 +155,10 @@ final class Causes {
           // ---- A request or a decision is wrong.
 
           // A late vote was counted for the current round.
-          line(by(Cause.MISCOUNTED, Cause.LEFT_OVER), run -> new WrongTurn(run).lineOfVote()),
+          line(by(Cause.MISCOUNTED, Cause.LEFT_OVER), run -> new StaleMessage(run).lineOfVote()),
           // An older done number was treated as the latest.
-          known(by(Cause.DONE_OVERWRITTEN), run -> new WrongTurn(run).overwritten()),
-          known(by(Cause.DONE_UNUSED), run -> new WrongTurn(run).unused()),
+          known(by(Cause.DONE_OVERWRITTEN), run -> new StaleMessage(run).overwritten()),
+          known(by(Cause.DONE_UNUSED), run -> new StaleMessage(run).unused()),
           // The peer may not use the ballot, or no acceptor promised it.
           line(
               violates(Rules.BALLOT_FRESH, Rules.QUORUM_BEFORE_ACCEPT)

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import paxoslab.api.Request;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
@@ -61,11 +61,11 @@ final class DecisiveReply {
     if (turn < 0 || last > BlamedLine.LATEST_TURN) {
       return false;
     }
-    List<LonePeer.Turn> turns = new ArrayList<>(node.upTo(turn));
+    List<IsolatedPeer.Turn> turns = new ArrayList<>(node.upTo(turn));
     IntStream.rangeClosed(turn + 1, last)
         .mapToObj(node::heard)
         .filter(heard -> !(heard.stimulus() instanceof Stimulus.ReplyArrived))
-        .forEach(heard -> turns.add(new LonePeer.Turn(heard.nowMicros(), heard.stimulus())));
+        .forEach(heard -> turns.add(new IsolatedPeer.Turn(heard.nowMicros(), heard.stimulus())));
     return node.untilFault(turns).stream()
         .skip(turn)
         .flatMap(List::stream)

@@ -13,7 +13,7 @@ import paxoslab.api.SeqArgs;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.PeerReplay.Question;
 import paxoslab.rules.Cause;
@@ -101,7 +101,7 @@ final class LostState {
 
   /** Locates a loss that no earlier stimulus explains, and that only the passage of time caused. */
   private Loss expired(Question question, int first, int turn) {
-    List<LonePeer.Turn> before = peer.upTo(turn - 1);
+    List<IsolatedPeer.Turn> before = peer.upTo(turn - 1);
     long from = peer.heard(turn - 1).nowMicros();
     int pause = (int) Math.min(PeerReplay.ALL, peer.heard(turn).nowMicros() - from);
     int passed =
@@ -127,10 +127,10 @@ final class LostState {
    */
   private boolean isRightElsewhere(Reply bound, Question question) {
     Request<?> request = index.request(bound).orElseThrow().msg();
-    List<LonePeer.Turn> turns = peer.upTo(0);
+    List<IsolatedPeer.Turn> turns = peer.upTo(0);
     PrepareArgs first = new PrepareArgs(Messages.seq(request), Messages.ballot(request));
-    turns.add(new LonePeer.Turn(0, new Stimulus.Deliver(PeerReplay.ALL - 2, first)));
-    turns.add(new LonePeer.Turn(0, new Stimulus.Deliver(PeerReplay.ALL - 1, request)));
+    turns.add(new IsolatedPeer.Turn(0, new Stimulus.Deliver(PeerReplay.ALL - 2, first)));
+    turns.add(new IsolatedPeer.Turn(0, new Stimulus.Deliver(PeerReplay.ALL - 1, request)));
     return !peer.repliesAsExpected(question, turns, 0);
   }
 

@@ -11,7 +11,7 @@ import paxoslab.diagnose.StoreText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
 import paxoslab.host.Effect.PeerCalled;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.ChosenOperations.Write;
 import paxoslab.rules.Cause;
@@ -290,7 +290,7 @@ record MisappliedOperation(
   }
 
   /** The number of missing or extra occurrences of the write in the server's value, or UNKNOWN. */
-  private int error(List<LonePeer.Turn> turns) {
+  private int error(List<IsolatedPeer.Turn> turns) {
     String value = valueAfter(turns);
     return value == null ? UNKNOWN : get.chosen().error(wrong, value);
   }
@@ -299,7 +299,7 @@ record MisappliedOperation(
     return valueAfter(server.upTo(turn));
   }
 
-  private @Nullable String valueAfter(List<LonePeer.Turn> turns) {
+  private @Nullable String valueAfter(List<IsolatedPeer.Turn> turns) {
     return server.valueOf(get.key(), turns, get.chosen().upTo(wrong.seq()));
   }
 
@@ -317,9 +317,9 @@ record MisappliedOperation(
   }
 
   private boolean isAfterRead(int condition, int turn) {
-    List<LonePeer.Turn> turns = server.changed(new Stimulus.Invert(condition), turn, turn);
+    List<IsolatedPeer.Turn> turns = server.changed(new Stimulus.Invert(condition), turn, turn);
     long now = server.heard(turn).nowMicros();
-    turns.add(turn, new LonePeer.Turn(now, new Stimulus.Follow(wrong.seq())));
+    turns.add(turn, new IsolatedPeer.Turn(now, new Stimulus.Follow(wrong.seq())));
     return server.last(turns).stream()
         .takeWhile(effect -> !(effect instanceof Effect.Located))
         .anyMatch(effect -> effect instanceof PeerCalled read && isIts(read, Fate.CHOSEN));

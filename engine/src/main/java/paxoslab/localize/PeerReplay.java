@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.TraceEvent;
@@ -73,9 +73,9 @@ final class PeerReplay {
     return repliesAsExpected(question, upTo(turn, mostLines), heard.get(turn).nowMicros());
   }
 
-  boolean repliesAsExpected(Question question, List<LonePeer.Turn> before, long now) {
-    List<LonePeer.Turn> turns = new ArrayList<>(before);
-    turns.add(new LonePeer.Turn(now, new Stimulus.Deliver(ALL, question.request())));
+  boolean repliesAsExpected(Question question, List<IsolatedPeer.Turn> before, long now) {
+    List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
+    turns.add(new IsolatedPeer.Turn(now, new Stimulus.Deliver(ALL, question.request())));
     return last(turns).stream()
         .anyMatch(
             effect ->
@@ -142,28 +142,28 @@ final class PeerReplay {
   }
 
   /** Returns a new, mutable list of all turns up to this one. */
-  List<LonePeer.Turn> upTo(int turn) {
-    List<LonePeer.Turn> turns = new ArrayList<>();
+  List<IsolatedPeer.Turn> upTo(int turn) {
+    List<IsolatedPeer.Turn> turns = new ArrayList<>();
     for (RecordedStimulus recorded : heard.subList(0, turn + 1)) {
-      turns.add(new LonePeer.Turn(recorded.nowMicros(), recorded.stimulus()));
+      turns.add(new IsolatedPeer.Turn(recorded.nowMicros(), recorded.stimulus()));
     }
     return turns;
   }
 
   /** All turns up to this one, which stops after {@code mostLines} lines. */
-  List<LonePeer.Turn> upTo(int turn, int mostLines) {
+  List<IsolatedPeer.Turn> upTo(int turn, int mostLines) {
     return upTo(turn, turn, mostLines);
   }
 
   /** All turns up to {@code last}, with {@code turn} stopped after {@code mostLines} lines. */
-  List<LonePeer.Turn> upTo(int last, int turn, int mostLines) {
+  List<IsolatedPeer.Turn> upTo(int last, int turn, int mostLines) {
     return mostLines == ALL ? upTo(last) : changed(new Stimulus.StopAfter(mostLines), turn, last);
   }
 
   /** All turns up to {@code last}, with a stimulus inserted that changes how {@code turn} runs. */
-  List<LonePeer.Turn> changed(Stimulus change, int turn, int last) {
-    List<LonePeer.Turn> turns = upTo(last);
-    turns.add(turn, new LonePeer.Turn(heard.get(turn).nowMicros(), change));
+  List<IsolatedPeer.Turn> changed(Stimulus change, int turn, int last) {
+    List<IsolatedPeer.Turn> turns = upTo(last);
+    turns.add(turn, new IsolatedPeer.Turn(heard.get(turn).nowMicros(), change));
     return turns;
   }
 
@@ -174,7 +174,7 @@ final class PeerReplay {
    * @param effects the effects of the changed turn and all later ones
    * @param here the location of the change
    */
-  record Trial(List<LonePeer.Turn> turns, List<Effect> effects, Effect.Located here) {}
+  record Trial(List<IsolatedPeer.Turn> turns, List<Effect> effects, Effect.Located here) {}
 
   /** Inverts each condition of a turn, one at a time, and replays to the last turn each time. */
   Stream<Trial> conditions(int turn, int last) {
@@ -189,7 +189,7 @@ final class PeerReplay {
   }
 
   /** Returns empty if the turn has no such place to change. */
-  private Optional<Trial> trial(List<LonePeer.Turn> turns, int turn) {
+  private Optional<Trial> trial(List<IsolatedPeer.Turn> turns, int turn) {
     List<Effect> effects = effectsFrom(turn, turns);
     return effects.stream()
         .filter(Effect.Located.class::isInstance)
@@ -202,9 +202,10 @@ final class PeerReplay {
    *
    * @param decisions the values that the other peers have chosen by then, by instance
    */
-  @Nullable String valueOf(String key, List<LonePeer.Turn> turns, Map<Integer, Value> decisions) {
+  @Nullable String valueOf(
+      String key, List<IsolatedPeer.Turn> turns, Map<Integer, Value> decisions) {
     List<AgreeingPeers> world = new ArrayList<>();
-    run.playAlone(
+    run.replayAlone(
         peer,
         effects -> {
           world.add(new AgreeingPeers(peer, effects, turns, key, decisions));
@@ -227,7 +228,7 @@ final class PeerReplay {
    *
    * @param right tests whether the peer is correct after these turns, the last of which is changed
    */
-  Optional<String> firstDecision(int turn, Predicate<List<LonePeer.Turn>> right) {
+  Optional<String> firstDecision(int turn, Predicate<List<IsolatedPeer.Turn>> right) {
     return helping(Stimulus.Deny::new, turn, 0, right)
         .findFirst()
         .map(Effect.Located::at)
@@ -235,7 +236,7 @@ final class PeerReplay {
   }
 
   /** Like {@link #firstDecision}, but tries only conditions. */
-  private Optional<String> firstCondition(int turn, Predicate<List<LonePeer.Turn>> right) {
+  private Optional<String> firstCondition(int turn, Predicate<List<IsolatedPeer.Turn>> right) {
     return helping(Stimulus.Invert::new, turn, 0, right).findFirst().map(Effect.Located::at);
   }
 
@@ -245,7 +246,8 @@ final class PeerReplay {
    *
    * @param skipped the number of the turn's conditions that come too early to matter
    */
-  Optional<String> innermostDecision(int turn, int skipped, Predicate<List<LonePeer.Turn>> right) {
+  Optional<String> innermostDecision(
+      int turn, int skipped, Predicate<List<IsolatedPeer.Turn>> right) {
     return helping(Stimulus.Deny::new, turn, 0, right)
         .findFirst()
         .or(
@@ -257,7 +259,10 @@ final class PeerReplay {
   }
 
   private Stream<Effect.Located> helping(
-      IntFunction<Stimulus> change, int turn, int skipped, Predicate<List<LonePeer.Turn>> right) {
+      IntFunction<Stimulus> change,
+      int turn,
+      int skipped,
+      Predicate<List<IsolatedPeer.Turn>> right) {
     return trials(change, skipped, turn, turn)
         .filter(trial -> trial.here().at() != null)
         .filter(trial -> right.test(trial.turns()))
@@ -271,14 +276,14 @@ final class PeerReplay {
 
   /** The effects of a range of turns, with the first turn's stimulus replaced. */
   List<Effect> hearing(Stimulus other, int from, int to) {
-    List<LonePeer.Turn> turns = upTo(to);
-    turns.set(from, new LonePeer.Turn(heard.get(from).nowMicros(), other));
+    List<IsolatedPeer.Turn> turns = upTo(to);
+    turns.set(from, new IsolatedPeer.Turn(heard.get(from).nowMicros(), other));
     return effectsFrom(from, turns);
   }
 
   /** The effects of each turn, up to the first in which the peer's code fails. */
-  List<List<Effect>> untilFault(List<LonePeer.Turn> turns) {
-    return run.playAlone(peer, past -> turns.stream().takeWhile(any -> !failed(past)).iterator());
+  List<List<Effect>> untilFault(List<IsolatedPeer.Turn> turns) {
+    return run.replayAlone(peer, past -> turns.stream().takeWhile(any -> !failed(past)).iterator());
   }
 
   private static boolean failed(List<List<Effect>> turns) {
@@ -286,8 +291,8 @@ final class PeerReplay {
         && turns.get(turns.size() - 1).stream().anyMatch(Effect.Fault.class::isInstance);
   }
 
-  private List<Effect> effectsFrom(int turn, List<LonePeer.Turn> turns) {
-    List<List<Effect>> effects = run.playAlone(peer, turns);
+  private List<Effect> effectsFrom(int turn, List<IsolatedPeer.Turn> turns) {
+    List<List<Effect>> effects = run.replayAlone(peer, turns);
     return effects.subList(Math.min(turn, effects.size()), effects.size()).stream()
         .flatMap(List::stream)
         .toList();
@@ -295,11 +300,11 @@ final class PeerReplay {
 
   /** Fires the timers that the peer set in a trial, and returns the effects of the last. */
   List<Effect> afterPauses(Trial trial) {
-    List<LonePeer.Turn> turns = new ArrayList<>(trial.turns());
+    List<IsolatedPeer.Turn> turns = new ArrayList<>(trial.turns());
     long now = turns.get(turns.size() - 1).nowMicros();
     for (Effect effect : trial.effects()) {
       if (effect instanceof Effect.SetTimer set) {
-        turns.add(new LonePeer.Turn(now + set.micros(), new Stimulus.TimerFired(set.timer())));
+        turns.add(new IsolatedPeer.Turn(now + set.micros(), new Stimulus.TimerFired(set.timer())));
       }
     }
     return last(turns);
@@ -311,14 +316,14 @@ final class PeerReplay {
   }
 
   /** The effects of each turn. */
-  List<List<Effect>> effects(List<LonePeer.Turn> turns) {
-    return run.playAlone(peer, turns);
+  List<List<Effect>> effects(List<IsolatedPeer.Turn> turns) {
+    return run.replayAlone(peer, turns);
   }
 
   /** The status calls that a store's server made to its peer, in each turn up to this one. */
   List<List<Effect.PeerCalled>> reads(int last) {
-    List<LonePeer.Turn> turns = upTo(last);
-    turns.add(1, new LonePeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
+    List<IsolatedPeer.Turn> turns = upTo(last);
+    turns.add(1, new IsolatedPeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
     // The inserted turn shifts all others by one.
     return effects(turns).stream().skip(1).map(PeerReplay::readsIn).toList();
   }
@@ -345,7 +350,7 @@ final class PeerReplay {
   }
 
   /** The effects of the last turn. */
-  List<Effect> last(List<LonePeer.Turn> turns) {
+  List<Effect> last(List<IsolatedPeer.Turn> turns) {
     List<List<Effect>> effects = effects(turns);
     return effects.isEmpty() ? List.of() : effects.get(effects.size() - 1);
   }

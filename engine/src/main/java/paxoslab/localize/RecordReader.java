@@ -10,7 +10,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -83,9 +83,9 @@ record RecordReader(FailedRun run) {
   private Optional<Finding> read(String name, Stimulus.Restart back, int restart, int last) {
     Map<String, Value> disk = new HashMap<>(back.disk());
     disk.put(name, new Value.Scalar(true));
-    List<LonePeer.Turn> replay = run.peer().upTo(last);
+    List<IsolatedPeer.Turn> replay = run.peer().upTo(last);
     long now = replay.get(restart).nowMicros();
-    replay.set(restart, new LonePeer.Turn(now, new Stimulus.Restart(disk, back.watched())));
+    replay.set(restart, new IsolatedPeer.Turn(now, new Stimulus.Restart(disk, back.watched())));
     List<List<Effect>> turns = run.peer().untilFault(replay);
     int event = run.peer().heard(turns.size() - 1).event();
     return turns.get(turns.size() - 1).stream()

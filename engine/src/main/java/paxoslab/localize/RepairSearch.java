@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.ReplayableTest.Outcome;
 import paxoslab.trace.Finding;
@@ -100,11 +100,11 @@ final class RepairSearch {
     Map<Integer, String> steps = new LinkedHashMap<>();
     for (int peer = 0; peer < test.peers(); peer++) {
       ReplayableRun run = test.seeded();
-      List<LonePeer.Turn> turns = new ArrayList<>();
-      turns.add(new LonePeer.Turn(0, new Stimulus.Survey()));
+      List<IsolatedPeer.Turn> turns = new ArrayList<>();
+      turns.add(new IsolatedPeer.Turn(0, new Stimulus.Survey()));
       run.record(peer)
-          .forEach(heard -> turns.add(new LonePeer.Turn(heard.nowMicros(), heard.stimulus())));
-      run.playAlone(peer, turns).stream()
+          .forEach(heard -> turns.add(new IsolatedPeer.Turn(heard.nowMicros(), heard.stimulus())));
+      run.replayAlone(peer, turns).stream()
           .flatMap(List::stream)
           .filter(effect -> effect instanceof Effect.Passed passed && passed.at() != null)
           .map(Effect.Passed.class::cast)

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.sim.RecordedStimulus;
 
 /** One run of a test, whose nodes can be replayed alone. */
@@ -12,12 +12,12 @@ public interface ReplayableRun {
   /** Executes the run, and returns the stimuli of one node. */
   List<RecordedStimulus> record(int node);
 
-  /** Replays a node with turns that may depend on its effects; see {@link LonePeer#play}. */
-  List<List<Effect>> playAlone(
-      int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world);
+  /** Replays a node with turns that may depend on its effects; see {@link IsolatedPeer#play}. */
+  List<List<Effect>> replayAlone(
+      int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world);
 
   /** Replays a node alone: the effects of each of its turns. */
-  default List<List<Effect>> playAlone(int node, List<LonePeer.Turn> turns) {
-    return playAlone(node, effects -> turns.iterator());
+  default List<List<Effect>> replayAlone(int node, List<IsolatedPeer.Turn> turns) {
+    return replayAlone(node, effects -> turns.iterator());
   }
 }

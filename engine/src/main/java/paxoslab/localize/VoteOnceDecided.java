@@ -14,7 +14,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.PeerReplay.Question;
 import paxoslab.rules.Cause;
@@ -138,11 +138,11 @@ final class VoteOnceDecided {
   }
 
   /** The turns of a fresh peer that gets these requests. */
-  private List<LonePeer.Turn> turns(List<Request<?>> requests) {
-    List<LonePeer.Turn> turns = peer.upTo(0);
+  private List<IsolatedPeer.Turn> turns(List<Request<?>> requests) {
+    List<IsolatedPeer.Turn> turns = peer.upTo(0);
     int delivery = PeerReplay.ALL - requests.size();
     for (Request<?> request : requests) {
-      turns.add(new LonePeer.Turn(0, new Stimulus.Deliver(delivery++, request)));
+      turns.add(new IsolatedPeer.Turn(0, new Stimulus.Deliver(delivery++, request)));
     }
     return turns;
   }

@@ -4,7 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
 import paxoslab.host.StuckTaskException;
@@ -40,7 +40,7 @@ public final class Recorder {
         new RestartableHost(
             stage, traced, input.nodes(), input.node(), input.seed(), recorder.tracer);
     try {
-      LonePeer.play(stage, host, recorder::turns);
+      IsolatedPeer.play(stage, host, recorder::turns);
     } catch (StuckTaskException e) {
       // The run ended in the same way, and the lines so far show where.
       recorder.tracer.abandonTurn();
@@ -52,7 +52,7 @@ public final class Recorder {
   }
 
   /** Iterates over the input. It is called between turns, so it also ends each turn on the tape. */
-  private Iterator<LonePeer.Turn> turns(List<List<Effect>> effects) {
+  private Iterator<IsolatedPeer.Turn> turns(List<List<Effect>> effects) {
     return new Iterator<>() {
       @Override
       public boolean hasNext() {
@@ -63,7 +63,7 @@ public final class Recorder {
       }
 
       @Override
-      public LonePeer.Turn next() {
+      public IsolatedPeer.Turn next() {
         NodeInput.Turn turn = input.turns().get(begun++);
         boolean withLines = !tape.isHalfFull() || input.turns().size() - begun < LAST_TURNS;
         tracer.beginTurn(turn, withLines);
@@ -73,7 +73,7 @@ public final class Recorder {
                     || turn.stimulus() instanceof Stimulus.AuditTexts
                 ? new Stimulus.Ask(Stimulus.Scope.TURN)
                 : turn.stimulus();
-        return new LonePeer.Turn(turn.nowMicros(), stimulus);
+        return new IsolatedPeer.Turn(turn.nowMicros(), stimulus);
       }
     };
   }

@@ -81,7 +81,7 @@ record AdviceList(Palette palette, Hints hints) {
     String sentence =
         rule.map(r -> r.sentence() + r.section(" (") + (r.handout().isEmpty() ? "" : ")"))
             .orElse("");
-    String lessons = alone ? "" : ", seen in " + PricedMistake.named(seen.lessons);
+    String lessons = alone ? "" : ", seen in " + ScoredBug.named(seen.lessons);
     out.append("  ")
         .append(LineWrap.at(2, CodeLines.located(hints.permitted(first), first.where(), hints)))
         .append('\n');

@@ -86,7 +86,7 @@ record FailureBlock(RunAgain again, Hints hints) {
     String seeds =
         tried == 1
             ? ""
-            : PricedMistake.seeds(result.failedRuns(), tried)
+            : ScoredBug.seeds(result.failedRuns(), tried)
                 + (tried < result.lesson().seeds() ? ", later ones were not run" : "");
     if (events == 0) {
       return mistake.finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id())
@@ -97,7 +97,7 @@ record FailureBlock(RunAgain again, Hints hints) {
         ? Explanation.length(mistake.told(), events, seeds) + shortening(mistake.told())
         : "%s (the original run%s)%s"
             .formatted(
-                PricedMistake.counted(events, "event"),
+                ScoredBug.counted(events, "event"),
                 seeds.isEmpty() ? "" : "; " + seeds,
                 truncation(mistake));
   }
@@ -116,7 +116,7 @@ record FailureBlock(RunAgain again, Hints hints) {
     int forced = Losses.forced(shortened.events(), shortened.choices());
     List<String> changes = new ArrayList<>();
     if (forced > 0) {
-      changes.add("dropped " + PricedMistake.counted(forced, "message"));
+      changes.add("dropped " + ScoredBug.counted(forced, "message"));
     }
     if (shortened.choices().stream()
         .map(Choice::key)

@@ -82,13 +82,13 @@ public record LastPoints(Path file) {
       List<String> ids = mistakes.get(i).lessonIds().stream().filter(lost::contains).toList();
       if (!ids.isEmpty()) {
         String fail = !reasons.isEmpty() ? "" : ids.size() == 1 ? "now fails " : "now fail ";
-        reasons.add("%s %sby problem %d".formatted(PricedMistake.named(ids), fail, i + 1));
+        reasons.add("%s %sby problem %d".formatted(ScoredBug.named(ids), fail, i + 1));
       }
     }
     String text =
         ("%s fewer than last time: %s. Look at your last change first: it broke something, or your"
                 + " code now gets as far as an older bug (handout §8.1).")
-            .formatted(PricedMistake.counted(sum, "point"), String.join(", ", reasons));
+            .formatted(ScoredBug.counted(sum, "point"), String.join(", ", reasons));
     return String.join("\n", LineWrap.wrap(text, Report.WIDTH)) + "\n";
   }
 }

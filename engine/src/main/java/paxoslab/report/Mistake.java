@@ -25,7 +25,7 @@ import paxoslab.trace.Trace;
  */
 record Mistake(
     LessonResult first, SeedRun run, Trace told, Finding finding, List<LessonResult> lessons)
-    implements PricedMistake {
+    implements ScoredBug {
   /** Mistakes that need only one sentence: nothing was played yet. */
   private static final List<String> BRIEF_RULES =
       List.of(HostRules.NOT_IMPLEMENTED.id(), HostRules.REFUSED.id());
@@ -45,9 +45,9 @@ record Mistake(
     }
     Map<String, String> topics = new LinkedHashMap<>();
     results.forEach(result -> topics.put(result.lesson().id(), result.lesson().topic()));
-    return PricedMistake.toMend(
+    return ScoredBug.toMend(
         alike.values().stream().map(lessons -> of(lessons, results)).toList(),
-        PricedMistake.steps(topics),
+        ScoredBug.steps(topics),
         (a, b) -> of(Stream.concat(a.lessons.stream(), b.lessons.stream()).toList(), results));
   }
 
@@ -114,7 +114,7 @@ record Mistake(
   @Override
   public String cost() {
     long unplayed = lessons.stream().filter(LessonResult::wasSkipped).count();
-    String cost = PricedMistake.super.cost();
+    String cost = ScoredBug.super.cost();
     return unplayed == 0 ? cost : cost + " (%d not run)".formatted(unplayed);
   }
 

@@ -89,7 +89,7 @@ public record Report(
         advice == 0
             ? ""
             : "%s (no points lost): %s\n"
-                .formatted(PricedMistake.counted(advice, "warning"), again.why());
+                .formatted(ScoredBug.counted(advice, "warning"), again.why());
     String rest = table(grading) + remark + noticed + end;
     int all = mistakes.size();
     for (int full = Math.min(MOST_MISTAKES, all); full > 0; full--) {
@@ -126,8 +126,8 @@ public record Report(
     return lessons(grading) + why + advice(grading);
   }
 
-  private MistakeList list() {
-    return new MistakeList(palette, again, hints, code);
+  private BugList list() {
+    return new BugList(palette, again, hints, code);
   }
 
   private String advice(Grading grading) {

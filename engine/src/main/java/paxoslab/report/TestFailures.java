@@ -62,7 +62,7 @@ public final class TestFailures {
     Throwable all =
         failure(
             "%s: no test can run, because the solution has forbidden code in %s"
-                .formatted(lesson.displayName(), PricedMistake.counted(refusals.size(), "place")),
+                .formatted(lesson.displayName(), ScoredBug.counted(refusals.size(), "place")),
             stack.in(lesson.method()));
     for (Refusal refusal : refusals) {
       all.addSuppressed(failure(refusal.toString(), frames(List.of(refusal.at()), solution)));

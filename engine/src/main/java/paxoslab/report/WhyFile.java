@@ -36,14 +36,14 @@ public record WhyFile(Path file) {
    * @param notice why only some tests ran; null if all did
    * @param ids the ids of the failed tests, by each of their names; null in a file of an earlier
    *     version
-   * @param listed the traces whose failing step is shown, by {@link Told#lessons}; null in a file
-   *     of an earlier version
+   * @param listed the traces whose failing step is shown, by {@link SavedExplanation#lessons}; null
+   *     in a file of an earlier version
    * @param proved the same for the traces in which a line is proved faulty
    */
   private record Content(
       String everything,
-      List<Told> mistakes,
-      List<Told> lessons,
+      List<SavedExplanation> mistakes,
+      List<SavedExplanation> lessons,
       @Nullable String notice,
       @Nullable Map<String, String> ids,
       @Nullable Map<String, String> listed,
@@ -54,8 +54,11 @@ public record WhyFile(Path file) {
       return ids == null ? name : ids.getOrDefault(name.toLowerCase(Locale.ROOT), name);
     }
 
-    Told lesson(String id) {
-      return lessons.stream().filter(told -> told.lessons.equals(id)).findFirst().orElseThrow();
+    SavedExplanation lesson(String id) {
+      return lessons.stream()
+          .filter(explanation -> explanation.lessons.equals(id))
+          .findFirst()
+          .orElseThrow();
     }
   }
 
@@ -66,7 +69,7 @@ public record WhyFile(Path file) {
    * @param afterEdit as in {@link Steps}; also null in a file of an earlier version
    * @param shown how many steps the student has seen
    */
-  private record Told(
+  private record SavedExplanation(
       String lessons, List<String> steps, @Nullable List<String> afterEdit, int shown) {
     /** Earlier versions saved only the text for an unchanged line, in these words. */
     List<String> edited() {
@@ -118,8 +121,8 @@ public record WhyFile(Path file) {
     write(
         new Content(
             report.everything(grading),
-            told(report.steps(grading)),
-            told(lessons),
+            explanations(report.steps(grading)),
+            explanations(lessons),
             notice,
             ids,
             traces(all, report::listed),
@@ -137,10 +140,11 @@ public record WhyFile(Path file) {
     return traces;
   }
 
-  private static List<Told> told(Map<String, Steps> steps) {
-    List<Told> told = new ArrayList<>();
-    steps.forEach((ids, one) -> told.add(new Told(ids, one.texts, one.afterEdit, 0)));
-    return told;
+  private static List<SavedExplanation> explanations(Map<String, Steps> steps) {
+    List<SavedExplanation> explanation = new ArrayList<>();
+    steps.forEach(
+        (ids, one) -> explanation.add(new SavedExplanation(ids, one.texts, one.afterEdit, 0)));
+    return explanation;
   }
 
   public void delete() throws IOException {
@@ -178,34 +182,38 @@ public record WhyFile(Path file) {
     Content content = read().orElse(Content.NOTHING);
     String id = content.id(which);
     for (int i = 0; i < content.mistakes.size(); i++) {
-      Told mistake = content.mistakes.get(i);
+      SavedExplanation mistake = content.mistakes.get(i);
       List<String> lessons = List.of(mistake.lessons.split(" "));
       boolean numbered = which.equals(String.valueOf(i + 1));
       if (numbered || lessons.contains(id)) {
-        String head = "Problem %d fails %s\n\n".formatted(i + 1, PricedMistake.named(lessons));
-        Told told = numbered ? mistake : content.lesson(id);
-        String proved = content.proved == null ? null : content.proved.get(told.lessons);
+        String head = "Problem %d fails %s\n\n".formatted(i + 1, ScoredBug.named(lessons));
+        SavedExplanation explanation = numbered ? mistake : content.lesson(id);
+        String proved = content.proved == null ? null : content.proved.get(explanation.lessons);
         boolean edited = proved != null && isEdited.test(Path.of(proved));
         return Optional.of(
-            head + next(content, told, edited, failingStep) + (edited ? EDITED : ""));
+            head + next(content, explanation, edited, failingStep) + (edited ? EDITED : ""));
       }
     }
     return Optional.empty();
   }
 
   private String next(
-      Content content, Told told, boolean edited, Function<Path, String> failingStep)
+      Content content,
+      SavedExplanation explanation,
+      boolean edited,
+      Function<Path, String> failingStep)
       throws IOException {
-    int shown = told.shown + 1;
-    List<String> all = edited ? told.edited() : told.steps;
+    int shown = explanation.shown + 1;
+    List<String> all = edited ? explanation.edited() : explanation.steps;
     String steps = String.join("", all.subList(0, Math.min(shown, all.size())));
     if (shown >= all.size()) {
-      String trace = content.listed == null ? null : content.listed.get(told.lessons);
+      String trace = content.listed == null ? null : content.listed.get(explanation.lessons);
       return trace == null ? steps : steps + failingStep.apply(Path.of(trace));
     }
-    Told more = new Told(told.lessons, told.steps, told.afterEdit, shown);
-    content.mistakes.replaceAll(one -> one == told ? more : one);
-    content.lessons.replaceAll(one -> one == told ? more : one);
+    SavedExplanation more =
+        new SavedExplanation(explanation.lessons, explanation.steps, explanation.afterEdit, shown);
+    content.mistakes.replaceAll(one -> one == explanation ? more : one);
+    content.lessons.replaceAll(one -> one == explanation ? more : one);
     write(content);
     return steps + "\nFor the next hint, run this command again.\n";
   }

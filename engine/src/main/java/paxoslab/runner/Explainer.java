@@ -62,19 +62,20 @@ final class Explainer {
   }
 
   private Trace explained(LessonMethod lesson, Trace trace, Finding finding) {
-    if (explained.contains(finding) || !canBePlayedAlone(trace, finding)) {
+    if (explained.contains(finding) || !canBeReplayedAlone(trace, finding)) {
       return trace;
     }
-    Finding told =
+    Finding updated =
         withSource(
             runs.quietly(() -> localizer.explain(test(lesson, trace), trace, finding)),
             runs.solution());
-    explained.add(told);
-    return replaced(trace, finding, told);
+    explained.add(updated);
+    return replaced(trace, finding, updated);
   }
 
-  private static Trace replaced(Trace trace, Finding old, Finding told) {
-    List<Finding> findings = trace.findings().stream().map(one -> one == old ? told : one).toList();
+  private static Trace replaced(Trace trace, Finding old, Finding updated) {
+    List<Finding> findings =
+        trace.findings().stream().map(one -> one == old ? updated : one).toList();
     return new Trace(trace.header(), trace.choices(), trace.events(), findings);
   }
 
@@ -82,14 +83,14 @@ final class Explainer {
   Trace inFull(LessonMethod lesson, Trace run) {
     Trace trace = explained(lesson, run, LONGEST_SEARCHED);
     Finding failure = trace.failure().filter(one -> one.blamed().isPresent()).orElse(null);
-    if (failure == null || !canBePlayedAlone(trace, failure)) {
+    if (failure == null || !canBeReplayedAlone(trace, failure)) {
       return trace;
     }
     Finding blamed = runs.quietly(() -> localizer.blame(test(lesson, trace), trace, failure));
     return replaced(trace, failure, withSource(blamed, runs.solution()));
   }
 
-  private static boolean canBePlayedAlone(Trace trace, Finding finding) {
+  private static boolean canBeReplayedAlone(Trace trace, Finding finding) {
     return trace.length() <= LONGEST_SEARCHED
         && finding.peer() != TraceEvent.NONE
         && trace.events().stream().anyMatch(event -> event.id() == finding.at());

@@ -15,7 +15,7 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
 import paxoslab.host.Processors;
 import paxoslab.host.local.LocalHosts;
-import paxoslab.runner.Shortcuts.Played;
+import paxoslab.runner.Shortcuts.MeasuredRun;
 import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Choice;
@@ -58,7 +58,7 @@ final class Jobs {
   private final List<Solution> solutions = new ArrayList<>();
 
   // During a batch, the jobs use the following fields under this object's lock.
-  private final Map<Key, Played> passed = new HashMap<>();
+  private final Map<Key, MeasuredRun> passed = new HashMap<>();
   private final Set<Seed> failed = new HashSet<>();
   private Iterator<RunPlan.Run> upcoming = Collections.emptyIterator();
   private long batchEnd;
@@ -103,7 +103,7 @@ final class Jobs {
   }
 
   /** The run with these shortcuts on offer, at most once; null unless it has passed in a job. */
-  @Nullable Played take(LessonMethod test, long seed, Map<Shortcut, Long> offered) {
+  @Nullable MeasuredRun take(LessonMethod test, long seed, Map<Shortcut, Long> offered) {
     return passed.remove(new Key(new Seed(test.id(), seed), offered));
   }
 
@@ -162,7 +162,7 @@ final class Jobs {
     try (pool) {
       LessonRuns runs = new LessonRuns(solution, pool, new LocalHosts(solution));
       for (RunPlan.Run run = next(); run != null; run = next()) {
-        Map<Key, Played> results = attempt(runs, run, offers.apply(run.test()));
+        Map<Key, MeasuredRun> results = attempt(runs, run, offers.apply(run.test()));
         if (!handOver(run, results)) {
           break;
         }
@@ -186,7 +186,7 @@ final class Jobs {
     return run;
   }
 
-  private synchronized boolean handOver(RunPlan.Run run, Map<Key, Played> results) {
+  private synchronized boolean handOver(RunPlan.Run run, Map<Key, MeasuredRun> results) {
     if (results.isEmpty()) {
       endBatch();
       return false;
@@ -201,12 +201,14 @@ final class Jobs {
   }
 
   /** The runs that the runner needs for a seed; empty unless all pass. */
-  private Map<Key, Played> attempt(LessonRuns runs, RunPlan.Run run, Map<Shortcut, Long> offer) {
+  private Map<Key, MeasuredRun> attempt(
+      LessonRuns runs, RunPlan.Run run, Map<Shortcut, Long> offer) {
     Seed seed = new Seed(run.test().id(), run.seed());
-    Map<Key, Played> results = new HashMap<>();
-    Shortcuts.Player player =
+    Map<Key, MeasuredRun> results = new HashMap<>();
+    Shortcuts.SeedRunner player =
         (offered, again) -> {
-          Played played = Played.of(runs.seeded(run.test(), run.seed(), offered, ClassCopy.ANY));
+          MeasuredRun played =
+              MeasuredRun.of(runs.seeded(run.test(), run.seed(), offered, ClassCopy.ANY));
           results.put(new Key(seed, Map.copyOf(offered)), played.with(brief(played.run())));
           return played;
         };

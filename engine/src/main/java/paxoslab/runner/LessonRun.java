@@ -16,14 +16,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.explore.PlayedRun;
+import paxoslab.explore.RunResult;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
 import paxoslab.host.HostFactory;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Limits;
-import paxoslab.host.LonePeer;
 import paxoslab.host.LostHostException;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
@@ -111,9 +111,9 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Plays the run for the shrinker, which needs its steps and parts. */
-  PlayedRun playToShrink() {
+  RunResult playToShrink() {
     Trace trace = play().trace();
-    return new PlayedRun(trace, steps, parts, null);
+    return new RunResult(trace, steps, parts, null);
   }
 
   /** As {@link ScriptPlayer#isRandomized}. */
@@ -139,9 +139,11 @@ final class LessonRun implements ReplayableRun {
 
   @Override
   public List<RecordedStimulus> record(int node) {
-    List<RecordedStimulus> heard = new ArrayList<>();
-    play((told, nextEvent) -> Stream.of(told).filter(t -> t.node() == node).forEach(heard::add));
-    return heard;
+    List<RecordedStimulus> received = new ArrayList<>();
+    play(
+        (stimulus, nextEvent) ->
+            Stream.of(stimulus).filter(t -> t.node() == node).forEach(received::add));
+    return received;
   }
 
   /** Executes the run; the listener gets each stimulus, with the id of the next event. */
@@ -151,18 +153,18 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Executes the run with one step of the peers' code mutated. */
-  SeedRun playChanged(int step) {
+  SeedRun runMutated(int step) {
     changes.add(new Stimulus.Change(step));
     return play();
   }
 
   @Override
-  public List<List<Effect>> playAlone(
-      int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
+  public List<List<Effect>> replayAlone(
+      int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
     Stage stage = new Stage(pool);
     List<Host> hosts = hosts(stage, ClassCopy.STOPPING);
     try {
-      List<List<Effect>> turns = LonePeer.play(stage, hosts.get(node), world);
+      List<List<Effect>> turns = IsolatedPeer.play(stage, hosts.get(node), world);
       meter.accept(Effort.of(lesson, turns.size()));
       return turns;
     } finally {
@@ -211,7 +213,8 @@ final class LessonRun implements ReplayableRun {
             header, hosts, mostEvents, factory.keepsPeersApart(), lesson.noted(), lesson.lab());
     int peers = lesson.cast().names().size();
     for (Stimulus change : changes) {
-      hosts.forEach(host -> LonePeer.play(stage, host, List.of(new LonePeer.Turn(0, change))));
+      hosts.forEach(
+          host -> IsolatedPeer.play(stage, host, List.of(new IsolatedPeer.Turn(0, change))));
     }
     try (World world = new World(stage, hosts, peers, choices, supervisor, null)) {
       supervisor.watch(world);
@@ -220,7 +223,7 @@ final class LessonRun implements ReplayableRun {
       }
       ObjIntConsumer<RecordedStimulus> to = listener;
       if (to != null) {
-        world.listen(heard -> to.accept(heard, world.nextEvent()));
+        world.listen(received -> to.accept(received, world.nextEvent()));
       }
       Finding failure = failure(world, supervisor, hosts);
       longSleepNoticed = world.wasLongSleepNoticed();

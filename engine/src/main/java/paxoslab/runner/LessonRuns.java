@@ -2,7 +2,7 @@ package paxoslab.runner;
 
 import java.util.Map;
 import java.util.function.Supplier;
-import paxoslab.explore.PlayedRun;
+import paxoslab.explore.RunResult;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
@@ -31,12 +31,12 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
   Experiment experiment(LessonMethod lesson, long seed) {
     return new Experiment() {
       @Override
-      public PlayedRun play(Map<String, Long> choices, int mostEvents) {
+      public RunResult play(Map<String, Long> choices, int mostEvents) {
         return recorded(lesson, seed, choices, mostEvents).playToShrink();
       }
 
       @Override
-      public PlayedRun redraw(Map<String, Long> choices, int mostEvents) {
+      public RunResult redraw(Map<String, Long> choices, int mostEvents) {
         Choices redrawn = Choices.redrawn(seed, choices);
         return of(lesson, seed, redrawn, mostEvents, ClassCopy.ANY).playToShrink();
       }
@@ -44,11 +44,11 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
   }
 
   /** Executes a replay without showing the peers' output, which the first run has printed. */
-  <T> T quietly(Supplier<T> played) {
+  <T> T quietly(Supplier<T> replay) {
     boolean before = pool.isQuiet();
     pool.quiet(true);
     try {
-      return played.get();
+      return replay.get();
     } finally {
       pool.quiet(before);
     }

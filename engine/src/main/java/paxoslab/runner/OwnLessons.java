@@ -82,12 +82,12 @@ public final class OwnLessons {
    * Assigns a test with a {@code Service<Adder>} parameter to the lab that has this client type.
    */
   private static LessonMethod inItsLab(LessonMethod lesson, Map<String, InstalledLab> labs) {
-    Type played = lesson.method().getGenericParameterTypes()[0];
+    Type parameterType = lesson.method().getGenericParameterTypes()[0];
     if (lesson.method().getParameterTypes()[0] != Service.class) {
       return lesson;
     }
     String client =
-        played instanceof ParameterizedType service
+        parameterType instanceof ParameterizedType service
             ? service.getActualTypeArguments()[0].getTypeName()
             : "";
     return labs.values().stream()

@@ -35,7 +35,7 @@ final class SecondRun {
   private static final int CHEAP_LETTERS = 100_000;
 
   /** Rules whose failure a second run can't change, or could only take as long to reach. */
-  private static final Set<String> SAID_ALL =
+  private static final Set<String> CONCLUSIVE_RULES =
       Set.of(
           HostRules.NOT_IMPLEMENTED.id(),
           HostRules.REFUSED.id(),
@@ -50,16 +50,16 @@ final class SecondRun {
   private SecondRun() {}
 
   static boolean isWorthwhile(SeedRun run) {
-    boolean saidAll =
+    boolean conclusive =
         run.failure()
             .filter(
                 f ->
-                    SAID_ALL.contains(f.rule())
+                    CONCLUSIVE_RULES.contains(f.rule())
                         || StuckTaskException.isCause(f.cause())
                         || Cause.TOO_MANY_WAIT.id().equals(f.cause()))
             .isPresent();
     int bound = run.passed() ? CHEAP_EVENTS : BEARABLE_EVENTS;
-    return !saidAll
+    return !conclusive
         && run.trace().length() == run.events()
         && run.events() <= bound
         && Shrinker.letters(run.trace()) <= CHEAP_LETTERS;

@@ -29,7 +29,7 @@ record SeededLesson(LessonRuns runs, Effort effort, LessonMethod lesson, long se
 
   @Override
   public Outcome mutated(int step, int mostEvents) {
-    SeedRun run = run(mostEvents).playChanged(step);
+    SeedRun run = run(mostEvents).runMutated(step);
     return new Outcome(run.failure().map(Finding::rule).orElse(null), run.events());
   }
 

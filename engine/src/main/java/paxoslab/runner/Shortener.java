@@ -41,12 +41,12 @@ public final class Shortener {
   private static final int MOST_OF_LAB = 100_000;
 
   /** The budget for finding the passing run nearest to one failure. */
-  private static final int MOST_TO_PART = 60_000;
+  private static final int DIVERGENCE_BUDGET = 60_000;
 
   /** A run that times out hardly shrinks, so one with more events is left unchanged. */
-  private static final int LONGEST_LATE = 30_000;
+  private static final int MAX_TIMEOUT_EVENTS = 30_000;
 
-  private static final Set<String> NOTHING_TO_TELL =
+  private static final Set<String> UNSHRINKABLE_RULES =
       Set.of(
           HostRules.NOT_IMPLEMENTED.id(),
           HostRules.REFUSED.id(),
@@ -67,47 +67,47 @@ public final class Shortener {
       return result;
     }
     Finding finding = failing.failure().orElseThrow();
-    List<String> mistake = BugKey.of(finding);
-    Integer before = done.get(mistake);
-    boolean tells =
-        !NOTHING_TO_TELL.contains(finding.rule())
+    List<String> bug = BugKey.of(finding);
+    Integer before = done.get(bug);
+    boolean worthShrinking =
+        !UNSHRINKABLE_RULES.contains(finding.rule())
             && !StuckTaskException.isCause(finding.cause())
             && !Cause.TOO_MANY_WAIT.id().equals(finding.cause())
             && !failing.trace().events().isEmpty()
             && (before == null ? done.size() < MOST : CLEARER * (long) failing.events() < before);
-    if (!tells) {
+    if (!worthShrinking) {
       return result;
     }
-    LessonResult told;
+    LessonResult shortened;
     try {
-      told = runner.quietly(() -> withShortest(runner, result, failing));
+      shortened = runner.quietly(() -> withShortest(runner, result, failing));
     } catch (OutOfMemoryError e) {
-      told = result; // The original run shows the bug too.
+      shortened = result; // The original run shows the bug too.
     }
-    done.put(mistake, told.told().orElseThrow().length());
-    return told;
+    done.put(bug, shortened.told().orElseThrow().length());
+    return shortened;
   }
 
   private LessonResult withShortest(LessonRunner runner, LessonResult result, SeedRun failing) {
     Finding found = failing.failure().orElseThrow();
     long share = share(runner, result.lesson(), failing, found);
     if (failing.events()
-        > (found.severity() == Severity.HARD ? share : Math.min(share, LONGEST_LATE))) {
+        > (found.severity() == Severity.HARD ? share : Math.min(share, MAX_TIMEOUT_EVENTS))) {
       return result; // A few attempts would use up the budget.
     }
     Budget budget = new Budget(share);
     ShrinkResult shortest = runner.shrink(result.lesson(), failing, budget);
     left -= (share - budget.left()) * Effort.ofEvent(result.lesson());
-    Finding told = shortest.trace().failure().orElseThrow();
+    Finding shortened = shortest.trace().failure().orElseThrow();
     boolean located =
         Cause.STATE_LOST.id().equals(found.cause()) || Cause.VOTE_SWAYED.id().equals(found.cause());
-    if (located && !BugKey.of(told).equals(BugKey.of(found))) {
+    if (located && !BugKey.of(shortened).equals(BugKey.of(found))) {
       // A shorter run breaks the same rule, but for another cause.
       shortest = new ShrinkResult(failing.trace(), shortest.runs(), false);
     }
-    Budget tries = new Budget(MOST_TO_PART / Effort.ofEvent(result.lesson()));
-    Divergence parting = runner.nearest(result.lesson(), shortest, tries).orElse(null);
-    return new LessonResult(result.lesson(), result.runs(), shortest, parting);
+    Budget tries = new Budget(DIVERGENCE_BUDGET / Effort.ofEvent(result.lesson()));
+    Divergence divergence = runner.nearest(result.lesson(), shortest, tries).orElse(null);
+    return new LessonResult(result.lesson(), result.runs(), shortest, divergence);
   }
 
   /**

@@ -22,20 +22,20 @@ final class SoloRun {
   /** The violation of the rule "solo-replay". */
   static Finding finding(Trace trace, SoloDifference difference) {
     TraceIndex index = new TraceIndex(trace);
-    EventText words = new EventText(index);
+    EventText eventText = new EventText(index);
     int peer = difference.peer();
     Optional<TraceEvent> event = heard(trace, peer, difference.heard());
     String at =
         event
-            .map(e -> "at event %d (%s)".formatted(e.id(), words.sentence(e)))
+            .map(e -> "at event %d (%s)".formatted(e.id(), eventText.sentence(e)))
             .orElse("before the first event");
     String text =
         "replayed alone with the same input, %s behaved differently %s: it was \"%s\", and is \"%s\""
             .formatted(
                 trace.header().nodes().get(peer).name(),
                 at,
-                brief(sentence(words, trace, peer, difference.was())),
-                brief(sentence(words, trace, peer, difference.is())));
+                brief(sentence(eventText, trace, peer, difference.was())),
+                brief(sentence(eventText, trace, peer, difference.is())));
     String where = Optional.ofNullable(line(difference.was())).orElse(line(difference.is()));
     return Finding.of(HostRules.SOLO_REPLAY, text)
         .at(event.map(TraceEvent::id).orElse(TraceEvent.NONE), peer)
@@ -70,10 +70,11 @@ final class SoloRun {
             || (event instanceof TraceEvent.Disk disk && disk.op() == TraceEvent.DiskOp.SYNCED));
   }
 
-  private static String sentence(EventText words, Trace trace, int peer, @Nullable Effect effect) {
+  private static String sentence(
+      EventText eventText, Trace trace, int peer, @Nullable Effect effect) {
     String name = trace.header().nodes().get(peer).name();
     if (effect instanceof Effect.SendRequest s) {
-      return words.sentence(
+      return eventText.sentence(
           new TraceEvent.Send(
               TraceEvent.NONE, 0, s.call(), peer, s.to(), s.request(), TraceEvent.NONE, s.at()));
     } else if (effect instanceof Effect.SendReply r) {

@@ -31,10 +31,10 @@ public final class ScriptPlayer {
   private final boolean untried;
 
   /** True if there are deferred calls of {@code start}. */
-  private boolean behind;
+  private boolean hasDeferredStarts;
 
   /** True if the test's own network rules can observe the messages that {@code start} sends. */
-  private boolean overheard;
+  private boolean startsImmediately;
 
   private boolean randomized;
 
@@ -131,16 +131,16 @@ public final class ScriptPlayer {
     // A scripted peer proposes its value regardless of the steps that shrinking omits.
     if (world.isPlayed(peer) || script.takes("start/" + peer + '/' + seq)) {
       world.planStart(peer, seq, Encoder.proposal(value));
-      behind = true;
-      if (overheard) {
+      hasDeferredStarts = true;
+      if (startsImmediately) {
         catchUp();
       }
     }
   }
 
   /** From now on, executes each call of {@code start} immediately. */
-  public void overhear() {
-    overheard = true;
+  public void stopDeferringStarts() {
+    startsImmediately = true;
   }
 
   public void step(String what, Runnable action) {
@@ -158,8 +158,8 @@ public final class ScriptPlayer {
   }
 
   public void catchUp() {
-    if (behind) {
-      behind = false;
+    if (hasDeferredStarts) {
+      hasDeferredStarts = false;
       world.catchUp();
       supervisor.check();
     }

@@ -18,7 +18,7 @@ import paxoslab.check.ballots.RoundFloodDetector;
 import paxoslab.check.paxos.Causality;
 import paxoslab.check.restart.CrashExplainer;
 import paxoslab.config.Nearest;
-import paxoslab.diagnose.paxos.RefusedRounds;
+import paxoslab.diagnose.paxos.RejectedRounds;
 import paxoslab.diagnose.service.LastAttempts;
 import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
@@ -295,7 +295,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     FirstUndecided awaited = new FirstUndecided(world(), events, seq, seq + 1, world().peers());
     Duration now = Duration.ofNanos(world().now() * 1_000);
     Finding late = late(Rules.DECIDES_AFTER_HEAL.id(), now, awaited, 0, false);
-    String reason = RefusedRounds.in(events, seq, this::name).orElseThrow();
+    String reason = RejectedRounds.in(events, seq, this::name).orElseThrow();
     String end = late.text().endsWith(".") ? "" : ".";
     String stopped = " The simulator stopped the run early, because " + reason + ".";
     return late.saying(late.text() + end + stopped, late.steps()).withAside(stopped);

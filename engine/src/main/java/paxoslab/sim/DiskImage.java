@@ -12,12 +12,12 @@ public final class DiskImage {
   /** A write, or with a null value a deletion; {@code event} is its id. */
   public record Write(int event, String name, @Nullable Value value) {}
 
-  private final TreeMap<String, Value> safe = new TreeMap<>();
-  private final List<Write> open = new ArrayList<>();
+  private final TreeMap<String, Value> durable = new TreeMap<>();
+  private final List<Write> unsynced = new ArrayList<>();
   private long written;
 
   public void write(Write write) {
-    open.add(write);
+    unsynced.add(write);
     written++;
   }
 
@@ -27,21 +27,21 @@ public final class DiskImage {
   }
 
   int atRisk() {
-    return open.size();
+    return unsynced.size();
   }
 
   /** Makes the run's first {@code upTo} writes durable. */
   public void synced(long upTo) {
-    keep((int) Math.max(0, upTo - (written - open.size())));
+    keep((int) Math.max(0, upTo - (written - unsynced.size())));
   }
 
   private void keep(int count) {
-    List<Write> kept = open.subList(0, count);
+    List<Write> kept = unsynced.subList(0, count);
     for (Write write : kept) {
       if (write.value() == null) {
-        safe.remove(write.name());
+        durable.remove(write.name());
       } else {
-        safe.put(write.name(), write.value());
+        durable.put(write.name(), write.value());
       }
     }
     kept.clear();
@@ -50,12 +50,12 @@ public final class DiskImage {
   /** Simulates a crash: keeps the first {@code kept} unsynced writes, and returns the lost ones. */
   List<Write> crash(int kept) {
     keep(kept);
-    List<Write> lost = List.copyOf(open);
-    open.clear();
+    List<Write> lost = List.copyOf(unsynced);
+    unsynced.clear();
     return lost;
   }
 
   public Map<String, Value> content() {
-    return new TreeMap<>(safe);
+    return new TreeMap<>(durable);
   }
 }

@@ -110,7 +110,7 @@ final class Disks {
 
   /** Completes a sync and returns its stimulus; null if the peer has crashed meanwhile. */
   @Nullable PendingStimulus synced(Agenda.DiskSynced s) {
-    if (world.dead[s.peer()] || world.lifetimes.isOfEarlierLife(s.peer(), s.sync())) {
+    if (world.dead[s.peer()] || world.lifetimes.isBeforeRestart(s.peer(), s.sync())) {
       return null;
     }
     disks.get(s.peer()).synced(s.upTo());
@@ -119,7 +119,7 @@ final class Disks {
   }
 
   /** Randomly chooses how many unsynced writes survive a crash now; by default none. */
-  int luck(int node) {
+  int survivingWrites(int node) {
     int atRisk = disks.get(node).atRisk();
     String key = "disk/" + node + '/' + crashes[node]++;
     // Half of the crashes lose all unsynced writes, because that exposes most bugs.

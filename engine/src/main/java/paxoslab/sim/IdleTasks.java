@@ -19,10 +19,10 @@ import paxoslab.host.Stimulus;
  */
 final class IdleTasks {
   /** Idle wake-ups in a run before sleeps are lengthened; fewer cost too little to matter. */
-  private static final int WAKES_OF_A_RUN = 300;
+  private static final int MIN_IDLE_WAKES_PER_RUN = 300;
 
   /** Consecutive idle wake-ups of a task before its sleeps are lengthened. */
-  private static final int WAKES_OF_A_TASK = 10;
+  private static final int MIN_IDLE_WAKES_PER_TASK = 10;
 
   /** A loop with shorter pauses is a bug in itself, which the limit on events reports. */
   private static final long SHORTEST_MICROS = 1_000;
@@ -82,11 +82,11 @@ final class IdleTasks {
 
   private boolean sleepsLonger(int peer, Effect.SetTimer timer, int inARow, int cause) {
     wakes.get(peer).put(timer.timer(), inARow);
-    if (++wakesOfRun == WAKES_OF_A_RUN) {
+    if (++wakesOfRun == MIN_IDLE_WAKES_PER_RUN) {
       allowed = world.choices.take(Shortcut.LONG_SLEEPS);
     }
     long asked = timer.micros();
-    if (!allowed || noticed || inARow < WAKES_OF_A_TASK || 2 * asked > LONGEST_MICROS) {
+    if (!allowed || noticed || inARow < MIN_IDLE_WAKES_PER_TASK || 2 * asked > LONGEST_MICROS) {
       return false;
     }
     var ring = new Agenda.TimerRings(peer, timer.timer(), cause, world.lifetimes.born(peer));

@@ -23,7 +23,7 @@ final class Lifetimes {
 
   /** See {@link World#kill}. */
   void kill(int peer) {
-    staysDown(peer);
+    cancelRestart(peer);
     if (!world.dead[peer]) {
       TraceEvent kill = world.journal.write((id, t) -> new TraceEvent.Kill(id, t, peer));
       world.loop.tell(peer, new Stimulus.Kill(), kill.id());
@@ -34,7 +34,7 @@ final class Lifetimes {
 
   /** See {@link World#crash}. */
   void crash(int peer, int kept) {
-    staysDown(peer);
+    cancelRestart(peer);
     if (!world.dead[peer]) {
       TraceEvent crash = world.journal.write((id, t) -> new TraceEvent.Kill(id, t, peer));
       world.loop.tell(peer, new Stimulus.Crash(), crash.id());
@@ -52,7 +52,7 @@ final class Lifetimes {
       TraceEvent birth = world.journal.write((id, t) -> new TraceEvent.Restart(id, t, peer, false));
       world.dead[peer] = false;
       born[peer] = birth.id();
-      staysDown(peer);
+      cancelRestart(peer);
       world.loop.tell(
           peer, new Stimulus.Restart(world.disk(peer), world.knowledge.watched()), birth.id());
     }
@@ -62,7 +62,7 @@ final class Lifetimes {
   void crashFor(int peer, long downMicros) {
     if (!world.dead[peer] && peer < world.peers) {
       int crash = world.journal.next();
-      crash(peer, world.disks.luck(peer));
+      crash(peer, world.disks.survivingWrites(peer));
       latestCrash[peer] = crash;
       // Unless the scenario has restarted it already, and it is down for another reason.
       world.at(world.now() + downMicros, () -> restartAfter(peer, crash));
@@ -76,7 +76,7 @@ final class Lifetimes {
   }
 
   /** Cancels the node's automatic restart, if one is pending. */
-  private void staysDown(int node) {
+  private void cancelRestart(int node) {
     latestCrash[node] = TraceEvent.NONE;
   }
 
@@ -86,7 +86,7 @@ final class Lifetimes {
   }
 
   /** True if the event precedes the node's latest restart. */
-  boolean isOfEarlierLife(int node, int event) {
+  boolean isBeforeRestart(int node, int event) {
     return event < born[node];
   }
 }

@@ -14,7 +14,7 @@ final class PendingMessages {
   private final Picker picker;
   private final Choices choices;
   private final List<Waiting> waiting = new ArrayList<>();
-  private final List<Picker.UnderWay> shown = new ArrayList<>();
+  private final List<Picker.MessageInFlight> shown = new ArrayList<>();
 
   PendingMessages(Picker picker, Choices choices) {
     this.picker = picker;
@@ -24,7 +24,8 @@ final class PendingMessages {
   void add(long now, Agenda.Arrival arrival) {
     Message m = arrival.message();
     waiting.add(new Waiting(now, arrival));
-    shown.add(new Picker.UnderWay(m.reply(), m.from(), m.to(), m.request(), arrival.sent().id()));
+    shown.add(
+        new Picker.MessageInFlight(m.reply(), m.from(), m.to(), m.request(), arrival.sent().id()));
   }
 
   boolean isEmpty() {

@@ -18,12 +18,12 @@ public interface Picker {
    * @param request the request; for a reply, the request that it answers
    * @param sent the id of its Send or Reply
    */
-  record UnderWay(boolean reply, int from, int to, Request<?> request, int sent) {}
+  record MessageInFlight(boolean reply, int from, int to, Request<?> request, int sent) {}
 
   /**
    * Picks the next message to deliver.
    *
    * @return an index into the list, or {@link #NOTHING}
    */
-  int pick(List<UnderWay> underWay);
+  int pick(List<MessageInFlight> inFlight);
 }

@@ -149,13 +149,13 @@ final class RunLoop implements Conductor {
           action.run();
           continue;
         }
-        boolean enough = until.getAsBoolean();
-        Agenda.Due due = enough ? null : world.agenda.peek(world.journal.now());
+        boolean conditionHolds = until.getAsBoolean();
+        Agenda.Due due = conditionHolds ? null : world.agenda.peek(world.journal.now());
         if (due == null || due.time() > limit) {
           if (!asks) {
             return null;
           }
-          askAtEnd(enough);
+          askAtEnd(conditionHolds);
           continue;
         }
         world.agenda.take(due);
@@ -166,9 +166,9 @@ final class RunLoop implements Conductor {
           stopped = true;
           return null;
         }
-        PendingStimulus told = happen(due.item());
-        if (told != null) {
-          return cue(told);
+        PendingStimulus pending = happen(due.item());
+        if (pending != null) {
+          return cue(pending);
         }
       }
       return null;
@@ -178,27 +178,27 @@ final class RunLoop implements Conductor {
   }
 
   /** Ends the step by querying the peers' current state, in the same run of the stage. */
-  private void askAtEnd(boolean enough) {
+  private void askAtEnd(boolean conditionHolds) {
     asks = false;
-    reached = enough;
+    reached = conditionHolds;
     until = immediate::isEmpty;
-    if (!enough) {
+    if (!conditionHolds) {
       world.journal.now(limit);
     }
     addForAll(new Stimulus.Ask(scope));
   }
 
-  private Cue cue(PendingStimulus told) {
-    peer = told.peer();
-    cause = told.cause();
-    stimulus = told.stimulus();
-    listener.accept(new RecordedStimulus(peer, world.journal.now(), told.stimulus(), cause));
+  private Cue cue(PendingStimulus pending) {
+    peer = pending.peer();
+    cause = pending.cause();
+    stimulus = pending.stimulus();
+    listener.accept(new RecordedStimulus(peer, world.journal.now(), pending.stimulus(), cause));
     TurnBreakpoint breakpoint = world.stage.breakpoint();
     if (breakpoint != null) {
       int position = cause == TraceEvent.NONE ? cause : world.journal.withoutOutput(cause);
       breakpoint.turnBegins(peer, position, world.journal.now());
     }
-    return new Cue(world.hosts.get(peer), world.journal.now(), told.stimulus());
+    return new Cue(world.hosts.get(peer), world.journal.now(), pending.stimulus());
   }
 
   @Override

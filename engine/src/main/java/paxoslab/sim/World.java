@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.TraceEvent;
@@ -172,8 +172,8 @@ public final class World implements AutoCloseable {
 
   /** A node's answer to a question that is no part of the run, even after the run has stopped. */
   public List<Effect> ask(int node, Stimulus question) {
-    LonePeer.Turn turn = new LonePeer.Turn(now(), question);
-    return LonePeer.play(stage, hosts.get(node), List.of(turn)).get(0);
+    IsolatedPeer.Turn turn = new IsolatedPeer.Turn(now(), question);
+    return IsolatedPeer.play(stage, hosts.get(node), List.of(turn)).get(0);
   }
 
   /** Stops this peer for good. */
@@ -187,17 +187,17 @@ public final class World implements AutoCloseable {
    * @param answers gives the reply to a request, or null for none
    */
   public void play(int node, Function<Request<?>, @Nullable Record> answers) {
-    if (hosts.get(node) instanceof PlayedHost its) {
+    if (hosts.get(node) instanceof ScriptedHost its) {
       its.answerBy(answers);
     } else {
       loop.tell(node, new Stimulus.Kill(), TraceEvent.NONE);
-      hosts.set(node, new PlayedHost(answers));
+      hosts.set(node, new ScriptedHost(answers));
     }
   }
 
   /** True if the scenario plays this node. */
   public boolean isPlayed(int node) {
-    return hosts.get(node) instanceof PlayedHost;
+    return hosts.get(node) instanceof ScriptedHost;
   }
 
   /**
@@ -208,7 +208,7 @@ public final class World implements AutoCloseable {
   public void say(int from, int to, Request<?> request, Consumer<Record> listener) {
     if (!dead[from]) {
       traffic.send(
-          from, ((PlayedHost) hosts.get(from)).call(to, request, listener), TraceEvent.NONE);
+          from, ((ScriptedHost) hosts.get(from)).call(to, request, listener), TraceEvent.NONE);
     }
   }
 

@@ -41,8 +41,8 @@ public final class SolutionFinder {
    */
   public static Solution find(String spec, Path root) {
     if (spec.equals("reference") && !Files.isDirectory(root.resolve(REFERENCE_SOURCES))) {
-      if (StaffPeers.areIn(root)) {
-        return StaffPeers.in(root);
+      if (ReferencePeers.areIn(root)) {
+        return ReferencePeers.in(root);
       }
       throw new SolutionException(
           "reference: your course doesn't hand out the reference Paxos; use those of part A");
@@ -52,14 +52,14 @@ public final class SolutionFinder {
 
   /**
    * Compiles sources, unless they are the ones that this project's lab compiled last. Sources
-   * without files are {@linkplain StaffPeers#standIn the staff's}.
+   * without files are {@linkplain ReferencePeers#standIn the staff's}.
    *
    * @throws SolutionException if they don't compile, or have no peer
    */
   public static Solution compile(Sources sources, Path root) {
     if (sources.files().isEmpty()) {
       LabKit kit = sources.kit();
-      return kit.isPaxos() ? StaffPeers.in(root) : StaffPeers.of(kit, kit.lab(), root);
+      return kit.isPaxos() ? ReferencePeers.in(root) : ReferencePeers.of(kit, kit.lab(), root);
     }
     Path folder = OutputFolder.of(root);
     return sources.onPeers(

@@ -115,7 +115,7 @@ public final class DiskRecords {
         collect(list.items().get(i), type, found);
       }
     } else if (value instanceof Value.Struct its) {
-      if (its.type().equals(type.getName()) || isNamedAndMadeLike(its, type)) {
+      if (its.type().equals(type.getName()) || hasSameNameAndFields(its, type)) {
         found.add(its);
       } else {
         for (int i = 0; i < its.fields().size(); i++) {
@@ -129,7 +129,7 @@ public final class DiskRecords {
   }
 
   /** Also compares fields, because trace files omit packages and a student may reuse a name. */
-  private static boolean isNamedAndMadeLike(Value.Struct record, Class<?> type) {
+  private static boolean hasSameNameAndFields(Value.Struct record, Class<?> type) {
     return record.type().equals(type.getSimpleName())
         && record.fields().stream()
             .map(Value.Field::name)

@@ -102,7 +102,7 @@ public final class Words {
   }
 
   /** True if the lab has a label for a reply whose field {@code ok} is false: {@code yes | no}. */
-  public static boolean tellRefusal(Value.Struct reply) {
+  public static boolean hasRejectionLabel(Value.Struct reply) {
     return find(SENTENCES, reply).orElse("").contains(" | ") && booleans(reply).size() == 1;
   }
 

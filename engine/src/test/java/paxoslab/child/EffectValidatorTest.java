@@ -43,14 +43,14 @@ class EffectValidatorTest {
   @ParameterizedTest
   @MethodSource("impossible")
   void impossibleEffectIsRefused(Effect effect) {
-    rules.told(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
+    rules.onStimulus(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
     assertThatThrownBy(() -> rules.check(List.of(effect), 1_000))
         .isInstanceOf(BrokenFrameException.class);
   }
 
   @Test
   void effectsOfAHostPass() throws BrokenFrameException {
-    rules.told(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
+    rules.onStimulus(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
     rules.check(
         List.of(
             new Effect.SendRequest(0, 2, new PrepareArgs(0, 1), null),
@@ -72,7 +72,7 @@ class EffectValidatorTest {
   @Test
   void requestIsAnsweredOnce() throws BrokenFrameException {
     Effect reply = new Effect.SendReply(4, new PrepareReply(true, 1, -1, null), null);
-    rules.told(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
+    rules.onStimulus(new Stimulus.Deliver(4, new PrepareArgs(0, 1)));
     rules.check(List.of(reply), 0);
     assertThatThrownBy(() -> rules.check(List.of(reply), 0))
         .isInstanceOf(BrokenFrameException.class);
@@ -80,7 +80,7 @@ class EffectValidatorTest {
 
   @Test
   void deadPeerIsSilent() {
-    rules.told(new Stimulus.Kill());
+    rules.onStimulus(new Stimulus.Kill());
     Effect says = new Effect.NumberIs("max", 1, null);
     assertThatThrownBy(() -> rules.check(List.of(says), 0))
         .isInstanceOf(BrokenFrameException.class)

@@ -186,7 +186,7 @@ class FramesTest {
 
     assertThatThrownBy(() -> new FrameReader(list).list(FrameReader::u8))
         .isInstanceOf(BrokenFrameException.class);
-    assertThat(new FrameReader(list).fromTheLab().list(FrameReader::u8)).hasSize(parts);
+    assertThat(new FrameReader(list).fromParent().list(FrameReader::u8)).hasSize(parts);
   }
 
   @Test

@@ -58,7 +58,7 @@ class ExhaustiveTest {
   void aFaultIsFoundShrunkAndPlayedAgain() {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
     Exhaustive all = new Exhaustive(flawed, pool, new Scope(3, 2, 1));
-    PlayedRun failing = all.run(() -> true, traces -> {}).orElseThrow();
+    RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
     assertThat(failing.failure()).map(Finding::rule).contains("promise-kept");
     ShrinkResult shrunk = new Schedules(flawed, pool, new Scope(3, 2, 1)).shrink(failing);
     assertThat(shrunk.steps()).isLessThanOrEqualTo(10);
@@ -70,7 +70,7 @@ class ExhaustiveTest {
   void whatWasPickedHappensAgainInTheOrderOfTime() {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
     Exhaustive all = new Exhaustive(flawed, pool, new Scope(3, 2, 1));
-    PlayedRun failing = all.run(() -> true, traces -> {}).orElseThrow();
+    RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
     assertThat(Schedules.replay(flawed, pool, failing.trace()).findings())
         .isEqualTo(failing.trace().findings());
     assertThat(Schedules.replay(flawed, pool, failing.trace()).events())

@@ -28,38 +28,38 @@ class PendingVoteMessagesTest {
 
   @Test
   void aPrepareIsUnderWayUntilItsAnswerIsThere() {
-    assertThat(voting.isUnderWay()).isFalse();
+    assertThat(voting.anyInFlight()).isFalse();
     int sent = send(0, new PrepareArgs(0, 3));
-    assertThat(voting.isUnderWay()).isTrue();
+    assertThat(voting.anyInFlight()).isTrue();
     add(new TraceEvent.Deliver(events.size(), 0, 0, 0, 1, sent));
     PrepareReply promise = new PrepareReply(true, 3, -1, null);
     int reply = add(new TraceEvent.Reply(events.size(), 0, 0, 1, 0, promise, sent + 1, null));
-    assertThat(voting.isUnderWay()).isTrue();
+    assertThat(voting.anyInFlight()).isTrue();
     add(new TraceEvent.DeliverReply(events.size(), 0, 0, 1, 0, reply));
-    assertThat(voting.isUnderWay()).isFalse();
+    assertThat(voting.anyInFlight()).isFalse();
   }
 
   @Test
   void anAcceptMayArriveAfterItsCallerGaveUp() {
     int sent = send(0, new AcceptArgs(0, 3, "v"));
     add(new TraceEvent.Timeout(events.size(), 0, 0, 0, sent));
-    assertThat(voting.isUnderWay()).isTrue();
+    assertThat(voting.anyInFlight()).isTrue();
     add(new TraceEvent.Deliver(events.size(), 0, 0, 0, 1, sent));
-    assertThat(voting.isUnderWay()).isFalse();
+    assertThat(voting.anyInFlight()).isFalse();
   }
 
   @Test
   void whoseRequestIsLostStillWaits() {
     int sent = send(0, new AcceptArgs(0, 3, "v"));
     add(new TraceEvent.Drop(events.size(), 0, sent, TraceEvent.Why.LOSS));
-    assertThat(voting.isUnderWay()).isTrue();
+    assertThat(voting.anyInFlight()).isTrue();
     add(new TraceEvent.Timeout(events.size(), 0, 0, 0, sent));
-    assertThat(voting.isUnderWay()).isFalse();
+    assertThat(voting.anyInFlight()).isFalse();
   }
 
   @Test
   void newsOfADecisionIsNoVote() {
     send(0, new ChooseArgs(0, "v"));
-    assertThat(voting.isUnderWay()).isFalse();
+    assertThat(voting.anyInFlight()).isFalse();
   }
 }

@@ -69,8 +69,8 @@ class SchedulesTest {
   void eachStrategysRunIsPlayedAgainFromItsChoicesAlone() {
     Schedules schedules = new Schedules(good, pool, DUEL);
     for (long seed = 1; seed <= 60; seed++) {
-      PlayedRun first = schedules.play(seed);
-      PlayedRun again = schedules.replay(seed, first.trace().choiceValues(), Integer.MAX_VALUE);
+      RunResult first = schedules.play(seed);
+      RunResult again = schedules.replay(seed, first.trace().choiceValues(), Integer.MAX_VALUE);
       assertThat(again.trace().events()).as("seed %d", seed).isEqualTo(first.trace().events());
     }
   }
@@ -90,7 +90,7 @@ class SchedulesTest {
     String broken = line.startsWith("if") ? "if (false)" : "slot.na = args.n();";
     Schedules schedules = new Schedules(GoodPeer.but(line, broken), pool, DUEL);
     Search search = new Search(schedules);
-    PlayedRun failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
+    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
     String rule = failing.failure().map(Finding::rule).orElseThrow();
     assertThat(rule).isIn("promise-kept", "promise-rises");
     ShrinkResult shrunk = schedules.shortest(failing);
@@ -104,7 +104,7 @@ class SchedulesTest {
     Solution flawed = GoodPeer.but("slot.np = slot.na = args.n();", "slot.na = args.n();");
     Schedules schedules = new Schedules(flawed, pool, DUEL);
     Search search = new Search(schedules);
-    PlayedRun failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
+    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
     ShrinkResult shrunk = schedules.shrink(failing);
     Divergence nearest = schedules.nearest(shrunk).orElseThrow();
     assertThat(nearest.text()).startsWith("A run with one different random choice has no failure");
@@ -113,7 +113,7 @@ class SchedulesTest {
             choice -> {
               Map<String, Long> others = shrunk.trace().choiceValues();
               others.remove(choice.key());
-              PlayedRun other = schedules.replay(failing.trace().header().seed(), others, 100_000);
+              RunResult other = schedules.replay(failing.trace().header().seed(), others, 100_000);
               assertThat(other.failure()).isEmpty();
               EventText words = new EventText(new TraceIndex(other.trace()));
               assertThat(nearest.text())
@@ -127,7 +127,7 @@ class SchedulesTest {
         GoodPeer.but(
             "for (int round = 1; !over(seq); round++)", "for (int round = 1; round < 2; round++)");
     Search search = new Search(new Schedules(flawed, pool, DUEL));
-    PlayedRun failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
+    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
     assertThat(failing.failure()).map(Finding::rule).contains("decides-after-heal");
   }
 
@@ -136,14 +136,14 @@ class SchedulesTest {
     Solution flawed =
         GoodPeer.but("slot.np = args.n();", "slot.np = args.n() / (args.n() > 3 ? 0 : 1);");
     Search search = new Search(new Schedules(flawed, pool, DUEL));
-    PlayedRun failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
+    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
     assertThat(failing.failure()).map(Finding::rule).contains("exception-escaped");
   }
 
   @Test
   void onlyTheBallotsOfTheScopeTravel() {
     Schedules schedules = new Schedules(good, pool, new Scope(3, 2, 1));
-    PlayedRun attempt = schedules.play(3);
+    RunResult attempt = schedules.play(3);
     assertThat(attempt.failure()).as("later ballots travel once the network heals").isEmpty();
   }
 

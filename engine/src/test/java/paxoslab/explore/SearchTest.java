@@ -46,7 +46,7 @@ class SearchTest {
     List<String> found = new ArrayList<>();
     for (int atATime : List.of(1, 3)) {
       Search search = search(rare, atATime);
-      PlayedRun failing = search.run(1, () -> true, c -> {}).orElseThrow();
+      RunResult failing = search.run(1, () -> true, c -> {}).orElseThrow();
       found.add(TraceHash.of(failing.trace()) + " in run " + search.coverage().runs());
     }
     assertThat(found.get(1)).isEqualTo(found.get(0));

@@ -45,7 +45,7 @@ class ShrinkerTest {
       String rule = breaks.apply(happens);
       List<Finding> findings = rule.isEmpty() ? List.of() : List.of(finding(rule));
       List<Choice> once = made.stream().distinct().toList();
-      return new PlayedRun(new Trace(HEADER, once, events, findings), steps);
+      return new RunResult(new Trace(HEADER, once, events, findings), steps);
     };
   }
 
@@ -54,7 +54,7 @@ class ShrinkerTest {
     return new Finding(rule, severity, 0, 0, "It broke.", List.of(), null);
   }
 
-  private static PlayedRun everything(Experiment experiment) {
+  private static RunResult everything(Experiment experiment) {
     Map<String, Long> all = new java.util.LinkedHashMap<>();
     for (int i = 0; i < 30; i++) {
       all.put("a" + i, 1000L);
@@ -72,16 +72,16 @@ class ShrinkerTest {
    */
   private record Cycles(String rule) implements Experiment {
     @Override
-    public PlayedRun play(Map<String, Long> choices, int mostEvents) {
+    public RunResult play(Map<String, Long> choices, int mostEvents) {
       return run(choices, choices::containsKey);
     }
 
     @Override
-    public PlayedRun redraw(Map<String, Long> choices, int mostEvents) {
+    public RunResult redraw(Map<String, Long> choices, int mostEvents) {
       return run(choices, key -> true);
     }
 
-    private PlayedRun run(Map<String, Long> choices, Predicate<String> loses) {
+    private RunResult run(Map<String, Long> choices, Predicate<String> loses) {
       List<Choice> made = new ArrayList<>();
       List<String> parts = new ArrayList<>();
       List<TraceEvent> events = new ArrayList<>();
@@ -101,7 +101,7 @@ class ShrinkerTest {
       }
       boolean fails = parts.contains("skip/cycle/4") && loses.test("drop/" + (events.size() - 1));
       Trace trace = new Trace(HEADER, made, events, fails ? List.of(finding(rule)) : List.of());
-      return new PlayedRun(trace, List.of(), List.of(parts), null);
+      return new RunResult(trace, List.of(), List.of(parts), null);
     }
   }
 
@@ -141,9 +141,9 @@ class ShrinkerTest {
           long value = choices.getOrDefault("latency/x", 0L);
           List<Finding> findings = value >= 300 ? List.of(finding("one-choice")) : List.of();
           List<Choice> made = List.of(new Choice("latency/x", value));
-          return new PlayedRun(new Trace(HEADER, made, List.of(), findings), List.of());
+          return new RunResult(new Trace(HEADER, made, List.of(), findings), List.of());
         };
-    PlayedRun failing = experiment.play(Map.of("latency/x", 999_999L), Integer.MAX_VALUE);
+    RunResult failing = experiment.play(Map.of("latency/x", 999_999L), Integer.MAX_VALUE);
     ShrinkResult shrunk = Shrinker.shrink(experiment, failing);
     assertThat(shrunk.trace().choices().get(0).value()).isBetween(300L, 599L);
   }
@@ -165,9 +165,9 @@ class ShrinkerTest {
     for (int i = 0; i < 20; i++) {
       made.add(new Choice("a" + i, 1));
     }
-    PlayedRun failing =
-        new PlayedRun(new Trace(HEADER, made, many, List.of(finding("stable"))), List.of());
-    PlayedRun passing = new PlayedRun(new Trace(HEADER, made, many, List.of()), List.of());
+    RunResult failing =
+        new RunResult(new Trace(HEADER, made, many, List.of(finding("stable"))), List.of());
+    RunResult passing = new RunResult(new Trace(HEADER, made, many, List.of()), List.of());
     ShrinkResult shrunk = Shrinker.shrink((choices, most) -> passing, failing);
     assertThat(shrunk.complete()).isFalse();
     assertThat(shrunk.runs()).isEqualTo(3);
@@ -177,7 +177,7 @@ class ShrinkerTest {
   @Test
   void aRunThatPassedIsRefused() {
     Experiment experiment = scenario(happens -> "");
-    PlayedRun passed = everything(experiment);
+    RunResult passed = everything(experiment);
     assertThatThrownBy(() -> Shrinker.shrink(experiment, passed))
         .isInstanceOf(IllegalArgumentException.class);
   }

@@ -59,7 +59,7 @@ class ConsensusChoiceTest {
   void isWhatTheCourseSaysOrHas(String course, String forRaft, String forPaxos) throws IOException {
     Path file = Files.writeString(root.resolve("course.json"), course.replace('\'', '"'));
     ConsensusChoice choice = ConsensusChoice.in(file, "kv", root);
-    assertThat(List.of(choice.instead("raft"), choice.instead("paxos")))
+    assertThat(List.of(choice.baseFor("raft"), choice.baseFor("paxos")))
         .containsExactly(forRaft, forPaxos);
   }
 

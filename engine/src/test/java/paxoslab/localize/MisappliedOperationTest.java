@@ -17,7 +17,7 @@ import paxoslab.api.KvResult;
 import paxoslab.api.Request;
 import paxoslab.check.TraceBuilder;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
@@ -116,12 +116,12 @@ class MisappliedOperationTest {
    */
   private record Server(List<RecordedStimulus> heard, List<String> held) implements ScriptedNode {
     @Override
-    public List<List<Effect>> playAlone(
-        int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
+    public List<List<Effect>> replayAlone(
+        int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
       List<List<Effect>> all = new ArrayList<>();
       String value = "";
       int stop = PeerReplay.ALL;
-      for (Iterator<LonePeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
+      for (Iterator<IsolatedPeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
         Stimulus stimulus = turns.next().stimulus();
         List<Effect> effects = new ArrayList<>();
         if (stimulus instanceof Stimulus.StopAfter after) {

@@ -13,7 +13,7 @@ import paxoslab.api.SeqReply;
 import paxoslab.check.TraceBuilder;
 import paxoslab.check.restart.CrashExplainer;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
@@ -81,12 +81,12 @@ class RecordReaderTest {
   /** A peer that reads its record as a list when it restarts. */
   private record Peer(List<RecordedStimulus> heard) implements ScriptedNode {
     @Override
-    public List<List<Effect>> playAlone(
-        int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
+    public List<List<Effect>> replayAlone(
+        int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
       Effect cast =
           new Effect.Fault(HostRules.EXCEPTION_ESCAPED.id(), "cast", READS, List.of(READS));
       List<List<Effect>> all = new ArrayList<>();
-      for (Iterator<LonePeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
+      for (Iterator<IsolatedPeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
         boolean fails =
             turns.next().stimulus() instanceof Stimulus.Restart back
                 && !(back.disk().get("vote") instanceof Value.Sequence);

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import paxoslab.check.TraceBuilder;
 import paxoslab.host.Effect;
-import paxoslab.host.LonePeer;
+import paxoslab.host.IsolatedPeer;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -51,8 +51,8 @@ class RepairSearchTest {
     }
 
     @Override
-    public List<List<Effect>> playAlone(
-        int node, Function<List<List<Effect>>, Iterator<LonePeer.Turn>> world) {
+    public List<List<Effect>> replayAlone(
+        int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
       return List.of(List.of(new Effect.Passed(STEP, LINE)));
     }
   }

@@ -52,7 +52,7 @@ public final class HonestPeers {
   /**
    * The scripted peers' prepares, by identity, because the student's peer may send an equal one.
    */
-  private final Set<Record> said = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Record> scriptedPrepares = Collections.newSetFromMap(new IdentityHashMap<>());
 
   private final List<Peer> peers = new ArrayList<>();
 
@@ -182,7 +182,7 @@ public final class HonestPeers {
     }
 
     private boolean mayUse(PrepareArgs prepare) {
-      if (said.contains(prepare)) {
+      if (scriptedPrepares.contains(prepare)) {
         return true;
       }
       latest = Math.max(latest, prepare.seq());
@@ -266,7 +266,7 @@ public final class HonestPeers {
       }
       Round round = new Round(new PrepareArgs(seq, ballot), "p%d's %d".formatted(me, ballot));
       cluster.peer(me).start(seq, round.value);
-      said.add(round.prepare);
+      scriptedPrepares.add(round.prepare);
       rounds.add(round);
       hears(round, me, answer(round.prepare));
       return round;

@@ -140,7 +140,7 @@ class SameTraceTest {
       SeedRun byTokens = new LessonRunner(durable, pool, graded).run(lesson(id), 7);
       assertThat(byTokens.trace()).isEqualTo(here.trace());
       assertThat(graded.playAlone()).isEmpty();
-      assertThat(graded.played()).isOne();
+      assertThat(graded.replayed()).isOne();
     }
   }
 

@@ -60,7 +60,7 @@ class SoloReplayTest {
     GradedHosts hosts = new GradedHosts(goodPeers, KEY, PEER_1, elsewhereGood);
     LessonResult result = play(good, hosts, id);
     assertThat(result.firstFailure().flatMap(run -> run.failure())).isEmpty();
-    assertThat(hosts.played()).isEqualTo(result.runs().size()).isPositive();
+    assertThat(hosts.replayed()).isEqualTo(result.runs().size()).isPositive();
   }
 
   /** It earns lessons about rivals, and no rule about messages sees it. */
@@ -79,7 +79,7 @@ class SoloReplayTest {
         ChildHosts elsewhere = child(gossip)) {
       GradedHosts none = new GradedHosts(peers, KEY, (l, s) -> OptionalInt.empty(), elsewhere);
       assertThat(play(gossip, none, "B05").passed()).as("without a replay").isTrue();
-      assertThat(none.played()).isZero();
+      assertThat(none.replayed()).isZero();
 
       GradedHosts hosts = new GradedHosts(peers, KEY, PEER_1, elsewhere);
       LessonResult result = play(gossip, hosts, "B05");

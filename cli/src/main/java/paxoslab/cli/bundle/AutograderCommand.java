@@ -76,7 +76,7 @@ public final class AutograderCommand extends ZipCommand {
                 surroundings().classPath(),
                 options.rubricFile(),
                 secret,
-                options.numbers(),
+                options.argumentsWithoutRubric(),
                 own ? root().resolve(OwnLessons.SOURCES) : null)
             .with(options.labs());
     if (job.peers() != null) {

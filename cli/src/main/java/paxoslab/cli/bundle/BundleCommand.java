@@ -95,7 +95,7 @@ public final class BundleCommand extends ZipCommand {
       bundle = Bundle.of(root(), pages, untaught, surroundings().classPath(), toolkit);
       if (bundle.problems().isEmpty()) {
         progress.now("running a test in the bundle");
-        lesson = BundleTrial.play(bundle, root());
+        lesson = BundleSmokeCheck.play(bundle, root());
         CourseFile course = CourseFile.in(root());
         warnings.addAll(LabPrerequisites.of(course.labs(), root()).warnings());
         Stream.concat(course.rubric().stream(), course.rubrics().values().stream())

@@ -79,11 +79,11 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    */
   String handout(String dates, String ofPaxos) {
     if (labs.get(0).part() != null) {
-      return way(dates) + ofPaxos;
+      return overview(dates) + ofPaxos;
     }
     // Without a name the commands would mean the lab that was begun.
     boolean handedIn = labs.stream().anyMatch(one -> one.part() != null);
-    return way(dates)
+    return overview(dates)
         + OF_FIRST
             .matcher(ofPaxos)
             .replaceAll(
@@ -111,7 +111,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
                         ? known.getOrDefault(number(section), section)
                         : section)
             .collect(Collectors.joining());
-    return way(dates) + CourseExamples.of(labs.get(0)).in(sections);
+    return overview(dates) + CourseExamples.of(labs.get(0)).in(sections);
   }
 
   private static String heading(String section) {
@@ -124,7 +124,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     return number.lookingAt() ? number.group(1) : heading(section);
   }
 
-  private String way(String dates) {
+  private String overview(String dates) {
     return "# " + title + "\n\n" + (dates.isEmpty() ? "" : dates + "\n\n") + order(false) + "\n";
   }
 

@@ -39,7 +39,7 @@ import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
-import paxoslab.solution.StaffPeers;
+import paxoslab.solution.ReferencePeers;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
@@ -87,7 +87,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
     return new ExcludedLabFiles(
         LabContents.all(root).stream()
             .filter(lab -> !taught.contains(lab) && !needed.contains(lab.name()))
-            .flatMap(lab -> lab.begins().stream())
+            .flatMap(lab -> lab.pathPrefixes().stream())
             .toList());
   }
 
@@ -125,12 +125,13 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
     for (ConsensusProtocol protocol : Labs.handedOut(root.resolve(CourseFile.NAME), root)) {
       if (protocol.isPaxos()) {
         boolean durable = labs.stream().anyMatch(lab -> !lab.durable().isEmpty());
-        files.put(StaffPeers.PATH, ZipFile.ofClasses(StaffPeers.classes(root, durable)));
+        files.put(ReferencePeers.PATH, ZipFile.ofClasses(ReferencePeers.classes(root, durable)));
       } else {
         InstalledLab base = Labs.find(protocol.name(), root);
         files.put(
-            StaffPeers.jar(base.kit()),
-            ZipFile.ofClasses(StaffPeers.classes(base.asCarrier(InstalledLab.REFERENCE, root))));
+            ReferencePeers.jar(base.kit()),
+            ZipFile.ofClasses(
+                ReferencePeers.classes(base.asCarrier(InstalledLab.REFERENCE, root))));
         StudentLabs.rules(base, root).forEach(files::putIfAbsent);
       }
     }

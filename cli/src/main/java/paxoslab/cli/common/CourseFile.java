@@ -207,7 +207,7 @@ public record CourseFile(
   /** The same tests with the course's points, seeds and bounds. */
   public List<LessonMethod> played(List<LessonMethod> lessons) {
     return lessons.stream()
-        .map(lesson -> rubric(lesson).map(course -> course.played(lesson)).orElse(lesson))
+        .map(lesson -> rubric(lesson).map(course -> course.forStudents(lesson)).orElse(lesson))
         .toList();
   }
 

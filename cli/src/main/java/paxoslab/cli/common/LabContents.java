@@ -133,7 +133,7 @@ public record LabContents(
   }
 
   /** The path prefixes of everything that a course without this lab omits. */
-  public List<String> begins() {
+  public List<String> pathPrefixes() {
     return Stream.of(files, gallery, FORMATS).flatMap(List::stream).toList();
   }
 

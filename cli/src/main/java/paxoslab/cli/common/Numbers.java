@@ -1,6 +1,6 @@
 package paxoslab.cli.common;
 
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
@@ -10,7 +10,7 @@ public final class Numbers {
 
   /** Such as {@code 1 peer} or {@code 2,000 peers}. */
   public static String counted(long n, String what) {
-    return PricedMistake.counted(n, what);
+    return ScoredBug.counted(n, what);
   }
 
   /** A seed: a whole number, 0 or more. */

@@ -66,15 +66,17 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
     if (name == null && windows) {
       name = system.getProperty("native.encoding");
     }
-    Charset told;
+    Charset declared;
     try {
-      told =
+      declared =
           name == null || name.equals("cp65001") ? StandardCharsets.UTF_8 : Charset.forName(name);
     } catch (IllegalArgumentException e) {
       return StandardCharsets.US_ASCII; // Java lacks some code pages, but all of them have ASCII.
     }
     // Java takes a missing locale for ASCII, although such terminals show UTF-8.
-    return !windows && told.equals(StandardCharsets.US_ASCII) ? StandardCharsets.UTF_8 : told;
+    return !windows && declared.equals(StandardCharsets.US_ASCII)
+        ? StandardCharsets.UTF_8
+        : declared;
   }
 
   /** The text as it should be printed. JSON is for programs, and keeps its meaning. */

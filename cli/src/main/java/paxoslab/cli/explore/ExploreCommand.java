@@ -22,13 +22,13 @@ import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.explore.ExploreResult.ShardData;
-import paxoslab.cli.explore.ExploreText.Broken;
+import paxoslab.cli.explore.ExploreText.FailingRun;
 import paxoslab.course.CourseException;
 import paxoslab.course.grading.Shard;
 import paxoslab.diagnose.Hints;
 import paxoslab.explore.Coverage;
 import paxoslab.explore.Exhaustive;
-import paxoslab.explore.PlayedRun;
+import paxoslab.explore.RunResult;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.explore.Search;
@@ -275,8 +275,8 @@ public final class ExploreCommand extends LabCommand {
       TraceFolder traces = new TraceFolder(TraceFolder.of(root()));
       traces.put(failure.get(), false);
       CodeLines code = new CodeLines(assignment.sources(solution, root()).quoted());
-      Hints told = hints(assignment);
-      Report report = new Report(palette(), again(solution), traces::traceOf, told, code);
+      Hints hintLevel = hints(assignment);
+      Report report = new Report(palette(), again(solution), traces::traceOf, hintLevel, code);
       print(report.text(new Grading(found.name(), found.sha256(), List.of(failure.get()))));
       return ExitStatus.FAILED;
     }
@@ -338,45 +338,47 @@ public final class ExploreCommand extends LabCommand {
     Schedules schedules = new Schedules(found, pool, scope);
     Search search = new Search(schedules, jobs.countOrAll());
     Coverage coverage = search.coverage();
-    BooleanSupplier goesOn = (budget == null ? USUAL : budget).of(coverage::runs, part);
-    PlayedRun failing;
+    BooleanSupplier shouldContinue = (budget == null ? USUAL : budget).of(coverage::runs, part);
+    RunResult failing;
     try (Progress progress = progress()) {
       failing =
           search
               .run(
                   seed + part.index() - 1,
                   part.of(),
-                  goesOn,
+                  shouldContinue,
                   c -> progress.now(() -> ExploreText.progress(c)))
               .orElse(null);
     }
-    Broken broken = broken(failing, schedules, schedules::shortest);
+    FailingRun broken = broken(failing, schedules, schedules::shortest);
     return new ExploreText(scope, coverage, null, broken);
   }
 
   private ExploreText all(Solution found, CarrierPool pool, Scope scope) throws IOException {
     Exhaustive search = new Exhaustive(found, pool, scope);
     // Without a budget, the search runs to its end, however long that takes.
-    BooleanSupplier goesOn = budget == null ? () -> true : budget.of(search::traces, Shard.WHOLE);
-    PlayedRun failing;
+    BooleanSupplier shouldContinue =
+        budget == null ? () -> true : budget.of(search::traces, Shard.WHOLE);
+    RunResult failing;
     try (Progress progress = progress()) {
       failing =
           search
-              .run(goesOn, traces -> progress.now(() -> Numbers.counted(traces, "schedule")))
+              .run(
+                  shouldContinue, traces -> progress.now(() -> Numbers.counted(traces, "schedule")))
               .orElse(null);
     }
     Schedules schedules = new Schedules(found, pool, scope);
-    Broken broken = broken(failing, schedules, schedules::shrink);
+    FailingRun broken = broken(failing, schedules, schedules::shrink);
     return new ExploreText(scope, new Coverage(), search, broken);
   }
 
-  private @Nullable Broken broken(
-      @Nullable PlayedRun failing, Schedules schedules, Function<PlayedRun, ShrinkResult> shorten)
+  private @Nullable FailingRun broken(
+      @Nullable RunResult failing, Schedules schedules, Function<RunResult, ShrinkResult> shorten)
       throws IOException {
     if (failing == null) {
       return null;
     }
     String name = exhaustive ? "all" : String.valueOf(failing.trace().header().seed());
-    return Broken.write(failing, shorten.apply(failing), schedules, output(), name);
+    return FailingRun.write(failing, shorten.apply(failing), schedules, output(), name);
   }
 }

@@ -114,7 +114,7 @@ record ExploreMerge(ExploreResult result, ShardData one) {
     out.append(
         "%s: %s, %s of the acceptors, in %s; %s\n"
             .formatted(
-                ExploreText.inWords(result.scope()),
+                ExploreText.describe(result.scope()),
                 counted(result.runs(), "schedule"),
                 counted(requireNonNull(result.acceptorStates()), "state"),
                 counted(one.of() - missing.size(), "shard"),

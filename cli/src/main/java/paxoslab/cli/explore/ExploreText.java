@@ -19,8 +19,8 @@ import paxoslab.diagnose.Hints;
 import paxoslab.explore.Coverage;
 import paxoslab.explore.Divergence;
 import paxoslab.explore.Exhaustive;
-import paxoslab.explore.PlayedRun;
 import paxoslab.explore.RequiredCoverage;
+import paxoslab.explore.RunResult;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.explore.ShrinkResult;
@@ -34,16 +34,16 @@ import paxoslab.trace.TraceWriter;
  * Formats the result of a random search, or of an exhaustive one if {@code exhaustive} isn't null.
  */
 record ExploreText(
-    Scope scope, Coverage coverage, @Nullable Exhaustive exhaustive, @Nullable Broken broken) {
+    Scope scope, Coverage coverage, @Nullable Exhaustive exhaustive, @Nullable FailingRun broken) {
   /** A run that violated a rule; {@code nearest} says where the nearest passing run diverges. */
-  record Broken(PlayedRun failing, ShrinkResult shrunk, String nearest, Path file) {
+  record FailingRun(RunResult failing, ShrinkResult shrunk, String nearest, Path file) {
     /** Writes the short run to {@code explore-NAME.jsonl}. */
-    static Broken write(
-        PlayedRun failing, ShrinkResult shrunk, Schedules schedules, Path output, String name)
+    static FailingRun write(
+        RunResult failing, ShrinkResult shrunk, Schedules schedules, Path output, String name)
         throws IOException {
       Path file = output.resolve("explore-" + name + ".jsonl");
       TraceWriter.write(file, shrunk.trace());
-      return new Broken(
+      return new FailingRun(
           failing, shrunk, schedules.nearest(shrunk).map(Divergence::text).orElse(""), file);
     }
 
@@ -67,7 +67,7 @@ record ExploreText(
       out.append('\n').append(palette.bad(block.substring(0, head)));
       out.append(block.substring(head)).append('\n');
     }
-    out.append(inWords(scope)).append(": ").append(covered()).append("; ");
+    out.append(describe(scope)).append(": ").append(covered()).append("; ");
     out.append(
         broken == null
             ? palette.good("no rule was violated")
@@ -83,8 +83,8 @@ record ExploreText(
       return progress(coverage);
     }
     // The count of completed schedules excludes the failing run.
-    String played = counted(exhaustive.traces() + (broken == null ? 0 : 1), "schedule");
-    return exhaustive.isComplete() ? "all orders, complete: " + played : played + ", of more";
+    String count = counted(exhaustive.traces() + (broken == null ? 0 : 1), "schedule");
+    return exhaustive.isComplete() ? "all orders, complete: " + count : count + ", of more";
   }
 
   /** Tables of the number of runs that used each strategy, and that reached each coverage goal. */
@@ -122,14 +122,14 @@ record ExploreText(
   }
 
   /** Such as {@code 3 peers, 2 proposers}. */
-  static String inWords(Scope scope) {
+  static String describe(Scope scope) {
     String ballots =
         scope.ballots() == 0 ? "" : ", " + counted(scope.ballots(), "ballot") + " each";
     return counted(scope.peers(), "peer") + ", " + counted(scope.proposers(), "proposer") + ballots;
   }
 
   /** Explains a run that violated a rule. */
-  String block(Broken run, RunAgain again, Hints hints) {
+  String block(FailingRun run, RunAgain again, Hints hints) {
     Trace whole = run.failing().trace();
     Trace made = run.shrunk().trace();
     Finding finding = run.finding();
@@ -138,7 +138,7 @@ record ExploreText(
         exhaustive == null
             ? "seed " + whole.header().seed()
             : String.format(Locale.ROOT, "schedule %,d", number);
-    Heading heading = new Heading(Scope.SCENARIO, "A schedule of " + inWords(scope), "", which);
+    Heading heading = new Heading(Scope.SCENARIO, "A schedule of " + describe(scope), "", which);
     String length =
         Explanation.length(
             made, whole.length(), String.format(Locale.ROOT, "found in run %,d", number));
@@ -166,7 +166,7 @@ record ExploreText(
     return ExploreResult.ofSome(scope, coverage.runs(), covered, first, shard);
   }
 
-  private static FoundRun found(Broken broken) {
+  private static FoundRun found(FailingRun broken) {
     Finding finding = broken.finding();
     return new FoundRun(
         broken.failing().trace().header().seed(),

@@ -9,9 +9,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Progress;
-import paxoslab.cli.explore.ExploreText.Broken;
+import paxoslab.cli.explore.ExploreText.FailingRun;
 import paxoslab.diagnose.Hints;
-import paxoslab.explore.PlayedRun;
+import paxoslab.explore.RunResult;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.explore.Search;
@@ -62,15 +62,16 @@ public record ExtraSearch(
    *
    * @param lesson any test of the lab
    * @param report explains the run that violated a rule
-   * @param goesOn checked before each run
+   * @param shouldContinue checked before each run
    * @return a paragraph for the end of the report
    */
-  public String play(LessonMethod lesson, Report report, BooleanSupplier goesOn, Progress progress)
+  public String play(
+      LessonMethod lesson, Report report, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
     try (CarrierPool pool = new CarrierPool()) {
       return lesson.lab() == null
-          ? paxos(Part.of(lesson) == Part.D ? DISKS : PAXOS, pool, goesOn, progress)
-          : lab(lesson.lab(), report, new LessonRunner(solution, pool), goesOn, progress);
+          ? paxos(Part.of(lesson) == Part.D ? DISKS : PAXOS, pool, shouldContinue, progress)
+          : lab(lesson.lab(), report, new LessonRunner(solution, pool), shouldContinue, progress);
     } finally {
       progress.clear();
     }
@@ -80,7 +81,7 @@ public record ExtraSearch(
       InstalledLab lab,
       Report report,
       LessonRunner runner,
-      BooleanSupplier goesOn,
+      BooleanSupplier shouldContinue,
       Progress progress)
       throws IOException {
     Set<String> crashing = AnyOperations.crashing(lab, runner);
@@ -89,7 +90,8 @@ public record ExtraSearch(
             ? AnyOperations.of(lab)
             : AnyOperations.withCrashes(lab.crashing(crashing));
     SeedSearch search = new SeedSearch(runner, any);
-    Optional<LessonResult> failure = search.firstFailure(1, Integer.MAX_VALUE, goesOn, 1, progress);
+    Optional<LessonResult> failure =
+        search.firstFailure(1, Integer.MAX_VALUE, shouldContinue, 1, progress);
     if (failure.isEmpty()) {
       return passed(search::runs);
     }
@@ -97,19 +99,21 @@ public record ExtraSearch(
     return FOUND + report.failure(failure.get()).strip() + "\n";
   }
 
-  private String paxos(Scope scope, CarrierPool pool, BooleanSupplier goesOn, Progress progress)
+  private String paxos(
+      Scope scope, CarrierPool pool, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
     Schedules schedules = new Schedules(solution, pool, scope);
     Search search = new Search(schedules);
-    @Nullable PlayedRun failing =
+    @Nullable RunResult failing =
         search
-            .run(1, goesOn, coverage -> progress.now(() -> ExploreText.progress(coverage)))
+            .run(1, shouldContinue, coverage -> progress.now(() -> ExploreText.progress(coverage)))
             .orElse(null);
     if (failing == null) {
       return passed(search.coverage()::runs);
     }
     String name = String.valueOf(failing.trace().header().seed());
-    Broken broken = Broken.write(failing, schedules.shortest(failing), schedules, output, name);
+    FailingRun broken =
+        FailingRun.write(failing, schedules.shortest(failing), schedules, output, name);
     return FOUND
         + new ExploreText(scope, search.coverage(), null, broken).block(broken, again, hints)
         + "\n";

@@ -13,10 +13,10 @@ record SearchBudget(int runs, Duration time) {
   static final Duration YEAR = Duration.ofDays(365);
 
   /** True until a search that begins now, and counts its runs, has reached a limit. */
-  BooleanSupplier of(LongSupplier played, Shard part) {
+  BooleanSupplier of(LongSupplier runsSoFar, Shard part) {
     BooleanSupplier hasTime = hasTimeLeft();
     int most = part.share(runs);
-    return () -> played.getAsLong() < most && hasTime.getAsBoolean();
+    return () -> runsSoFar.getAsLong() < most && hasTime.getAsBoolean();
   }
 
   /** True until the time of a search that begins now is over. */

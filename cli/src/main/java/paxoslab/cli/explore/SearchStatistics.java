@@ -12,7 +12,7 @@ import paxoslab.trace.TraceEvent;
 final class SearchStatistics {
   private final Map<String, Integer> operations = new TreeMap<>();
   private int stopped;
-  private int back;
+  private int restarts;
 
   /** False if {@link #see} ignores this kind of event. */
   static boolean counts(TraceEvent event) {
@@ -27,7 +27,7 @@ final class SearchStatistics {
     } else if (event instanceof TraceEvent.Kill) {
       stopped++;
     } else if (event instanceof TraceEvent.Restart) {
-      back++;
+      restarts++;
     }
   }
 
@@ -39,6 +39,7 @@ final class SearchStatistics {
             .collect(Collectors.joining(", "));
     String servers = stopped == 0 ? "" : "; servers stopped %,d times".formatted(stopped);
     return "clients issued %s%s%s"
-        .formatted(asked, servers, back == 0 ? "" : " and restarted %,d times".formatted(back));
+        .formatted(
+            asked, servers, restarts == 0 ? "" : " and restarted %,d times".formatted(restarts));
   }
 }

@@ -301,7 +301,7 @@ public final class CourseOptions {
   }
 
   List<String> arguments() {
-    List<String> arguments = numbers();
+    List<String> arguments = argumentsWithoutRubric();
     if (rubric != null) {
       Path file = surroundings().file(rubric).toAbsolutePath();
       arguments.addAll(List.of("--rubric", file.toString()));
@@ -310,7 +310,7 @@ public final class CourseOptions {
   }
 
   /** The command-line arguments for all options except {@code --rubric}. */
-  public List<String> numbers() {
+  public List<String> argumentsWithoutRubric() {
     List<String> arguments = new ArrayList<>();
     arguments.addAll(List.of("--time-limit", String.valueOf(timeLimit)));
     arguments.addAll(List.of("--memory", String.valueOf(memory)));

@@ -70,7 +70,7 @@ final class GradeProgress implements RoundListener {
   public void ended(GradeResult result, Duration time) {
     running.remove(result.submission());
     ended++;
-    if (result.parts().stream().anyMatch(GradeResult.PartResult::played)) {
+    if (result.parts().stream().anyMatch(GradeResult.PartResult::wasRun)) {
       took.add(time);
     }
     line.clear();

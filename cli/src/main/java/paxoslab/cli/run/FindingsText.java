@@ -23,13 +23,13 @@ record FindingsText(Trace trace, List<Finding> findings) {
   String words(Palette palette) {
     StringBuilder out = new StringBuilder();
     TraceIndex index = new TraceIndex(trace);
-    EventText words = new EventText(index);
+    EventText eventText = new EventText(index);
     for (Finding finding : findings) {
       out.append(finding(finding, palette)).append('\n');
       for (int id : finding.evidence()) {
         index
             .event(id)
-            .ifPresent(e -> out.append("    %6d  %s\n".formatted(id, words.sentence(e))));
+            .ifPresent(e -> out.append("    %6d  %s\n".formatted(id, eventText.sentence(e))));
       }
     }
     return out.append(findings.isEmpty() ? "" : "\n").append(summary()).append('\n').toString();

@@ -271,7 +271,7 @@ public final class RunCommand extends LabCommand {
 
   private int report(Trace trace, Path file) {
     boolean broken = trace.failure().isPresent();
-    String forgetful = forgetful(trace);
+    String forgetful = lostStateNote(trace);
     // Lost state violates several rules; the broken promise is the most instructive.
     int at =
         trace.findings().stream()
@@ -301,7 +301,7 @@ public final class RunCommand extends LabCommand {
   }
 
   /** A note on violations that a restart without state caused; empty if there was none. */
-  private static String forgetful(Trace trace) {
+  private static String lostStateNote(Trace trace) {
     return trace.events().stream()
         .filter(event -> event instanceof TraceEvent.Restart restart && !restart.memory())
         .findFirst()
@@ -360,33 +360,33 @@ public final class RunCommand extends LabCommand {
     return ask("restart " + server + (withoutMemory ? " --without-memory" : ""));
   }
 
-  private int ask(String words) throws IOException {
-    Map<Integer, Path> going = new TreeMap<>();
+  private int ask(String command) throws IOException {
+    Map<Integer, Path> active = new TreeMap<>();
     for (Path run : runs(output().resolve("run"))) {
       if (Control.isOpen(run)) {
-        going.put(Control.firstPort(run), run);
+        active.put(Control.firstPort(run), run);
       }
     }
-    if (going.isEmpty()) {
+    if (active.isEmpty()) {
       throw new UserError("no run is active; ./lab run starts one");
     }
     Path chosen =
-        port == null && going.size() == 1
-            ? going.values().iterator().next()
-            : going.get(port == null ? -1 : port);
+        port == null && active.size() == 1
+            ? active.values().iterator().next()
+            : active.get(port == null ? -1 : port);
     if (chosen == null) {
-      String first = going.keySet().stream().map(String::valueOf).collect(joining(", "));
+      String first = active.keySet().stream().map(String::valueOf).collect(joining(", "));
       throw new UserError(
           "%s; their first servers have the ports %s: choose one, as in ./lab run --port %d %s …"
               .formatted(
                   port == null
-                      ? going.size() + " runs are active"
+                      ? active.size() + " runs are active"
                       : "no run begins at port " + port,
                   first,
-                  going.keySet().iterator().next(),
-                  words.split(" ")[0]));
+                  active.keySet().iterator().next(),
+                  command.split(" ")[0]));
     }
-    out().println(Control.ask(chosen, words));
+    out().println(Control.ask(chosen, command));
     return ExitStatus.PASSED;
   }
 }

@@ -8,7 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Interruption;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
@@ -73,7 +73,7 @@ final class UnfinishedReport implements AutoCloseable {
           "%ninterrupted after %d of %d tests; ./lab why reports on those%n",
           played.size(), lessons);
     } catch (IOException e) {
-      err.println("no report of the tests so far: " + FileTrouble.inWords(e));
+      err.println("no report of the tests so far: " + FileErrors.inWords(e));
     }
     err.flush();
   }

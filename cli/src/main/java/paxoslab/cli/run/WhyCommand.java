@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import paxoslab.cli.common.ExitStatus;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
@@ -87,7 +87,7 @@ public final class WhyCommand extends LabCommand {
     } catch (DebugException e) {
       return "\n" + StepText.wrap("The failing step is not shown. ", "", e.notice().text());
     } catch (IOException e) {
-      return "\n" + StepText.wrap("The failing step is not shown: ", "", FileTrouble.inWords(e));
+      return "\n" + StepText.wrap("The failing step is not shown: ", "", FileErrors.inWords(e));
     }
   }
 

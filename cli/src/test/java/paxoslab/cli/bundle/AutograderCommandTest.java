@@ -37,7 +37,7 @@ import paxoslab.course.grading.HandedIn;
 import paxoslab.gradebook.GradescopeFormat;
 import paxoslab.junit.Nightly;
 import paxoslab.solution.ClassFiles;
-import paxoslab.solution.StaffPeers;
+import paxoslab.solution.ReferencePeers;
 
 /** The autograder in a directory that is laid out as Gradescope's container is. */
 @DisabledOnOs(OS.WINDOWS) // Gradescope's containers are Linux, and so are the scripts.
@@ -218,7 +218,7 @@ class AutograderCommandTest {
     assertThat(lab.run("autograder", "out.zip")).as(lab.err()).isZero();
     install();
 
-    assertThat(ClassFiles.inJar(base.resolve("source").resolve(StaffPeers.PATH)))
+    assertThat(ClassFiles.inJar(base.resolve("source").resolve(ReferencePeers.PATH)))
         .containsKey("paxoslab.reference.PaxosPeer")
         .doesNotContainKey("paxoslab.reference.KvServer");
     assertThat(base.resolve("source/options")).content().contains("--lab\nB\n");
@@ -272,7 +272,7 @@ class AutograderCommandTest {
     Submission submission = Submissions.of(List.of(in)).get(0);
 
     List<String> command =
-        new WorkerCommands(here, options.memory(), options.numbers())
+        new WorkerCommands(here, options.memory(), options.argumentsWithoutRubric())
             .command(submission, root.resolve("r.json"), 0);
 
     assertThat(command).contains("-Xmx268m").containsSubsequence("--memory", "768", "--");

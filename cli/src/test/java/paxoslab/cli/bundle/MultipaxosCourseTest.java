@@ -24,8 +24,8 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.ClassFiles;
+import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.solution.StaffPeers;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Folders;
 
@@ -58,7 +58,7 @@ class MultipaxosCourseTest {
   @Test
   void studentsGetTheReferenceAndSeeNothingOfIt() throws IOException {
     bundle("\"multipaxos\": \"reference\",", "kv", "shards");
-    Path jar = student.resolve(StaffPeers.jar(Labs.find("multipaxos", staff).kit()));
+    Path jar = student.resolve(ReferencePeers.jar(Labs.find("multipaxos", staff).kit()));
     assertThat(entries(jar)).allMatch(name -> name.endsWith(".class"));
     assertThat(ClassFiles.inJar(jar).values())
         .isNotEmpty()

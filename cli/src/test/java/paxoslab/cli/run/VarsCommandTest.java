@@ -19,8 +19,8 @@ import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Nightly;
 import paxoslab.report.QuietPeer;
+import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.solution.StaffPeers;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
@@ -352,7 +352,8 @@ class VarsCommandTest {
   void theReferenceJarStaysClosed() throws IOException {
     Path staff = ProjectRoot.ofProcess();
     Files.createDirectories(root.resolve("lib"));
-    Files.write(root.resolve(StaffPeers.PATH), ZipFile.ofClasses(StaffPeers.classes(staff, false)));
+    Files.write(
+        root.resolve(ReferencePeers.PATH), ZipFile.ofClasses(ReferencePeers.classes(staff, false)));
     Files.writeString(root.resolve("course.json"), "{\"labs\": [\"B\"], \"paxos\": \"reference\"}");
     Map<String, String> store = new TreeMap<>(QuietPeer.sources());
     SolutionFinder.sources("reference", staff)

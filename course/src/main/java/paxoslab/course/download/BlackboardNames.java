@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import paxoslab.course.Student;
-import paxoslab.course.download.DownloadForm.Part;
+import paxoslab.course.download.DownloadFormat.Part;
 import paxoslab.intake.DecodedText;
 
 /**
@@ -26,7 +26,7 @@ record BlackboardNames(Map<String, Student> students) {
     Map<String, String> open = new LinkedHashMap<>();
     String assignment = "";
     for (String name : download.names()) {
-      Part part = DownloadForm.BLACKBOARD.read(name).orElse(null);
+      Part part = DownloadFormat.BLACKBOARD.read(name).orElse(null);
       if (part == null) {
         continue;
       }
@@ -37,7 +37,8 @@ record BlackboardNames(Map<String, Student> students) {
             PERSON.matcher(DecodedText.of(download.file(name).bytes(MOST_BYTES)).text());
         if (person.find() && whole.endsWith("_" + person.group(2))) {
           String login = person.group(2);
-          students.put(whole, DownloadForm.student(login, person.group(1).strip(), "", login, ""));
+          students.put(
+              whole, DownloadFormat.student(login, person.group(1).strip(), "", login, ""));
           assignment = whole.substring(0, whole.length() - login.length());
         }
       }
@@ -46,7 +47,7 @@ record BlackboardNames(Map<String, Student> students) {
     for (String whole : open.keySet()) {
       String common = assignment.isEmpty() ? common(open.keySet()) : assignment;
       String login = whole.startsWith(common) ? whole.substring(common.length()) : whole;
-      students.put(whole, DownloadForm.student(login, login, "", login, ""));
+      students.put(whole, DownloadFormat.student(login, login, "", login, ""));
     }
     return new BlackboardNames(students);
   }

@@ -102,7 +102,8 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
   }
 
   private static Student listed(Student named, Row row) {
-    return DownloadForm.student(named.submission(), named.name(), cell(row, ID), cell(row, 0), "");
+    return DownloadFormat.student(
+        named.submission(), named.name(), cell(row, ID), cell(row, 0), "");
   }
 
   /**
@@ -117,11 +118,11 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
     String all = decoded.isEmpty() ? row.map(its -> cell(its, NAMES)).orElse("") : decoded;
     List<Student> members = new ArrayList<>();
     for (String member : Stream.of(all.split(";")).map(String::strip).toList()) {
-      Optional<Student> known = DownloadForm.SAKAI.read(member).map(DownloadForm.Part::student);
+      Optional<Student> known = DownloadFormat.SAKAI.read(member).map(DownloadFormat.Part::student);
       String name = known.map(Student::name).orElse(member);
       String login = known.map(Student::login).orElse("");
       if (!member.isEmpty()) {
-        members.add(DownloadForm.student(group.submission(), name, "", login, ""));
+        members.add(DownloadFormat.student(group.submission(), name, "", login, ""));
       }
     }
     return members.isEmpty() ? List.of(group) : members;

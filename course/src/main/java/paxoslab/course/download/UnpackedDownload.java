@@ -24,10 +24,10 @@ import paxoslab.bundle.ZipFile;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
-import paxoslab.course.download.DownloadForm.Part;
+import paxoslab.course.download.DownloadFormat.Part;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 import paxoslab.trace.Folders;
 
 /**
@@ -40,7 +40,7 @@ final class UnpackedDownload {
   private static final String UNPACKING = ".unpacking";
 
   private final Path path;
-  private final DownloadForm format;
+  private final DownloadFormat format;
   private final CourseZone zone;
   private final String root;
 
@@ -68,7 +68,7 @@ final class UnpackedDownload {
   /** Students whose last attempt is marked late but has no time. */
   private final Set<String> markedLate = new TreeSet<>();
 
-  private UnpackedDownload(Path path, DownloadForm format, String root, CourseZone zone) {
+  private UnpackedDownload(Path path, DownloadFormat format, String root, CourseZone zone) {
     this.path = path;
     this.format = format;
     this.zone = zone;
@@ -85,19 +85,21 @@ final class UnpackedDownload {
   static Optional<UnpackedDownload> of(Path path, CourseZone zone) throws IOException {
     try (Download download = Download.open(path, false)) {
       List<String> names = download.names();
-      DownloadForm format = DownloadForm.of(names);
+      DownloadFormat format = DownloadFormat.of(names);
       String root = "";
-      if (format == DownloadForm.PLAIN && names.size() == 1 && download.isDirectory(names.get(0))) {
-        DownloadForm inner = formatOfOnlyFolder(path, download, names.get(0));
-        boolean folderOfAll = inner != DownloadForm.PLAIN || !Files.isDirectory(path);
+      if (format == DownloadFormat.PLAIN
+          && names.size() == 1
+          && download.isDirectory(names.get(0))) {
+        DownloadFormat inner = formatOfOnlyFolder(path, download, names.get(0));
+        boolean folderOfAll = inner != DownloadFormat.PLAIN || !Files.isDirectory(path);
         if (folderOfAll && (inner != format || isCourse(path, download, names.get(0)))) {
           format = inner;
           root = names.get(0);
         }
       }
-      if (format == DownloadForm.PLAIN && !isCourse(path, download, root)) {
+      if (format == DownloadFormat.PLAIN && !isCourse(path, download, root)) {
         throw new SubmissionFolderDetector(download.in(root)).refusal(path.toString());
-      } else if (format == DownloadForm.PLAIN && Files.isDirectory(path)) {
+      } else if (format == DownloadFormat.PLAIN && Files.isDirectory(path)) {
         return Optional.empty();
       }
       UnpackedDownload delivery = new UnpackedDownload(path, format, root, zone);
@@ -111,17 +113,17 @@ final class UnpackedDownload {
    * project. A name in a project can match a platform's pattern by chance, but then the code is in
    * other entries.
    */
-  private static DownloadForm formatOfOnlyFolder(Path path, Download download, String folder)
+  private static DownloadFormat formatOfOnlyFolder(Path path, Download download, String folder)
       throws IOException {
     List<String> names = download.in(folder).names();
-    DownloadForm format = DownloadForm.of(names);
-    if (format == DownloadForm.PLAIN || names.contains("pom.xml")) {
-      return DownloadForm.PLAIN;
+    DownloadFormat format = DownloadFormat.of(names);
+    if (format == DownloadFormat.PLAIN || names.contains("pom.xml")) {
+      return DownloadFormat.PLAIN;
     }
     try (Download whole = Download.open(path, true)) {
       Download inside = whole.in(folder);
       List<String> code = names.stream().filter(name -> holdsCode(name, inside)).toList();
-      return code.isEmpty() || format.count(code) > 0 ? format : DownloadForm.PLAIN;
+      return code.isEmpty() || format.count(code) > 0 ? format : DownloadFormat.PLAIN;
     }
   }
 
@@ -142,7 +144,7 @@ final class UnpackedDownload {
   }
 
   private void sort(Download download) throws IOException {
-    if (format == DownloadForm.BLACKBOARD) {
+    if (format == DownloadFormat.BLACKBOARD) {
       blackboard = BlackboardNames.in(download);
     }
     Map<String, String> attempts = new TreeMap<>();
@@ -158,14 +160,15 @@ final class UnpackedDownload {
       String submission = part.student().submission();
       all.putIfAbsent(submission, part.student());
       if (!part.isFile() && !isPasted(name, download)) {
-        if (format != DownloadForm.BLACKBOARD) {
+        if (format != DownloadFormat.BLACKBOARD) {
           aside.add(name);
         }
         continue;
       }
       seen.add(List.of(submission, part.attempt()));
       String last = attempts.getOrDefault(submission, part.attempt());
-      if (!last.equals(part.attempt()) && (last + part.attempt()).contains(DownloadForm.UNCLEAR)) {
+      if (!last.equals(part.attempt())
+          && (last + part.attempt()).contains(DownloadFormat.UNCLEAR)) {
         throw new CourseException(
             "%s: %s handed in several times, and it isn't clear which time is the last; unpack the"
                     .formatted(path, part.student().name())
@@ -186,9 +189,9 @@ final class UnpackedDownload {
     parts.values().forEach(this::dropTextBesideFiles);
     earlierAttempts = seen.size() - attempts.size();
     all.keySet().stream().filter(s -> !parts.containsKey(s)).forEach(withoutFile::add);
-    if (format == DownloadForm.GRADESCOPE) {
+    if (format == DownloadFormat.GRADESCOPE) {
       metadata(download);
-    } else if (format == DownloadForm.SAKAI || format == DownloadForm.SAKAI_GROUPS) {
+    } else if (format == DownloadFormat.SAKAI || format == DownloadFormat.SAKAI_GROUPS) {
       readSakaisFiles();
     }
   }
@@ -198,7 +201,7 @@ final class UnpackedDownload {
     if (part.attempt().isEmpty()) {
       return part.student();
     }
-    boolean isClear = !part.attempt().startsWith(DownloadForm.UNCLEAR);
+    boolean isClear = !part.attempt().startsWith(DownloadFormat.UNCLEAR);
     Instant time = isClear ? zone.moment(LocalDateTime.parse(part.attempt())) : null;
     return part.student().deliveredAt(time, "the time in the name \"%s\"".formatted(name));
   }
@@ -221,7 +224,7 @@ final class UnpackedDownload {
     List<String> texts = names.stream().filter(pasted::contains).toList();
     if (texts.size() < names.size()) {
       names.removeAll(texts);
-      aside.addAll(format == DownloadForm.BLACKBOARD ? List.of() : texts);
+      aside.addAll(format == DownloadFormat.BLACKBOARD ? List.of() : texts);
     }
   }
 
@@ -231,12 +234,12 @@ final class UnpackedDownload {
    */
   private Optional<Part> read(String name, Download download) {
     Optional<Part> known = format.read(name);
-    if (known.isPresent() && format != DownloadForm.PLAIN) {
+    if (known.isPresent() && format != DownloadFormat.PLAIN) {
       return known.map(part -> blackboard == null ? part : blackboard.named(part));
     }
     boolean counts =
-        (format == DownloadForm.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
-    return counts ? DownloadForm.PLAIN.read(name) : Optional.empty();
+        (format == DownloadFormat.PLAIN && download.isDirectory(name)) || holdsCode(name, download);
+    return counts ? DownloadFormat.PLAIN.read(name) : Optional.empty();
   }
 
   /** True for an online text that contains code, which the staff must review. */
@@ -263,7 +266,7 @@ final class UnpackedDownload {
 
   /** A note on the zone of the times in the file names; empty if they have no times. */
   String zoneNotice() {
-    boolean hasTimes = format == DownloadForm.BLACKBOARD || format == DownloadForm.BRIGHTSPACE;
+    boolean hasTimes = format == DownloadFormat.BLACKBOARD || format == DownloadFormat.BRIGHTSPACE;
     return hasTimes ? zone.notice() : "";
   }
 
@@ -277,7 +280,7 @@ final class UnpackedDownload {
 
   /** A summary, such as {@code Moodle download: 118 submissions, 3 without a file}. */
   String inWords() {
-    String all = PricedMistake.counted(parts.size() + withoutFile.size(), "submission");
+    String all = ScoredBug.counted(parts.size() + withoutFile.size(), "submission");
     String some = String.join(", ", withoutFile.stream().limit(3).toList());
     String without =
         ", %d without a file (%s%s)"
@@ -285,7 +288,7 @@ final class UnpackedDownload {
     String earlier =
         earlierAttempts == 0
             ? ""
-            : "; " + PricedMistake.counted(earlierAttempts, "earlier attempt") + " left out";
+            : "; " + ScoredBug.counted(earlierAttempts, "earlier attempt") + " left out";
     return format.title + ": " + all + (withoutFile.isEmpty() ? "" : without) + earlier;
   }
 

@@ -182,7 +182,7 @@ public record SubmissionGrader(
           solution.sha256(),
           solution.leftOut().stream().map(LeftOut::toString).toList(),
           compiler.jail().describe(),
-          graded.played(),
+          graded.replayed(),
           parts,
           timeoutReason == null ? leaderboard(parts) : List.of());
     }

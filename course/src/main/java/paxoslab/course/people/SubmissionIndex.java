@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
-import paxoslab.course.download.DownloadForm;
+import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.people.RosterFile.Source;
 
 /** Records who made each submission and which result belongs to it, in all labs of a course. */
@@ -142,7 +142,7 @@ public final class SubmissionIndex {
 
   /** True if the download lists the team's current members and no roster has listed them. */
   private boolean listsMembers(Work old, List<Student> students) {
-    return DownloadForm.listsMembers(old.folder)
+    return DownloadFormat.listsMembers(old.folder)
         && !students.get(0).isNameless()
         && old.by.stream().noneMatch(line -> known.lines.get(line).isRow())
         && (old.by.isEmpty() || lastLabs.getOrDefault(old.folder, old.lab).equals(old.lab));

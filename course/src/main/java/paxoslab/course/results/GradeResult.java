@@ -10,7 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.Jail;
 import paxoslab.course.rubric.SeedKind;
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.solution.SolutionCompiler;
@@ -80,7 +80,7 @@ public record GradeResult(
     if (some.size() == parts.size()) {
       return this;
     }
-    long played = some.stream().filter(PartResult::played).count();
+    long played = some.stream().filter(PartResult::wasRun).count();
     boolean whole = status == Status.OUT_OF_TIME && played == some.size();
     // The full reason would reveal the next part and the number of parts.
     String told =
@@ -132,7 +132,7 @@ public record GradeResult(
     List<GradedBug> bugs = bugs();
     return bugs.isEmpty()
         ? "%d of %d tests passed.".formatted(testsPassed(), lessons())
-        : PricedMistake.headline(bugs, points());
+        : ScoredBug.headline(bugs, points());
   }
 
   public int lessons() {
@@ -220,7 +220,7 @@ public record GradeResult(
       return part.label(lesson);
     }
 
-    public boolean played() {
+    public boolean wasRun() {
       return !seeds.isEmpty();
     }
 

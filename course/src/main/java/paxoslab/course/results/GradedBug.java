@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import paxoslab.course.results.GradeResult.Failing;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -19,7 +19,7 @@ import paxoslab.trace.TraceEvent;
  *
  * @param parts the parts that failed because of it, in order; the first one has the report
  */
-public record GradedBug(List<PartResult> parts) implements PricedMistake {
+public record GradedBug(List<PartResult> parts) implements ScoredBug {
   public static List<GradedBug> in(List<PartResult> parts) {
     Map<String, List<PartResult>> alike = new LinkedHashMap<>();
     for (PartResult part : parts) {
@@ -31,9 +31,9 @@ public record GradedBug(List<PartResult> parts) implements PricedMistake {
     }
     Map<String, String> topics = new LinkedHashMap<>();
     parts.forEach(part -> topics.put(part.lesson(), part.topic()));
-    return PricedMistake.toMend(
+    return ScoredBug.toMend(
         alike.values().stream().map(GradedBug::new).toList(),
-        PricedMistake.steps(topics),
+        ScoredBug.steps(topics),
         (a, b) ->
             new GradedBug(
                 parts.stream().filter(p -> a.parts.contains(p) || b.parts.contains(p)).toList()));

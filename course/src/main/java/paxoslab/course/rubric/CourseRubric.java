@@ -191,7 +191,7 @@ public record CourseRubric(
   }
 
   /** A test as students run it, without a secret part. */
-  public LessonMethod played(LessonMethod lesson) {
+  public LessonMethod forStudents(LessonMethod lesson) {
     return part(lesson, false, false);
   }
 

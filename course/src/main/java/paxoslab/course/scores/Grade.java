@@ -17,7 +17,7 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LatePolicy;
-import paxoslab.report.PricedMistake;
+import paxoslab.report.ScoredBug;
 
 /**
  * One student's grade: a result after late penalties and manual point changes.
@@ -173,7 +173,7 @@ public record Grade(
   /** The comment without "needs a look", for a list whose heading already says so. */
   public String remark() {
     String reason = result.reasonInShort();
-    String lateness = daysLate == 0 ? "" : "; " + PricedMistake.counted(daysLate, "day") + " late";
+    String lateness = daysLate == 0 ? "" : "; " + ScoredBug.counted(daysLate, "day") + " late";
     String more =
         (unreadDates.isEmpty() ? lateness : "; open until the staff have checked its dates")
             + changes.stream()

@@ -10,8 +10,8 @@ import paxoslab.course.Student;
 import paxoslab.course.people.PersonName;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.ScoreChange.Cause;
-import paxoslab.report.PricedMistake;
 import paxoslab.report.ResultsFile;
+import paxoslab.report.ScoredBug;
 
 /**
  * A score as last exported, with everything that affects it, so that the next run can explain a
@@ -126,7 +126,7 @@ record WrittenScore(
       reasons.add(whyAgain(old));
     }
     if (daysLate != before.daysLate) {
-      reasons.add(PricedMistake.counted(daysLate, "day") + " late, before: " + before.daysLate);
+      reasons.add(ScoredBug.counted(daysLate, "day") + " late, before: " + before.daysLate);
     }
     List<String> added = new ArrayList<>(byHand);
     before.byHand.forEach(added::remove);

@@ -24,9 +24,9 @@ import paxoslab.explore.ShrinkResult;
 import paxoslab.graded.GradedSuite;
 import paxoslab.report.Grading;
 import paxoslab.report.Palette;
-import paxoslab.report.PricedMistake;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
+import paxoslab.report.ScoredBug;
 import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
@@ -161,7 +161,7 @@ class FailureFilesTest {
     assertThat(report.replaceAll("\\s+", " "))
         .containsSubsequence(
             Stream.concat(
-                    Stream.of(PricedMistake.headline(bugs, 40)),
+                    Stream.of(ScoredBug.headline(bugs, 40)),
                     bugs.stream().flatMap(m -> Stream.of(m.failure().text(), m.cost())))
                 .toList());
   }

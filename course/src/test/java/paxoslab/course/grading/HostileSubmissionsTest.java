@@ -165,7 +165,7 @@ class HostileSubmissionsTest {
       assertThat(result.status()).isEqualTo(Status.REFUSED);
       assertThat(result.reason().lines().findFirst().orElseThrow()).contains(" is forbidden; ");
       assertThat(result.reason()).contains(attack.head.get("says"));
-      assertThat(result.parts()).as("said once, not for each").allMatch(part -> !part.played());
+      assertThat(result.parts()).as("said once, not for each").allMatch(part -> !part.wasRun());
       return;
     }
     assertThat(result.status()).isEqualTo(Status.GRADED);

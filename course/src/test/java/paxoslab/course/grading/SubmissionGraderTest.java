@@ -219,7 +219,7 @@ class SubmissionGraderTest {
     assertThat(result.reason().lines().findFirst().orElseThrow()).endsWith(" (and 1 more)");
     assertThat(result.reason()).contains("Thread", "System.exit");
     assertThat(result.solutionSha256()).as("its sources are known").isNotNull();
-    assertThat(result.parts()).hasSize(4).allMatch(part -> !part.played());
+    assertThat(result.parts()).hasSize(4).allMatch(part -> !part.wasRun());
     assertThat(result.parts()).allMatch(part -> part.failure() == null);
     assertThat(result.earned()).isZero();
   }
@@ -232,7 +232,7 @@ class SubmissionGraderTest {
     assertThat(result.earned()).isZero();
     assertThat(result.points()).isEqualTo(15);
     assertThat(result.reason()).contains("PaxosPeer.java:1").doesNotContain(folder.toString());
-    assertThat(result.parts()).hasSize(4).noneMatch(PartResult::played);
+    assertThat(result.parts()).hasSize(4).noneMatch(PartResult::wasRun);
   }
 
   @Nightly // ChildCompilerTest fills a small one in each build.
@@ -266,7 +266,7 @@ class SubmissionGraderTest {
     assertThat(result.reason())
         .isEqualTo("the time limit of 600 s ended before B05; 1 of 2 test runs finished");
     assertThat(result.earned()).isEqualTo(5);
-    assertThat(part(result, "B05").played()).isFalse();
+    assertThat(part(result, "B05").wasRun()).isFalse();
   }
 
   @Test

@@ -18,7 +18,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
-import paxoslab.course.download.DownloadForm;
+import paxoslab.course.download.DownloadFormat;
 import paxoslab.course.results.ResultFolder;
 
 /** One place decides who somebody is. */
@@ -34,7 +34,7 @@ class CoursePeopleTest {
   }
 
   private static Student moodle(String folder) {
-    return DownloadForm.MOODLE.read(folder + "_assignsubmission_file").orElseThrow().student();
+    return DownloadFormat.MOODLE.read(folder + "_assignsubmission_file").orElseThrow().student();
   }
 
   @Test

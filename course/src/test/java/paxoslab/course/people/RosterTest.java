@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
-import paxoslab.course.download.DownloadForm;
+import paxoslab.course.download.DownloadFormat;
 
 public class RosterTest {
   @TempDir private Path folder;
@@ -57,7 +57,7 @@ public class RosterTest {
   @Test
   void numberInAFolderOfMoodlesIsNoParticipants() {
     Student group =
-        DownloadForm.MOODLE.read("Gruppe 1_42_assignsubmission_file").orElseThrow().student();
+        DownloadFormat.MOODLE.read("Gruppe 1_42_assignsubmission_file").orElseThrow().student();
 
     assertThat(group.submission()).isEqualTo("Gruppe 1_42");
     assertThat(PersonLine.handedIn(group).id()).isEmpty();
@@ -208,7 +208,8 @@ public class RosterTest {
             folder.resolve("groups.csv"),
             "name,canvas_user_id,user_id,login_id,sections,group_name,canvas_group_id,group_id\n"
                 + "\"Doe, Jane\",12345,,jdoe,B,Team 7,4,\n\"Roe, Ray\",12346,,rroe,B,Team 7,4,\n");
-    Student team = DownloadForm.CANVAS.read("team7_12345_9_PaxosPeer.java").orElseThrow().student();
+    Student team =
+        DownloadFormat.CANVAS.read("team7_12345_9_PaxosPeer.java").orElseThrow().student();
 
     assertThat(read(file, List.of(team)).students())
         .extracting(Student::submission, Student::id)

@@ -44,7 +44,7 @@ class CourseRubricTest {
 
   private static int total(String text) {
     CourseRubric rubric = read(text);
-    return rubric.taught(SUITE).stream().mapToInt(test -> rubric.played(test).points()).sum();
+    return rubric.taught(SUITE).stream().mapToInt(test -> rubric.forStudents(test).points()).sum();
   }
 
   /** B24 was worth 15 points before B27 was split from it. */

@@ -101,7 +101,7 @@ public final class Causality extends Monitor {
     if (event instanceof Call call && call.op().equals("start")) {
       past(call.seq()).reaches(call.peer(), 0, call.value());
     } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
-      utters(result.seq(), result, "reports CHOSEN", result.value());
+      checkOutput(result.seq(), result, "reports CHOSEN", result.value());
       decides(result.seq(), result);
     } else if (event instanceof Send send && isOfAnInstance(send.msg())) {
       sent(send);
@@ -124,7 +124,7 @@ public final class Causality extends Monitor {
     past.reaches(send.from(), 0, null);
     sent.put(send.id(), past.tookPart[send.from()]);
     boolean choose = send.msg() instanceof ChooseArgs;
-    utters(seq, send, choose ? "sends choose" : "sends accept", value(send.msg()));
+    checkOutput(seq, send, choose ? "sends choose" : "sends accept", value(send.msg()));
     if (choose) {
       decides(seq, send);
     }
@@ -148,7 +148,7 @@ public final class Causality extends Monitor {
     if (event instanceof Reply reply) {
       sent.put(reply.id(), past.tookPart[reply.from()]);
       if (handling.isYes() || past.isSecret(value)) {
-        utters(handling.seq(), reply, "replies to prepare with", value);
+        checkOutput(handling.seq(), reply, "replies to prepare with", value);
       }
     } else {
       // A rejection may carry any placeholder there, which doesn't count as a value.
@@ -158,7 +158,7 @@ public final class Causality extends Monitor {
     }
   }
 
-  private void utters(int seq, TraceEvent event, String how, @Nullable Value value) {
+  private void checkOutput(int seq, TraceEvent event, String how, @Nullable Value value) {
     if (value != null && !hasReached(event.peer(), seq, value)) {
       String text = "%s %s %s for instance %d, but it never received that value";
       report(seq, event, text.formatted(name(event.peer()), how, Brief.of(value), seq));

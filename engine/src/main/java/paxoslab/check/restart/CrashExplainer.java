@@ -70,19 +70,19 @@ public final class CrashExplainer {
     if (!disks.hasRestarts() || header.isStoreOfProcesses()) {
       return finding;
     }
-    return brokenWord(finding)
-        .map(said -> explain(finding, said, disks.backAfter(said).orElseThrow()))
+    return contradictedMessage(finding)
+        .map(said -> explain(finding, said, disks.restartAfter(said).orElseThrow()))
         .orElseGet(() -> new CrashMidRequest(header, events, index).explain(finding));
   }
 
   /** The message from before a crash that its sender now contradicts, if the evidence has one. */
-  private Optional<TraceEvent> brokenWord(Finding finding) {
+  private Optional<TraceEvent> contradictedMessage(Finding finding) {
     List<TraceEvent> said =
         finding.evidence().stream()
             .flatMap(
                 id -> Stream.concat(index.answer(id).stream(), index.event(id).stream()).limit(1))
             .filter(event -> event instanceof Reply || event instanceof Send)
-            .filter(event -> disks.backAfter(event).isPresent())
+            .filter(event -> disks.restartAfter(event).isPresent())
             // In Paxos the violation names the forgetful peer, so other crashes don't matter.
             .filter(event -> !header.lab().isEmpty() || event.peer() == finding.peer())
             .toList();
@@ -127,7 +127,7 @@ public final class CrashExplainer {
   private Finding byDisk(Finding finding, String who, TraceEvent said, Restart back) {
     // A handler writes just before its reply; a proposer may have written its ballot long before.
     int begin = said instanceof Reply ? said.cause() : TraceEvent.NONE;
-    Restart latest = disks.latestBack(finding, back);
+    Restart latest = disks.latestRestart(finding, back);
     List<Disk> until = disks.writes(said.peer(), begin, latest);
     Optional<Disk> deletion = disks.deletion(said, until);
     if (deletion.isPresent()) {
@@ -263,7 +263,7 @@ public final class CrashExplainer {
             .filter(write -> write.id() > deletion.id() && disks.isLost(write))
             .filter(write -> write.op() == DiskOp.WRITE)
             .findFirst();
-    Restart back = disks.backAfter(late.orElse(deletion)).orElseThrow();
+    Restart back = disks.restartAfter(late.orElse(deletion)).orElseThrow();
     String more = late.map(w -> ", losing its later write of " + w.name()).orElse("");
     return with(
         finding.because(Cause.DELETED_EARLY.id()),

@@ -36,7 +36,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
         .filter(Reply.class::isInstance)
         .flatMap(index::request)
         .flatMap(this::before)
-        .map(write -> told(finding, write))
+        .map(write -> withCrash(finding, write))
         .orElse(finding);
   }
 
@@ -73,7 +73,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
     return index.event(write.cause()).filter(Deliver.class::isInstance).flatMap(index::request);
   }
 
-  private Finding told(Finding finding, Disk write) {
+  private Finding withCrash(Finding finding, Disk write) {
     Send request = handled(write).orElseThrow();
     int ballot = Messages.ballot(request.msg());
     String who = header.nodes().get(write.peer()).name();

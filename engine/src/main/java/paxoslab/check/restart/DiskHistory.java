@@ -50,14 +50,14 @@ final class DiskHistory {
   }
 
   /** The first restart of its sender after a message. */
-  Optional<Restart> backAfter(TraceEvent said) {
+  Optional<Restart> restartAfter(TraceEvent said) {
     return restarts.stream()
         .filter(restart -> restart.peer() == said.peer() && restart.id() > said.id())
         .findFirst();
   }
 
   /** The last restart before the violation, because the peer may have restarted several times. */
-  Restart latestBack(Finding finding, Restart first) {
+  Restart latestRestart(Finding finding, Restart first) {
     return restarts.stream()
         .filter(restart -> restart.peer() == first.peer() && restart.id() < finding.at())
         .filter(restart -> restart.id() > first.id())

@@ -38,7 +38,7 @@ record ForgottenInstance(int seq, Result rose, Restart back, @Nullable Result fe
             .filter(min -> min.id() > said.cause())
             .toList();
     Result rose = mins.stream().filter(min -> min.number() > seq).findFirst().orElse(null);
-    Restart back = rose == null ? null : disks.backAfter(rose).orElse(null);
+    Restart back = rose == null ? null : disks.restartAfter(rose).orElse(null);
     if (rose == null || back == null) {
       return Optional.empty();
     }

@@ -56,10 +56,10 @@ final class ServerLog {
     } else if (event instanceof Send send
         && (send.msg() instanceof PrepareArgs || send.msg() instanceof AcceptArgs)) {
       hears(send.from(), Messages.seq(send.msg()), send);
-    } else if (event instanceof Deliver told) {
-      run.request(told)
+    } else if (event instanceof Deliver delivery) {
+      run.request(delivery)
           .filter(send -> send.msg() instanceof ChooseArgs)
-          .ifPresent(send -> hears(told.to(), Messages.seq(send.msg()), told));
+          .ifPresent(send -> hears(delivery.to(), Messages.seq(send.msg()), delivery));
     } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
       chosen.putIfAbsent(result.seq(), result);
     } else if (event instanceof Result min && min.op().equals("min")) {
@@ -143,7 +143,7 @@ final class ServerLog {
   }
 
   /** Whether a server replied in the turn in which the request arrived. */
-  boolean isAtOnce(Reply answer) {
+  boolean isImmediate(Reply answer) {
     return run.event(answer.cause()).filter(request -> request.t() == answer.t()).isPresent();
   }
 }

@@ -46,10 +46,10 @@ public final class StoreChecks extends AnswerChecks {
   private final Map<ClientOperation, List<Result>> instances = new HashMap<>();
 
   private final ServerLog log;
-  private final EarlyAnswers early;
-  private final AnswerCause causes;
+  private final EarlyReplies early;
+  private final WrongReadExplainer causes;
 
-  private boolean toldUnanswered;
+  private boolean reportedUnanswered;
 
   /**
    * Checks for one run.
@@ -66,8 +66,8 @@ public final class StoreChecks extends AnswerChecks {
         SearchLimits.DEFAULT);
     this.servers = header.peers();
     this.log = new ServerLog(run);
-    this.early = new EarlyAnswers(header, run, log);
-    this.causes = new AnswerCause(this, log);
+    this.early = new EarlyReplies(header, run, log);
+    this.causes = new WrongReadExplainer(this, log);
     this.sink = sink;
   }
 
@@ -82,8 +82,8 @@ public final class StoreChecks extends AnswerChecks {
     ClientOperation done = add(event);
     if (done != null) {
       complete.add(done);
-      if (!toldUnanswered && done.received().stream().noneMatch(StoreChecks::isDone)) {
-        toldUnanswered = true;
+      if (!reportedUnanswered && done.received().stream().noneMatch(StoreChecks::isDone)) {
+        reportedUnanswered = true;
         sink.accept(unanswered(done));
       }
     }
@@ -94,7 +94,7 @@ public final class StoreChecks extends AnswerChecks {
     operations().stream().filter(one -> !one.isComplete()).forEach(all::add);
     all.forEach(one -> byKey.computeIfAbsent(key(one), key -> new ArrayList<>()).add(one));
     // A string may also appear twice in a correct result: "a", "b" and "ab" make "abab".
-    judge().map(wrong -> twice().orElse(wrong)).ifPresent(sink);
+    checkResults().map(wrong -> twice().orElse(wrong)).ifPresent(sink);
   }
 
   @Override
@@ -142,7 +142,7 @@ public final class StoreChecks extends AnswerChecks {
                 : name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
     String text =
         "%s completed although its client had received no DONE: %s."
-            .formatted(words(operation), instead);
+            .formatted(describe(operation), instead);
     List<TraceEvent> evidence = new ArrayList<>(sends);
     evidence.addAll(replies);
     evidence.add(operation.call());
@@ -207,7 +207,7 @@ public final class StoreChecks extends AnswerChecks {
 
   private List<Result> findInstances(ClientOperation one) {
     List<Result> exactly =
-        hasNamesake(one)
+        hasDuplicateId(one)
             ? List.of()
             : instancesWith(
                 one.sends().stream()
@@ -221,7 +221,7 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   /** True if another operation has the same ids and key: a proposal may then be either one. */
-  boolean hasNamesake(ClientOperation one) {
+  boolean hasDuplicateId(ClientOperation one) {
     return !one.sends().isEmpty()
         && on(key(one)).stream()
             .anyMatch(o -> o != one && !o.sends().isEmpty() && parts(o).equals(parts(one)));
@@ -239,7 +239,7 @@ public final class StoreChecks extends AnswerChecks {
   @Override
   protected Map<ClientOperation, Integer> mayRepeat(ClientOperation misfit) {
     Map<ClientOperation, Integer> result = new LinkedHashMap<>();
-    if (stoodThere(misfit)) {
+    if (wasEarlierValue(misfit)) {
       return result;
     }
     on(key(misfit)).stream()
@@ -251,7 +251,7 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   /** True if the key once had the value that a get returned, with each write done once. */
-  private boolean stoodThere(ClientOperation read) {
+  private boolean wasEarlierValue(ClientOperation read) {
     List<ClientOperation> order =
         on(key(read)).stream()
             .filter(one -> !isRead(one) && !instancesOf(one).isEmpty())
@@ -284,8 +284,8 @@ public final class StoreChecks extends AnswerChecks {
         .altered(whole, misfit)
         .or(() -> early.done(whole, misfit.result()))
         .or(() -> causes.unlearnt(whole, misfit, others))
-        .or(() -> causes.mistaken(whole, misfit))
-        .or(() -> first(acknowledged, write -> causes.mistaken(whole, write)))
+        .or(() -> causes.wrongOperation(whole, misfit))
+        .or(() -> first(acknowledged, write -> causes.wrongOperation(whole, write)))
         .or(() -> first(acknowledged, write -> early(whole, write)))
         .or(() -> causes.of(whole, misfit, others))
         .or(
@@ -322,7 +322,7 @@ public final class StoreChecks extends AnswerChecks {
 
   private Optional<Finding> early(Finding finding, ClientOperation write) {
     Reply answer = answer(write);
-    return answer == null || hasNamesake(write)
+    return answer == null || hasDuplicateId(write)
         ? Optional.empty()
         : early.explain(
             finding,
@@ -360,20 +360,20 @@ public final class StoreChecks extends AnswerChecks {
                 .distinct()
                 .count()
             == 1;
-    return words(one) + (same ? " #" + number(one) : "");
+    return describe(one) + (same ? " #" + number(one) : "");
   }
 
   /** An operation that an instance has chosen, if possible one with this number. */
   Optional<ClientOperation> operationIn(Result decision, Object number) {
     return operations().stream()
         .filter(one -> !one.sends().isEmpty() && log.isOf(decision.value(), parts(one)))
-        .filter(one -> !hasNamesake(one))
+        .filter(one -> !hasDuplicateId(one))
         .max(Comparator.comparing(one -> number(one).equals(number)));
   }
 
   /** Reports an undecided history as a warning, because it is neither a pass nor a failure. */
   @Override
-  protected Finding notJudged(KeyVerdict.Unknown unknown) {
+  protected Finding undecided(KeyVerdict.Unknown unknown) {
     String text =
         "it is unknown whether the results for key %s are linearizable: %s"
             .formatted(unknown.key(), unknown.reason());

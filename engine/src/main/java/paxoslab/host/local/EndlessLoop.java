@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * the sampled stacks diverge.
  */
 final class EndlessLoop {
-  private static final int LOOKS = 30;
+  private static final int SAMPLES = 30;
 
   /** Small, because each extra step may allocate more memory. */
   private static final int MOST_STEPS = 16;
@@ -21,7 +21,7 @@ final class EndlessLoop {
   private final List<List<StackTraceElement>> stacks = new ArrayList<>();
 
   boolean seeks() {
-    return stacks.size() < LOOKS;
+    return stacks.size() < SAMPLES;
   }
 
   /**

@@ -71,8 +71,8 @@ final class Messenger {
 
   void replyArrived(Stimulus.ReplyArrived arrived) {
     OpenCall call = end(arrived.call());
-    if (hasLetGo(call.request)) {
-      String what = "reply to " + word(call.request);
+    if (hasReleased(call.request)) {
+      String what = "reply to " + requestName(call.request);
       audit.late(Messages.seq(call.request), what, call.at);
     }
     node.inline("a callback", () -> call.future.deliver(decoded(arrived.reply(), call.request)));
@@ -110,7 +110,7 @@ final class Messenger {
 
   private void handle(Stimulus.Deliver d) {
     Object request = node.marshal.decode(d.request());
-    boolean letGo = hasLetGo(d.request());
+    boolean letGo = hasReleased(d.request());
     audit.handed(request);
     texts.received(request);
     node.guard.takeReturnLine();
@@ -121,7 +121,7 @@ final class Messenger {
     node.watches.touch(Messages.seq(d.request()));
     String at = node.guard.takeReturnLine();
     if (letGo) {
-      audit.late(Messages.seq(d.request()), word(d.request()), at);
+      audit.late(Messages.seq(d.request()), requestName(d.request()), at);
     }
     if (reply == null) {
       String text = "the handler for " + Messages.name(d.request()) + " requests returned null";
@@ -137,12 +137,12 @@ final class Messenger {
   }
 
   /** True if the peer has forgotten the message's instance, and released its value. */
-  private boolean hasLetGo(Request<?> request) {
+  private boolean hasReleased(Request<?> request) {
     return audit.hasLetGo(request, () -> resident.get().peer(), node.watches.min());
   }
 
   /** Names a request as reports do: "accept". */
-  private static String word(Request<?> request) {
+  private static String requestName(Request<?> request) {
     return Messages.name(request).replace("Args", "").toLowerCase(Locale.ROOT);
   }
 }

@@ -33,7 +33,7 @@ final class Probes {
   }
 
   /** Applies a stimulus that occurs only in diagnostic replays. */
-  void hear(Stimulus stimulus) {
+  void apply(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.StopAfter s) {
       probe = new Probe(Probe.Kind.STOP, s.lines());
     } else if (stimulus instanceof Stimulus.Invert i) {

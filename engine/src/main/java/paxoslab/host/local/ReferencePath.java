@@ -149,7 +149,7 @@ record ReferencePath(
 
     private void visit(
         @Nullable Object next, ReferencePath from, String edge, @Nullable Field field) {
-      if (next != null && !belongsToLab(next) && seen.add(next)) {
+      if (next != null && !belongsToSimulator(next) && seen.add(next)) {
         queue.add(new ReferencePath(next, from, edge, field));
       }
     }
@@ -169,7 +169,7 @@ record ReferencePath(
   }
 
   /** True for the simulator's objects, which hold values for their own reasons. */
-  private static boolean belongsToLab(Object object) {
+  private static boolean belongsToSimulator(Object object) {
     return object instanceof NodeExecutor
         || object instanceof Class
         || object instanceof ClassLoader

@@ -39,7 +39,7 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
   private int next;
 
   private int highest = -1;
-  private final Set<List<Object>> wishes = new HashSet<>();
+  private final Set<List<Object>> pendingCommands = new HashSet<>();
 
   GroupLog(Group group, int servers, int me, Env env) {
     this.me = me;
@@ -100,11 +100,11 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
   }
 
   private void submit(List<Object> command) {
-    if (wishes.add(command)) {
+    if (pendingCommands.add(command)) {
       env.spawn(
           () -> {
             log.submit(command);
-            wishes.remove(command);
+            pendingCommands.remove(command);
           });
     }
   }

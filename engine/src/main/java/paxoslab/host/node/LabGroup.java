@@ -33,7 +33,7 @@ final class LabGroup implements Group {
   private static final Duration IDLE = Duration.ofMillis(200);
 
   /** Polls between unconditional reads of the log, since messages need not show every command. */
-  private static final int LOOKS_BETWEEN_QUESTIONS = 10;
+  private static final int POLLS_BETWEEN_READS = 10;
 
   /** Clients retry at both levels, so their number must be bounded while a group is stuck. */
   private static final int MOST_CLIENTS = 3;
@@ -54,7 +54,7 @@ final class LabGroup implements Group {
   private final int me;
   private final NodeEnv env;
 
-  private @Nullable MachineOfTexts machine;
+  private @Nullable StringStateMachine machine;
   private @Nullable LabObject server;
   private boolean keepsMachines;
 
@@ -92,8 +92,8 @@ final class LabGroup implements Group {
   @Override
   @SuppressWarnings({"unchecked", "NullAway"}) // apply may return null
   public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> its) {
-    MachineOfTexts texts =
-        new MachineOfTexts(
+    StringStateMachine texts =
+        new StringStateMachine(
             Machines.only(machine, its, env), loaded.loader(), loaded.kit().apiPackage(), env);
     machine = texts;
     SolutionRole role = loaded.kit().below().get(0);
@@ -141,18 +141,18 @@ final class LabGroup implements Group {
   /** That server's reply, or null if it returned null. */
   @Nullable Record handle(Object request) {
     if (!keepsMachines) {
-      expectWordsOf(Encoder.encode(request));
+      expectEntriesIn(Encoder.encode(request));
     }
     return Objects.requireNonNull(server, "replicate comes first").handle(request);
   }
 
-  private void expectWordsOf(Value part) {
-    if (part instanceof Value.Text word && word.text().indexOf(END) >= 0) {
-      expected.add(word.text());
+  private void expectEntriesIn(Value part) {
+    if (part instanceof Value.Text entry && entry.text().indexOf(END) >= 0) {
+      expected.add(entry.text());
     } else if (part instanceof Value.Struct record) {
-      record.fields().forEach(field -> expectWordsOf(field.value()));
+      record.fields().forEach(field -> expectEntriesIn(field.value()));
     } else if (part instanceof Value.Sequence list) {
-      list.items().forEach(this::expectWordsOf);
+      list.items().forEach(this::expectEntriesIn);
     }
   }
 
@@ -164,7 +164,7 @@ final class LabGroup implements Group {
     for (int look = 0; true; look++) {
       env.sleep(IDLE, null);
       expected.removeIf(known::contains);
-      if (!expected.isEmpty() || look % LOOKS_BETWEEN_QUESTIONS == 0) {
+      if (!expected.isEmpty() || look % POLLS_BETWEEN_READS == 0) {
         follow(write(""));
       }
     }
@@ -183,16 +183,16 @@ final class LabGroup implements Group {
 
   /** Applies the log's new entries. */
   private void follow(String text) {
-    MachineOfTexts its = Objects.requireNonNull(machine, "replicate comes first");
+    StringStateMachine its = Objects.requireNonNull(machine, "replicate comes first");
     known = text.length() > known.length() ? text : known;
     while (seen < text.length()) {
       int end = text.indexOf(END, seen);
-      String[] word = text.substring(seen, end).split(" ", 2);
+      String[] entry = text.substring(seen, end).split(" ", 2);
       seen = end + 1;
       notSaved++;
-      String answer = its.apply(word[1]);
-      if (open.remove(word[0])) {
-        answers.put(word[0], answer);
+      String answer = its.apply(entry[1]);
+      if (open.remove(entry[0])) {
+        answers.put(entry[0], answer);
       }
     }
     if (notSaved >= BETWEEN_SAVES) {
@@ -202,9 +202,9 @@ final class LabGroup implements Group {
     }
   }
 
-  private String write(String word) {
+  private String write(String entry) {
     LabObject client = client();
-    String answer = client.answer(word);
+    String answer = client.answer(entry);
     if (queue.isEmpty()) {
       idle.push(client);
     } else {

@@ -20,7 +20,7 @@ import paxoslab.api.StateMachine;
  */
 final class PaxosGroup implements Group {
   /** The delay before each poll for a decision; the last one is repeated. */
-  private static final int[] MILLIS_BETWEEN_LOOKS = {5, 10, 20, 40, 80};
+  private static final int[] POLL_DELAYS_MILLIS = {5, 10, 20, 40, 80};
 
   private static final int MILLIS_WHEN_IDLE = 200;
 
@@ -101,8 +101,8 @@ final class PaxosGroup implements Group {
     paxos.start(seq, entry);
     applyDecided();
     for (int look = 0; next <= seq; look++) {
-      int last = MILLIS_BETWEEN_LOOKS.length - 1;
-      env.sleep(Duration.ofMillis(MILLIS_BETWEEN_LOOKS[Math.min(look, last)]), at);
+      int last = POLL_DELAYS_MILLIS.length - 1;
+      env.sleep(Duration.ofMillis(POLL_DELAYS_MILLIS[Math.min(look, last)]), at);
       applyDecided();
     }
   }

@@ -28,7 +28,7 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
 
   void rule(Rule rule) {
     player.step("rule", () -> world.rule(rule));
-    player.overhear();
+    player.stopDeferringStarts();
   }
 
   void clearRules() {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import paxoslab.check.Checks;
 import paxoslab.check.TraceBuilder;
-import paxoslab.diagnose.paxos.RefusedRounds;
+import paxoslab.diagnose.paxos.RejectedRounds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
@@ -88,7 +88,7 @@ class LostRoundsTest {
       int rpc = run.sendPrepare(0, n - 5, n);
       run.deliver(rpc).refuse(rpc, -1).receive(rpc);
     }
-    assertThat(RefusedRounds.in(run.trace().events(), 0, peer -> "p" + peer))
+    assertThat(RejectedRounds.in(run.trace().events(), 0, peer -> "p" + peer))
         .hasValue("p0 had heard p1 and p2 reject 2 of its ballots, most recently ballot 7");
   }
 }

@@ -27,7 +27,7 @@ import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 /** Measures the visualizer headlessly on the longest run that a test can record. */
 public final class WindowBench implements Workload {
@@ -71,7 +71,7 @@ public final class WindowBench implements Workload {
   /** The lab of the run is loaded beforehand, because it is compiled only once. */
   private static Figure export() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve(SLOWEST_PAGE);
-    Code code = Code.find(TraceFile.header(file));
+    RunSources code = RunSources.find(TraceFile.header(file));
     Path page = Files.createTempFile("run", ".html");
     page.toFile().deleteOnExit();
     Stopwatch watch = new Stopwatch();
@@ -84,13 +84,14 @@ public final class WindowBench implements Workload {
   private static List<String> repeated(Path run, int events) throws IOException {
     List<String> lines = Files.readAllLines(run);
     Stream<JsonObject> json = lines.stream().map(l -> JsonParser.parseString(l).getAsJsonObject());
-    List<JsonObject> told = json.filter(event -> event.has("id")).toList();
-    long lasts = told.get(told.size() - 1).get("t").getAsLong() + 1;
+    List<JsonObject> recorded = json.filter(event -> event.has("id")).toList();
+    long lasts = recorded.get(recorded.size() - 1).get("t").getAsLong() + 1;
     List<String> all = new ArrayList<>(List.of(lines.get(0)));
     for (int i = 0; i < events; i++) {
-      JsonObject event = told.get(i % told.size()).deepCopy();
-      int round = i / told.size();
-      List.of("id", "cause", "send", "rpc").forEach(id -> raise(event, id, round * told.size()));
+      JsonObject event = recorded.get(i % recorded.size()).deepCopy();
+      int round = i / recorded.size();
+      List.of("id", "cause", "send", "rpc")
+          .forEach(id -> raise(event, id, round * recorded.size()));
       raise(event, "seq", round);
       raise(event, "t", round * lasts);
       all.add(event.toString());

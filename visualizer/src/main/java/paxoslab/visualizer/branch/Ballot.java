@@ -50,7 +50,7 @@ public record Ballot(Timeline run, int proposer, PrepareArgs prepare) {
   }
 
   /** Such as {@code p1's ballot 4: "x"}. */
-  public String words() {
+  public String description() {
     String instance = prepare.seq() == 0 ? "" : " of instance " + prepare.seq();
     IntStream own = IntStream.range(0, run.size()).filter(this::has);
     Optional<Proposal> asks = own.boxed().flatMap(i -> Proposal.at(i, run).stream()).findFirst();

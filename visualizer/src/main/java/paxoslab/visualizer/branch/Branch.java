@@ -57,8 +57,11 @@ public final class Branch {
     String same = number == 0 ? ", as it ran" : ", as before";
     boolean heard =
         timeline.arrows().leaving(timeline.indexOf(end.message())).anyMatch(Arrow::isHeard);
-    boolean plain = end.kind() == Change.Kind.DELIVER && (!heard || message(end).ends().size() > 4);
-    return !end.asItRan() ? "It " + end.fate() : plain ? unchanged() : "It " + end.fate() + same;
+    boolean plain =
+        end.kind() == Change.Kind.DELIVER && (!heard || message(end).fates().size() > 4);
+    return !end.isUnchanged()
+        ? "It " + end.fate()
+        : plain ? unchanged() : "It " + end.fate() + same;
   }
 
   /** The label of the option that changes nothing, where there is no detail or no room for it. */
@@ -73,7 +76,7 @@ public final class Branch {
 
   /** A description of the change, such as {@code drop accept 4 "a" from p1 to p0}. */
   public String title() {
-    return change != null ? change.text() : isByHand() ? "nothing has happened" : "as it ran";
+    return change != null ? change.text() : isManual() ? "nothing has happened" : "as it ran";
   }
 
   /** The change from the parent; null for the recorded run. */
@@ -92,7 +95,7 @@ public final class Branch {
   /**
    * True for a manual run, which starts with new peers and in which the user decides every step.
    */
-  public boolean isByHand() {
+  public boolean isManual() {
     return trace().header().scenario().equals(LiveRun.SCENARIO);
   }
 
@@ -107,7 +110,7 @@ public final class Branch {
 
   /** The choices after an event's step; in a manual run, at its end. */
   public Moment at(int index) {
-    return isByHand() ? offers.hand(LiveRun.now(trace())) : offers.at(index);
+    return isManual() ? offers.atManualEnd(LiveRun.now(trace())) : offers.at(index);
   }
 
   /**

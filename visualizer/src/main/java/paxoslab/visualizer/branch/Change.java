@@ -12,7 +12,7 @@ import paxoslab.trace.TraceEvent;
  * A different fate for one message, or the next step of a live run.
  *
  * @param kind the fate or step
- * @param words the message, such as {@code accept 4 "a" from p1 to p0}, or the step
+ * @param subject the message, such as {@code accept 4 "a" from p1 to p0}, or the step
  * @param spoken the same as a lecturer would say it
  * @param message the id of the message's Send or Reply; none if the change concerns no single
  *     message
@@ -21,7 +21,7 @@ import paxoslab.trace.TraceEvent;
  *     way
  */
 public record Change(
-    Kind kind, String words, String spoken, int message, int after, Map<String, Long> choices) {
+    Kind kind, String subject, String spoken, int message, int after, Map<String, Long> choices) {
   public enum Kind {
     /** The message arrives before any other. */
     DELIVER,
@@ -41,7 +41,7 @@ public record Change(
 
   /** A description of the change, such as {@code drop accept 4 "a" from p1 to p0}. */
   public String text() {
-    return text(words);
+    return text(subject);
   }
 
   String text(String words) {
@@ -69,7 +69,7 @@ public record Change(
 
   /** The "If ..., " clause that starts the sentence about the outcome. */
   public String condition() {
-    return "If " + words + " " + fate() + ", ";
+    return "If " + subject + " " + fate() + ", ";
   }
 
   /** The keyboard key that selects this change. */
@@ -78,7 +78,7 @@ public record Change(
   }
 
   /** True if this is what happened in the run, so that nothing changes. */
-  public boolean asItRan() {
+  public boolean isUnchanged() {
     return choices.isEmpty() && message != TraceEvent.NONE;
   }
 
@@ -92,7 +92,7 @@ public record Change(
     Map<String, Long> edits = new LinkedHashMap<>();
     for (InFlight one : some) {
       int wait = some.indexOf(one);
-      one.ends().get(0).choices().forEach((key, t) -> edits.put(key, t == 0 ? 0 : t + wait));
+      one.fates().get(0).choices().forEach((key, t) -> edits.put(key, t == 0 ? 0 : t + wait));
     }
     String text = some.size() == 1 ? some.get(0).text() : "all " + some.size() + " messages";
     return of(run, Kind.DELIVER, text, some.size() == 1 ? some.get(0).spoken() : text, edits);
@@ -103,7 +103,7 @@ public record Change(
     Choice time = LiveRun.until(micros);
     Map<String, Long> edits = new LinkedHashMap<>(choices);
     edits.put(time.key(), time.value());
-    return new Change(kind, words, spoken, message, after, edits);
+    return new Change(kind, subject, spoken, message, after, edits);
   }
 
   /** A run's choices with this change applied. */

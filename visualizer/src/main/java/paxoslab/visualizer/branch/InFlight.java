@@ -11,9 +11,9 @@ import java.util.List;
  * @param ballot its Paxos ballot, or -1
  * @param from the sender's index
  * @param to the receiver's index
- * @param isPolite true for a reply on which nothing depends
+ * @param isIrrelevantReply true for a reply on which nothing depends
  * @param due the virtual arrival time if the user has delayed it; else 0
- * @param ends the fates: deliver, drop, delay, twice and sooner, each at most once and in this
+ * @param fates the fates: deliver, drop, delay, twice and sooner, each at most once and in this
  *     order
  */
 public record InFlight(
@@ -23,21 +23,21 @@ public record InFlight(
     int ballot,
     int from,
     int to,
-    boolean isPolite,
+    boolean isIrrelevantReply,
     long due,
-    List<Change> ends) {
+    List<Change> fates) {
   /** True if one of its fates has this description. */
   public boolean has(String step) {
-    return ends.stream().anyMatch(end -> end.text().equals(step));
+    return fates.stream().anyMatch(end -> end.text().equals(step));
   }
 
   /** True if it is the next message to arrive in the recorded run. */
   public boolean comesNext() {
-    return ends.get(0).asItRan() && ends.get(ends.size() - 1).kind() != Change.Kind.SOONER;
+    return fates.get(0).isUnchanged() && fates.get(fates.size() - 1).kind() != Change.Kind.SOONER;
   }
 
   /** False if the user has delayed it, or if nothing depends on it. */
   public boolean isUrgent() {
-    return due == 0 && !isPolite;
+    return due == 0 && !isIrrelevantReply;
   }
 }

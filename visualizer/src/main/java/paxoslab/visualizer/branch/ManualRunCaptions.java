@@ -38,18 +38,18 @@ public record ManualRunCaptions(String heading, String detail) {
     Stream<InFlight> older = run.parent().orElseThrow().at(0).waiting().stream();
     boolean waits = proposes(run) && older.anyMatch(InFlight::isUrgent);
     String first = waits ? " The older messages wait, until you let their proposer continue." : "";
-    String last = turn(run).orElseGet(() -> "Last step: " + lastStep(run) + first);
+    String last = turningPoint(run).orElseGet(() -> "Last step: " + lastStep(run) + first);
     boolean over = isOver(run.timeline()) && !isOver(run.parent().orElseThrow().timeline());
     return new ManualRunCaptions(
-        question.isEmpty() ? idle : question, over ? moral(run.timeline()) : last);
+        question.isEmpty() ? idle : question, over ? conclusion(run.timeline()) : last);
   }
 
   /**
    * Explains why one of several proposers didn't get its value chosen, or suggests what to try
    * next.
    */
-  private static String moral(Timeline run) {
-    Stream<String> adoptions = turns(run).keySet().stream().map(i -> adopts(run, i));
+  private static String conclusion(Timeline run) {
+    Stream<String> adoptions = turningPoints(run).keySet().stream().map(i -> adopts(run, i));
     Stream<Ballot> all = run.peerLanes().stream().flatMap(peer -> Ballot.last(run, peer).stream());
     Stream<String> losers = all.filter(Ballot::isOutbid).map(one -> run.laneName(one.proposer()));
     Stream<String> losses = losers.map("a majority promised a higher ballot than %s's."::formatted);
@@ -58,7 +58,7 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   /** Describes the last step, if a value is chosen or adopted in it. */
-  public static Optional<String> turn(Branch run) {
+  public static Optional<String> turningPoint(Branch run) {
     Timeline timeline = run.timeline();
     int first = run.parent().map(before -> before.timeline().size()).orElse(0);
     Stream<Milestone> all = Milestone.decisions(timeline, 0).stream();
@@ -87,8 +87,8 @@ public record ManualRunCaptions(String heading, String detail) {
   }
 
   /** The result of the last step, in a sentence or two; the run must have a step. */
-  public static String news(Branch run) {
-    return turn(run).orElseGet(() -> lastStep(run));
+  public static String lastStepResult(Branch run) {
+    return turningPoint(run).orElseGet(() -> lastStep(run));
   }
 
   private static String lastStep(Branch run) {
@@ -110,7 +110,10 @@ public record ManualRunCaptions(String heading, String detail) {
     }
 
     boolean spare =
-        timeline.arrows().ending(first).anyMatch(a -> a.isHeard() && Round.isSpare(timeline, a));
+        timeline
+            .arrows()
+            .ending(first)
+            .anyMatch(a -> a.isHeard() && Round.isSurplusReply(timeline, a));
     String fate = change.fate() + (spare ? ", but a majority has replied already" : "");
     fate += change.kind() == Change.Kind.DELAY ? ", and waits. Tab asks about it again" : "";
     String why = run.trace().findings().isEmpty() ? " has a majority of promises, so it" : "";
@@ -164,11 +167,11 @@ public record ManualRunCaptions(String heading, String detail) {
   /** The sentence for a proposer that adopts another value at an event; else "". */
   static String adopts(Timeline run, int index) {
     Optional<Proposal> adoption = Proposal.at(index, run).filter(Proposal::adopts);
-    return adoption.map(one -> one.words() + ".").orElse("");
+    return adoption.map(one -> one.describe() + ".").orElse("");
   }
 
   /** Labels such as {@code adopts "x"}, by event index. */
-  public static NavigableMap<Integer, String> turns(Timeline run) {
+  public static NavigableMap<Integer, String> turningPoints(Timeline run) {
     NavigableMap<Integer, String> turns = new TreeMap<>();
     for (int i = 0; i < run.size(); i++) {
       Proposal.at(i, run)

@@ -35,7 +35,7 @@ import paxoslab.wire.Words;
 /** Finds the messages in flight at each step of a run, and their alternative fates. */
 final class MessageChoices {
   /** Virtual microseconds that a server gets to reply to a late message, including a disk wait. */
-  private static final long ANSWER = 20_000;
+  private static final long REPLY_GRACE_MICROS = 20_000;
 
   private final Timeline timeline;
   private final Map<Integer, Losses.Loss> losses = new HashMap<>();
@@ -55,9 +55,9 @@ final class MessageChoices {
   }
 
   /** The choices at the end of a manual run, at a virtual time in microseconds. */
-  Moment hand(long now) {
-    boolean goesOn = timeline.size() > 0 && timeline.trace().failure().isEmpty();
-    return goesOn ? new Step(timeline.size() - 1, now, true).moment() : Moment.NOTHING;
+  Moment atManualEnd(long now) {
+    boolean continues = timeline.size() > 0 && timeline.trace().failure().isEmpty();
+    return continues ? new Step(timeline.size() - 1, now, true).moment() : Moment.NOTHING;
   }
 
   /** A message as the object of a sentence, such as {@code accept 4 "a"}. */
@@ -74,7 +74,7 @@ final class MessageChoices {
       case PREPARE, PROMISE, ACCEPT, DONE, OPERATION -> text;
       case DECISION -> "the decision " + label.value();
       case HEARTBEAT -> "the heartbeat";
-      case ACCEPTED, ACK, REFUSAL, RETRY, VALUE, REPLY -> "the reply " + quoted;
+      case ACCEPTED, ACK, REJECTION, RETRY, VALUE, REPLY -> "the reply " + quoted;
       // A lab's label may have punctuation that would end the sentence: "vote in term 1?".
       case REQUEST ->
           wrapped(arrow, message, run).orElse(text.matches("[^(]*[?:].*") ? quoted : text);
@@ -98,7 +98,7 @@ final class MessageChoices {
         .map(one -> one.text(Wording.LABEL_VALUE));
   }
 
-  private String words(Arrow arrow) {
+  private String describe(Arrow arrow) {
     return withRoute(label(arrow, timeline), arrow);
   }
 
@@ -107,7 +107,7 @@ final class MessageChoices {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     return timeline.bringsValue(arrow.start())
         ? withRoute(label.name() + " (which reports " + label.value() + ")", arrow)
-        : words(arrow);
+        : describe(arrow);
   }
 
   private String withRoute(String message, Arrow arrow) {
@@ -162,7 +162,7 @@ final class MessageChoices {
       }
       boolean deaf = arrow.kind() == Arrow.Kind.REQUEST && isDeaf(arrow.to());
       boolean stopped = deaf || cuts.stream().anyMatch(cut -> cut.parts(arrow.from(), arrow.to()));
-      return stopped ? words(arrow) + " can't arrive now: the link is cut." : "";
+      return stopped ? describe(arrow) + " can't arrive now: the link is cut." : "";
     }
 
     private boolean isAlive(int peer) {
@@ -170,9 +170,10 @@ final class MessageChoices {
     }
 
     private boolean isDeaf(int peer) {
-      Predicate<TraceEvent> tells =
+      Predicate<TraceEvent> changesDeafness =
           e -> e instanceof TraceEvent.Deaf || e instanceof TraceEvent.Restart;
-      return timeline.last(last, peer, tells).orElse(null) instanceof TraceEvent.Deaf d && d.deaf();
+      return timeline.last(last, peer, changesDeafness).orElse(null) instanceof TraceEvent.Deaf d
+          && d.deaf();
     }
 
     Moment moment() {
@@ -193,7 +194,7 @@ final class MessageChoices {
     }
 
     private InFlight inFlight(Arrow arrow, boolean arrives) {
-      String words = words(arrow);
+      String words = describe(arrow);
       long sent = timeline.time(arrow.start());
       boolean heard = arrow.isHeard();
       Map<String, Long> next = timed(arrow, now + 1 - sent);
@@ -211,7 +212,7 @@ final class MessageChoices {
       if (!byHand) {
         // An earlier delay may already have extended the run.
         long lasts = choices.getOrDefault(Choices.LASTS, 0L);
-        late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + ANSWER, lasts));
+        late.put(Choices.LASTS, Math.max(due + Arrow.DELAY + REPLY_GRACE_MICROS, lasts));
       }
       ends.add(change(Kind.DELAY, words, arrow, false, late));
       if (arrow.kind() == Arrow.Kind.REQUEST && arrives && !isLostHere(arrow)) {
@@ -221,19 +222,19 @@ final class MessageChoices {
       }
       // Overtaking only a peer's messages to itself doesn't give a different run.
       Predicate<Arrow> first = a -> !a.loopback() && a.end() > last && a.end() < arrow.end();
-      boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.AT_ONCE;
+      boolean soon = heard && timeline.time(arrow.end()) - now < Milestone.SIMULTANEOUS_MICROS;
       boolean follows = heard && arrow.end() == last + 1;
       if (ran && arrives && !follows && (!soon || timeline.arrows().stream().anyMatch(first))) {
         ends.add(change(Kind.SOONER, words, arrow, false, next));
       }
       long takes = byHand ? choices.getOrDefault(loss(arrow).timeKey(), 0L) : 0;
       long comes = takes < Arrow.DELAY ? 0 : sent + takes;
-      boolean polite = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
-      polite |= byHand && Round.isSpare(timeline, arrow);
+      boolean irrelevant = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
+      irrelevant |= byHand && Round.isSurplusReply(timeline, arrow);
       int id = loss(arrow).event();
       int ballot = timeline.matter().ballot(arrow.start());
       return new InFlight(
-          words, spoken(arrow), id, ballot, arrow.from(), arrow.to(), polite, comes, ends);
+          words, spoken(arrow), id, ballot, arrow.from(), arrow.to(), irrelevant, comes, ends);
     }
 
     /** One fate of a message. It has no edits if the run already went that way. */

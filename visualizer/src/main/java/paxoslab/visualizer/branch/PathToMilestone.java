@@ -20,7 +20,7 @@ import paxoslab.visualizer.playback.state.Roles;
 /**
  * The path of one of two runs from their divergence to a milestone.
  *
- * @param parting the index of the first event that differs
+ * @param divergence the index of the first event that differs
  * @param chosen the message whose fate the user chose; null for none
  * @param choice the chosen fate; null for the run without the choice
  * @param instance the Paxos instance of that message
@@ -29,7 +29,7 @@ import paxoslab.visualizer.playback.state.Roles;
  */
 record PathToMilestone(
     Timeline run,
-    int parting,
+    int divergence,
     @Nullable Arrow chosen,
     @Nullable Kind choice,
     int instance,
@@ -54,7 +54,7 @@ record PathToMilestone(
   PathToMilestone to(Milestone.Question question) {
     Stream<Milestone> answers = ahead.stream().filter(one -> one.question().equals(question));
     return new PathToMilestone(
-        run, parting, chosen, choice, instance, ahead, answers.findFirst().orElse(null));
+        run, divergence, chosen, choice, instance, ahead, answers.findFirst().orElse(null));
   }
 
   /** True if this path reaches the same outcome as another, at about the same time. */
@@ -68,7 +68,7 @@ record PathToMilestone(
       return 0;
     }
     long later = took(goal.index()) - other.took(other.goal.index());
-    return Math.abs(later) < Milestone.AT_ONCE ? 0 : later;
+    return Math.abs(later) < Milestone.SIMULTANEOUS_MICROS ? 0 : later;
   }
 
   /** A text such as {@code 96 ms later} if only the milestone's time differs; else "". */
@@ -79,7 +79,7 @@ record PathToMilestone(
 
   /** The microseconds from the last shared event to an event, rounded to whole milliseconds. */
   long took(int index) {
-    long micros = run.time(index) - run.time(Math.max(0, parting - 1));
+    long micros = run.time(index) - run.time(Math.max(0, divergence - 1));
     return MILLI * Math.max(1, Math.round((double) micros / MILLI));
   }
 
@@ -101,7 +101,7 @@ record PathToMilestone(
 
   /** The request sent after a timeout on the way to the goal, regardless of the other path. */
   Optional<Arrow> afterWait() {
-    int asker = chosen == null || needsChosen() ? -1 : asker(chosen);
+    int asker = chosen == null || needsChosen() ? -1 : requester(chosen);
     Stream<Arrow> tries = messages().stream().filter(one -> asker >= 0 && followsWait(one));
     return tries.reduce((earlier, later) -> earlier.from() == asker ? earlier : later);
   }
@@ -112,9 +112,9 @@ record PathToMilestone(
       return Optional.empty();
     }
     String asked = label(request(chosen));
-    int answerer = chosen.from() + chosen.to() - asker(chosen);
+    int answerer = chosen.from() + chosen.to() - requester(chosen);
     return run.arrows().stream()
-        .filter(one -> one.from() == asker(chosen) && one.isHeard() && followsWait(one))
+        .filter(one -> one.from() == requester(chosen) && one.isHeard() && followsWait(one))
         .filter(one -> one.to() == answerer || run.isClient(one.from()))
         .filter(one -> label(one.start()).equals(asked))
         .findFirst();
@@ -147,20 +147,20 @@ record PathToMilestone(
     return asks ? message.start() : Math.max(0, run.sent(Math.max(0, run.cause(message.start()))));
   }
 
-  static int asker(Arrow message) {
+  static int requester(Arrow message) {
     return message.kind() == Arrow.Kind.REQUEST ? message.from() : message.to();
   }
 
   /** True for a request triggered by a timer or timeout after the divergence. */
   private boolean followsWait(Arrow message) {
     int cause = Origins.trigger(run, message.start());
-    return cause >= parting && Origins.endsWait(run.event(cause));
+    return cause >= divergence && Origins.endsWait(run.event(cause));
   }
 
   /** True if the server that sent the chosen message's request stops before the milestone. */
-  boolean askerStops() {
-    int stops = chosen == null ? -1 : run.killedAt(asker(chosen));
-    return goal != null && stops >= parting && stops < goal.index();
+  boolean requesterStops() {
+    int stops = chosen == null ? -1 : run.killedAt(requester(chosen));
+    return goal != null && stops >= divergence && stops < goal.index();
   }
 
   /** The last leader change before the goal. */
@@ -180,14 +180,14 @@ record PathToMilestone(
   /** A peer's first proposal after the divergence. */
   Optional<Proposal> proposalOf(int peer) {
     return run.arrows().stream()
-        .filter(one -> one.start() >= parting && one.from() == peer)
+        .filter(one -> one.start() >= divergence && one.from() == peer)
         .flatMap(one -> Proposal.at(one.start(), run).stream())
         .filter(one -> one.accept().seq() == instance)
         .findFirst();
   }
 
   /** The reply that rejects a request. */
-  Optional<Arrow> refusal(Arrow request) {
+  Optional<Arrow> rejection(Arrow request) {
     // The arrow may belong to the other run, where it ends at a different event.
     Stream<Arrow> own =
         run.arrows().leaving(request.start()).filter(a -> a.copy() == request.copy());

@@ -44,7 +44,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
    * Captions, by event index, for peers that ignore the highest reported value or accept below
    * their promise.
    */
-  static SortedMap<Integer, String> breaches(Timeline run) {
+  static SortedMap<Integer, String> violations(Timeline run) {
     SortedMap<Integer, String> breaches = new TreeMap<>();
     for (Arrow message : run.arrows()) {
       int i = message.start();
@@ -105,15 +105,15 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
   String stillReported(int parting) {
     String early = reports.stream().allMatch(one -> one.start() < parting) ? " earlier" : "";
     String brings = "'s" + early + " promise brings " + value() + " to " + run.laneName(proposer());
-    return reporter().map(peer -> peer + brings).orElseGet(this::words);
+    return reporter().map(peer -> peer + brings).orElseGet(this::describe);
   }
 
-  String words() {
+  String describe() {
     String who = run.laneName(proposer());
     String own = ValueLabel.of(own(), Wording.LABEL_VALUE, run);
-    String deed = adopts() ? who + " gives up its own " + own : who + " proposes " + value();
+    String action = adopts() ? who + " gives up its own " + own : who + " proposes " + value();
     return reporter()
-        .map(peer -> "%s's promise has reported %s, so %s".formatted(peer, value(), deed))
-        .orElse(reports.isEmpty() ? "No promise has reported a value, so " + deed : deed);
+        .map(peer -> "%s's promise has reported %s, so %s".formatted(peer, value(), action))
+        .orElse(reports.isEmpty() ? "No promise has reported a value, so " + action : action);
   }
 }

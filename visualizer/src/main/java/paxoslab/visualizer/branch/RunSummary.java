@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 /**
  * A short summary of one of two compared runs, shown beside or below its diagram.
  *
- * @param given an extra remark: where two recorded runs diverge
+ * @param remark an extra remark: where two recorded runs diverge
  * @param verdict how the run ends; empty while it continues
  * @param ending the kind of verdict
  * @param wrong the indexes of the steps that are part of a bug
@@ -27,7 +27,7 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
  */
 public record RunSummary(
     String title,
-    String given,
+    String remark,
     String verdict,
     Ending ending,
     List<ProofPoint> steps,
@@ -61,7 +61,7 @@ public record RunSummary(
   }
 
   /** True if the run violates a rule. The steps are then the proof. */
-  public boolean broken() {
+  public boolean hasViolation() {
     return ending == Ending.BROKEN || ending == Ending.TWO_VALUES;
   }
 
@@ -75,7 +75,7 @@ public record RunSummary(
   }
 
   /** Adds each decision to the caption of the step that causes it, or as a separate step. */
-  static void addDecisions(Map<Integer, String> steps, Timeline run, int parting) {
+  static void addDecisions(Map<Integer, String> steps, Timeline run, int divergence) {
     steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
     for (Milestone chosen : Milestone.decisions(run, 0)) {
       int at = chosen.index();
@@ -83,9 +83,9 @@ public record RunSummary(
       int step = steps.keySet().stream().filter(same).findFirst().orElse(at);
       boolean votes = run.event(at) instanceof TraceEvent.Reply;
       String by =
-          votes ? chosen.words() + " by " + Names.listed(Round.agreed(at, run)) : chosen.step();
+          votes ? chosen.sentence() + " by " + Names.listed(Round.agreed(at, run)) : chosen.step();
       String so = votes ? ", so " + by : "";
-      steps.merge(step, by, (words, own) -> step < parting ? own : words + so);
+      steps.merge(step, by, (words, own) -> step < divergence ? own : words + so);
     }
   }
 
@@ -93,7 +93,7 @@ public record RunSummary(
   RunSummary withLastStep(String words) {
     List<ProofPoint> all = new ArrayList<>(steps);
     all.add(new ProofPoint(steps.size() + 1, -1, words));
-    return new RunSummary(title, given, verdict, ending, all, wrong, goal);
+    return new RunSummary(title, remark, verdict, ending, all, wrong, goal);
   }
 
   /**
@@ -101,18 +101,21 @@ public record RunSummary(
    *
    * @param lecture true if all steps of that proof are red, although the first is still harmless
    */
-  RunSummary after(RunSummary other, int parting, boolean lecture) {
-    if (!other.broken() || broken()) {
+  RunSummary after(RunSummary other, int divergence, boolean lecture) {
+    if (!other.hasViolation() || hasViolation()) {
       return this;
     }
     Map<Integer, String> all = new HashMap<>();
-    steps.stream().filter(s -> s.index() >= parting).forEach(s -> all.put(s.index(), s.words()));
-    Stream<ProofPoint> shared = other.steps.stream().filter(step -> step.index() < parting);
-    shared.forEach(step -> all.put(step.index(), step.words()));
+    steps.stream()
+        .filter(s -> s.index() >= divergence)
+        .forEach(s -> all.put(s.index(), s.caption()));
+    Stream<ProofPoint> shared = other.steps.stream().filter(step -> step.index() < divergence);
+    shared.forEach(step -> all.put(step.index(), step.caption()));
     int from = lecture ? other.steps.get(0).index() + 1 : 0;
-    Stream<Integer> made = other.wrong.stream().filter(index -> index >= from && index < parting);
+    Stream<Integer> made =
+        other.wrong.stream().filter(index -> index >= from && index < divergence);
     Set<Integer> red = Set.copyOf(made.sorted().limit(1).toList());
-    return new RunSummary(title, given, verdict, ending, numbered(all), red, goal);
+    return new RunSummary(title, remark, verdict, ending, numbered(all), red, goal);
   }
 
   /** True if the peers have a bug, but no rule is violated. */

@@ -19,7 +19,7 @@ import paxoslab.trace.Trace;
 @FunctionalInterface
 public interface Scenario {
   /** Runs the scenario with the header and the choices of a trace. */
-  Trace play(Trace recorded);
+  Trace run(Trace recorded);
 
   /** The scenario that a header names. */
   static Scenario of(Header header, Solution solution) throws NoWhatIfException {

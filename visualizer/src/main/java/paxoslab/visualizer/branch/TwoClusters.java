@@ -31,13 +31,13 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
 public final class TwoClusters {
   private static final int PEERS = 3;
 
-  private final WithoutRule rule;
+  private final DisabledRule rule;
   private final WhatIf live;
   private final WhatIf right;
-  private final Map<Branch, Timeline> played = new ConcurrentHashMap<>();
+  private final Map<Branch, Timeline> referenceRuns = new ConcurrentHashMap<>();
 
   /** Creates both clusters, in which nothing has happened yet. */
-  public TwoClusters(WithoutRule rule, Path root) throws NoWhatIfException {
+  public TwoClusters(DisabledRule rule, Path root) throws NoWhatIfException {
     this.rule = rule;
     right = WhatIf.begin(SolutionFinder.find("reference", root), PEERS);
     Solution broken = rule.solution(root);
@@ -52,16 +52,17 @@ public final class TwoClusters {
 
   /** The reference solution's run under a branch's schedule, computed on first use. */
   public Timeline right(Branch run) {
-    return played.computeIfAbsent(run, of -> new Timeline(right.again(of.trace().choiceValues())));
+    return referenceRuns.computeIfAbsent(
+        run, of -> new Timeline(right.replay(of.trace().choiceValues())));
   }
 
-  private FirstDifference parting(Branch run) {
+  private FirstDifference divergence(Branch run) {
     return FirstDifference.of(run.timeline(), right(run));
   }
 
   /** True once the two clusters have diverged. */
-  public boolean part(Branch run) {
-    return !parting(run).same();
+  public boolean haveDiverged(Branch run) {
+    return !divergence(run).same();
   }
 
   /** A sentence that states the disabled rule. */
@@ -71,7 +72,7 @@ public final class TwoClusters {
 
   /** The summary of the cluster with the rule, once the two have diverged. */
   public RunSummary with(Branch run) {
-    FirstDifference parting = parting(run);
+    FirstDifference parting = divergence(run);
     Timeline kept = right(run);
     int at = parting.index();
     // The rule may only make a peer wait. The next event is then the user's next call.
@@ -99,7 +100,7 @@ public final class TwoClusters {
 
   /** The summary of the cluster without the rule. */
   public RunSummary without(Branch run) {
-    FirstDifference parting = parting(run);
+    FirstDifference parting = divergence(run);
     TreeMap<Integer, String> steps = proof(run);
     if (steps.isEmpty()) {
       int at = parting.index();
@@ -109,7 +110,7 @@ public final class TwoClusters {
               ? ManualRunCaptions.step(run.timeline(), at, "")
               : parting.left());
     }
-    Optional<Finding> broken = run.trace().failure().or(() -> broken(run));
+    Optional<Finding> broken = run.trace().failure().or(() -> violation(run));
     Timeline own = run.timeline();
     steps.replaceAll((i, words) -> Proposal.at(i, own).flatMap(Proposal::ignores).orElse(words));
     String verdict = broken.map(one -> Evidence.of(one, own).verdict()).orElse("");
@@ -128,14 +129,14 @@ public final class TwoClusters {
   /** The captions of the steps that violate the rule, by event index. */
   private TreeMap<Integer, String> proof(Branch run) {
     TreeMap<Integer, String> steps = new TreeMap<>();
-    broken(run).stream()
+    violation(run).stream()
         .flatMap(finding -> ProofPoint.of(finding, run.timeline()).stream())
         .filter(step -> step.number() > 0)
-        .forEach(step -> steps.put(step.index(), step.words()));
+        .forEach(step -> steps.put(step.index(), step.caption()));
     return steps;
   }
 
-  private Optional<Finding> broken(Branch run) {
+  private Optional<Finding> violation(Branch run) {
     return run.trace().findings().stream().filter(f -> f.rule().equals(rule.rule())).findFirst();
   }
 
@@ -147,7 +148,7 @@ public final class TwoClusters {
    */
   public Optional<Branch> next(Branch run) {
     Branch from = lastPrepared(run);
-    return stepAfter(from).map(step -> known(from, step).orElseGet(() -> play(from, step)));
+    return stepAfter(from).map(step -> known(from, step).orElseGet(() -> execute(from, step)));
   }
 
   /** Describes the step that {@link #next} would execute; empty after the last one. */
@@ -187,14 +188,14 @@ public final class TwoClusters {
 
   private static Optional<Change> change(Branch from, String step) {
     return from.at(from.lastStep()).waiting().stream()
-        .flatMap(message -> message.ends().stream())
+        .flatMap(message -> message.fates().stream())
         .filter(change -> change.text().equals(step))
         .findFirst();
   }
 
-  private Branch play(Branch from, String step) {
+  private Branch execute(Branch from, String step) {
     return change(from, step)
-        .map(change -> live.play(from, change))
-        .orElseGet(() -> live.play(from, LiveStep.of(step)));
+        .map(change -> live.branchFrom(from, change))
+        .orElseGet(() -> live.branchFrom(from, LiveStep.of(step)));
   }
 }

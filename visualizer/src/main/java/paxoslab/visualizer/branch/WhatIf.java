@@ -76,7 +76,7 @@ public final class WhatIf {
   /** Like {@link #of(Trace, Solution)}, for a scenario that the header doesn't name. */
   public static WhatIf of(Trace trace, Solution solution, Scenario scenario)
       throws NoWhatIfException {
-    Trace again = scenario.play(trace);
+    Trace again = scenario.run(trace);
     Optional<TraceDiff.Difference> difference =
         TraceDiff.first(new Trace(again.header(), List.of(), trace.events(), List.of()), again)
             // A search records extra choices, which a replay doesn't repeat.
@@ -114,8 +114,8 @@ public final class WhatIf {
   }
 
   /** Creates a branch by applying a change. May take seconds, so don't call it on the UI thread. */
-  public Branch play(Branch from, Change change) {
-    if (!from.isByHand()) {
+  public Branch branchFrom(Branch from, Change change) {
+    if (!from.isManual()) {
       return keep(from, change);
     }
     // A delayed message arrives when time passes. In a batch, each message takes a microsecond.
@@ -125,7 +125,7 @@ public final class WhatIf {
   }
 
   private Branch keep(Branch from, Change change) {
-    Trace trace = again(change.in(from.trace()));
+    Trace trace = replay(change.in(from.trace()));
     synchronized (this) {
       Branch branch = new Branch(branches.size(), from, change, trace);
       branches.add(branch);
@@ -133,10 +133,10 @@ public final class WhatIf {
     }
   }
 
-  Trace again(Map<String, Long> choices) {
+  Trace replay(Map<String, Long> choices) {
     List<Choice> made =
         choices.entrySet().stream().map(one -> new Choice(one.getKey(), one.getValue())).toList();
-    return scenario.play(new Trace(original().trace().header(), made, List.of(), List.of()));
+    return scenario.run(new Trace(original().trace().header(), made, List.of(), List.of()));
   }
 
   // ---- manual runs ----
@@ -154,7 +154,7 @@ public final class WhatIf {
     return LiveRun.now(run.trace());
   }
 
-  public Branch play(Branch run, LiveStep step) {
+  public Branch branchFrom(Branch run, LiveStep step) {
     Choice next = LiveRun.next(run.trace(), step);
     Map<String, Long> edits = Map.of(next.key(), next.value());
     return keep(
@@ -171,7 +171,7 @@ public final class WhatIf {
     for (long wait = FIRST_WAIT; wait <= LONGEST_WAIT; wait *= 60) {
       Change change = Change.of(run, Kind.WAIT, "", "", Map.of()).until(now(run) + wait);
       Stream<TraceEvent> added =
-          again(change.in(run.trace())).events().stream().skip(run.timeline().size());
+          replay(change.in(run.trace())).events().stream().skip(run.timeline().size());
       Optional<TraceEvent> next = added.filter(event -> event.t() > now(run)).findFirst();
       if (next.isPresent()) {
         long micros = next.get().t() - now(run);

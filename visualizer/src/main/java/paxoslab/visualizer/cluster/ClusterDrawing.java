@@ -44,7 +44,7 @@ public final class ClusterDrawing {
   private final List<NodeState> nodes;
   private final @Nullable LogTerms log;
   private final @Nullable Finding violation;
-  private final Map<Box, News.Item> newsRows = new HashMap<>();
+  private final Map<Box, ClusterHeadlines.Item> newsRows = new HashMap<>();
   private @Nullable Drawn drawn;
 
   private record Drawn(double scale, Ring ring, MessageMarks messages) {}
@@ -117,8 +117,8 @@ public final class ClusterDrawing {
     }
     Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
     if (text == null) {
-      List<News.Item> past =
-          News.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
+      List<ClusterHeadlines.Item> past =
+          ClusterHeadlines.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
       String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();
       headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
       news(pen, past, rest);
@@ -146,10 +146,10 @@ public final class ClusterDrawing {
     pen.text(pen.fit(advice, Pen.TEXT, width), below, Pen.TEXT, pen.theme.muted(), Pen.LEFT);
   }
 
-  private void news(Pen pen, List<News.Item> past, Box area) {
+  private void news(Pen pen, List<ClusterHeadlines.Item> past, Box area) {
     int rows = Math.max(0, (int) (area.height() / LINE));
     Point at = new Point(area.x() + 60, area.y() + LINE / 2);
-    for (News.Item item : past.subList(Math.max(0, past.size() - rows), past.size())) {
+    for (ClusterHeadlines.Item item : past.subList(Math.max(0, past.size() - rows), past.size())) {
       String time = String.format(Locale.ROOT, "%,d ms", run.time(item.index()) / 1_000);
       pen.text(time, at.plus(-10, 0), Pen.SMALL, pen.theme.muted(), Pen.RIGHT);
       Font font = new Font(16, item.fault());
@@ -202,7 +202,7 @@ public final class ClusterDrawing {
   }
 
   /** The line of the event list at a point of the frame. */
-  public Optional<News.Item> newsAt(double x, double y) {
+  public Optional<ClusterHeadlines.Item> newsAt(double x, double y) {
     double scale = drawn == null ? 1 : drawn.scale();
     Box point = Box.around(new Point(x / scale, y / scale), 0.1, 0.1);
     return newsRows.keySet().stream().filter(point::overlaps).findFirst().map(newsRows::get);

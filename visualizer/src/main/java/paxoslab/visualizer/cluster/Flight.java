@@ -68,7 +68,7 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
   }
 
   /** True if it can still be dropped or delayed. */
-  public boolean isUnderWay(Moment now) {
+  public boolean isInFlight(Moment now) {
     return arrow.isUnderWay(now.index());
   }
 }

@@ -90,7 +90,7 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
       Box box = new Box(x, firstCell.y(), firstCell.width(), firstCell.height()).grown(-2);
       NodeState.Cell cell =
           first + column < node.log().size() ? node.log().get(first + column) : null;
-      if (cell == null || (cell.text().isEmpty() && cell.number() < 0 && !cell.sure())) {
+      if (cell == null || (cell.text().isEmpty() && cell.number() < 0 && !cell.decided())) {
         pen.fill(box, 4, theme.panel());
       } else {
         cell(cell, box, node.down());
@@ -102,7 +102,7 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
     Theme theme = pen.theme;
     int colour = theme.faint(new Palette(run, theme).cell(cell), down ? 0.45 : 1);
     int ink = down ? theme.muted() : theme.text();
-    if (cell.sure()) {
+    if (cell.decided()) {
       pen.fill(box, 4, colour);
       ink = Pen.inkOn(colour);
     } else {
@@ -126,10 +126,12 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
     int held = palette.cell(new NodeState.Cell("", newest, false));
     pen.outline(Box.around(left.plus(8, 0), 16, 14), 3, 2, held);
     Point next =
-        left.plus(36 + pen.text(terms.held(), left.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
+        left.plus(
+            36 + pen.text(terms.tentativeLabel(), left.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
     pen.fill(
         Box.around(next.plus(8, 0), 16, 14), 3, palette.cell(new NodeState.Cell("", newest, true)));
-    next = next.plus(36 + pen.text(terms.sure(), next.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
+    next =
+        next.plus(36 + pen.text(terms.finalLabel(), next.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
     if (!terms.number().isEmpty()) {
       pen.text("corner: " + terms.number(), next, Pen.SMALL, ink, Pen.LEFT);
     }

@@ -98,7 +98,7 @@ final class MessageMarks {
   /** The in-flight message whose label or head is at a point. */
   Optional<Flight> at(Point point) {
     return placed.stream()
-        .filter(message -> message.flight().isUnderWay(now) && distance(message, point) < REACH)
+        .filter(message -> message.flight().isInFlight(now) && distance(message, point) < REACH)
         .min(Comparator.comparingDouble(message -> distance(message, point)))
         .map(Placed::flight);
   }
@@ -110,7 +110,7 @@ final class MessageMarks {
   }
 
   private boolean isDead(Flight flight) {
-    return flight.dies() && now.micros() >= flight.end() && !flight.isUnderWay(now);
+    return flight.dies() && now.micros() >= flight.end() && !flight.isInFlight(now);
   }
 
   private static double headSize(Flight flight) {

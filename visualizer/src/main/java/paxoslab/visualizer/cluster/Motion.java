@@ -109,7 +109,7 @@ public final class Motion {
     for (Flight flight : flights) {
       if (flight.arrow().start() > now.index()) {
         break;
-      } else if (now.micros() < flight.gone() || flight.isUnderWay(now)) {
+      } else if (now.micros() < flight.gone() || flight.isInFlight(now)) {
         visible.add(flight);
       }
     }

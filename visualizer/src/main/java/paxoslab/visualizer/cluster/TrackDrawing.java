@@ -22,7 +22,7 @@ public record TrackDrawing(Timeline run, double until) {
     Theme theme = frame.theme();
     List<Mark> marks = new ArrayList<>();
     marks.add(new Mark.Line(at(0, frame), at(until, frame), 3, 0, theme.lane()));
-    for (News.Item item : News.of(run)) {
+    for (ClusterHeadlines.Item item : ClusterHeadlines.of(run)) {
       if (item.fault() && run.time(item.index()) <= until) {
         Point at = at(run.time(item.index()), frame);
         marks.add(new Mark.Line(at.plus(0, -KNOB), at.plus(0, KNOB), 2, 0, theme.second()));

@@ -7,7 +7,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.Blame;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.FindingText;
 
 /**
@@ -18,11 +18,11 @@ public record ViolationText(String headline, List<Section> sections) {
   public record Section(String heading, String text) {}
 
   /** Empty for a run without a violation. Only a student's own code is ever quoted. */
-  public static Optional<ViolationText> of(Timeline run, Code code, Hints hints) {
+  public static Optional<ViolationText> of(Timeline run, RunSources code, Hints hints) {
     return run.trace().failure().map(failure -> of(failure, run, code, hints));
   }
 
-  private static ViolationText of(Finding failure, Timeline run, Code code, Hints hints) {
+  private static ViolationText of(Finding failure, Timeline run, RunSources code, Hints hints) {
     FindingText text = new FindingText(failure, run);
     List<Section> sections = new ArrayList<>();
     if (hints != Hints.NONE) {
@@ -38,7 +38,7 @@ public record ViolationText(String headline, List<Section> sections) {
     return new ViolationText(hints.permitted(failure.rule(), text.verdict()), sections);
   }
 
-  private static Section line(Blame blame, Code code) {
+  private static Section line(Blame blame, RunSources code) {
     // A student's servers may run on the reference's consensus, whose lines a trace may record.
     boolean own = code.isStudents() && code.files().containsKey(blame.first().file());
     return new Section(blame.tag() + " " + blame.place(), own ? blame.text() : "");

@@ -27,12 +27,12 @@ import paxoslab.visualizer.image.EventRange;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
-import paxoslab.visualizer.image.StoryPage;
+import paxoslab.visualizer.image.ViolationPage;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.playback.source.CourseHints;
+import paxoslab.visualizer.playback.source.RunSources;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -170,13 +170,13 @@ final class ExportCommand implements Callable<Integer> {
       notes.doubts(file.trace()).forEach(this::warn);
       refuseWhatIsNotThere(file.trace());
       // First, as this loads the run's lab.
-      Code code = Code.find(file.trace().header());
+      RunSources code = RunSources.find(file.trace().header());
       Timeline run = new Timeline(file.trace(), notes);
       if (cluster) {
         return writeCluster(run, code, options, kind);
       }
       return hints(file.trace()) == Hints.NONE
-          ? write(new RunExporter(CourseHints.withoutLines(run), options), Code.NONE, kind)
+          ? write(new RunExporter(CourseHints.withoutLines(run), options), RunSources.NONE, kind)
           : write(new RunExporter(run, options), code, kind);
     } catch (TraceFormatException e) {
       throw new UserError(e.getMessage() + "; is this a trace of Paxos Lab (.jsonl, .jsonl.gz)?");
@@ -208,7 +208,8 @@ final class ExportCommand implements Callable<Integer> {
     }
   }
 
-  private int writeCluster(Timeline run, Code code, SnapshotOptions options, ExportKind kind) {
+  private int writeCluster(
+      Timeline run, RunSources code, SnapshotOptions options, ExportKind kind) {
     Hints level =
         hints != null ? hints : PreparedRun.hints(run.trace().header(), ProjectRoot.ofProcess());
     ViolationText violation = ViolationText.of(run, code, level).orElse(null);
@@ -219,13 +220,13 @@ final class ExportCommand implements Callable<Integer> {
         });
   }
 
-  private int write(RunExporter run, Code code, ExportKind kind) {
+  private int write(RunExporter run, RunSources code, ExportKind kind) {
     return write(
         percent -> {
           if (!story) {
             return run.write(code, kind, to, percent);
           }
-          WholeFile.write(to, StoryPage.text(run.timeline(), code, Shell.POSIX.path(trace)));
+          WholeFile.write(to, ViolationPage.text(run.timeline(), code, Shell.POSIX.path(trace)));
           return Optional.empty();
         });
   }

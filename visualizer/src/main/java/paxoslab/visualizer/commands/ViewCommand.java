@@ -21,8 +21,8 @@ import paxoslab.lab.Labs;
 import paxoslab.report.Shell;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Header;
+import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.branch.NoWhatIfException;
-import paxoslab.visualizer.branch.WithoutRule;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.view.LabWindow;
@@ -166,7 +166,7 @@ final class ViewCommand implements Callable<Integer> {
             "--without runs the reference from new peers; name no trace or solution");
       }
       try {
-        WithoutRule.find(without, ProjectRoot.ofProcess());
+        DisabledRule.find(without, ProjectRoot.ofProcess());
       } catch (NoWhatIfException e) {
         throw new UserError(String.valueOf(e.getMessage()));
       }

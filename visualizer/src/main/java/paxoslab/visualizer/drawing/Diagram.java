@@ -18,8 +18,8 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Origins;
-import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -90,12 +90,12 @@ public final class Diagram {
    * @param asks true for its question, if it has one, as it is asked: without what comes later;
    *     false for the answer
    */
-  public Drawing drawStop(DrawingOptions frame, Stops stops, int index, boolean asks) {
+  public Drawing drawStop(DrawingOptions frame, LectureStops stops, int index, boolean asks) {
     Note note = Objects.requireNonNull(stops.notes().get(index));
     boolean waits = asks && !note.ask().isEmpty();
     ViewFilter look = ViewFilter.ALL.asking(waits).lecture(stops, note, timeline);
     Slide slide = Slide.at(timeline, index, note, waits);
-    int shown = Stops.shown(note, index, waits, timeline);
+    int shown = LectureStops.shown(note, index, waits, timeline);
     return draw(frame, shown, look, slide, Slide.all(stops, timeline));
   }
 
@@ -131,7 +131,7 @@ public final class Diagram {
   /** The same drawing with the places of its events. Asking again for the same costs nothing. */
   public DiagramLayout layOut(DrawingOptions frame, int present, ViewFilter look) {
     // The notes can be edited, and they affect the labels of a proof.
-    List<Object> key = List.of(frame, present, look, Stops.of(timeline));
+    List<Object> key = List.of(frame, present, look, LectureStops.of(timeline));
     return layouts.get(key, () -> newLayout(frame, present, look));
   }
 
@@ -139,7 +139,7 @@ public final class Diagram {
     Sketch sketch = new Sketch(frame, measure);
     Plan plan = plan(sketch, lanesAlone(sketch, look), present, look);
     drawRun(plan);
-    if (look.strip() == null && !LaneHeads.isNarrow(sketch)) {
+    if (look.strip() == null && !LaneHeaders.isNarrow(sketch)) {
       legend(plan, frame);
     }
     return new DiagramLayout(sketch.finish(), plan);
@@ -178,7 +178,7 @@ public final class Diagram {
   private List<Mark> newHeads(DrawingOptions frame, int present, ViewFilter look) {
     Sketch sketch = new Sketch(frame, measure);
     Box lanes = lanesAlone(sketch, look);
-    new LaneHeads(plan(sketch, lanes, present, look), lanes.x()).draw();
+    new LaneHeaders(plan(sketch, lanes, present, look), lanes.x()).draw();
     return sketch.marks();
   }
 
@@ -225,14 +225,14 @@ public final class Diagram {
     scale = wordy ? Math.max(scale, 0.92) : scale; // Letters of 13 pixels can be read.
     DrawingOptions frame = new DrawingOptions(size.width(), size.height(), size.theme(), scale);
     Sketch sketch = new Sketch(frame, measure);
-    double names = wordy ? LaneHeads.names(sketch, timeline) : 0;
+    double names = wordy ? LaneHeaders.names(sketch, timeline) : 0;
     Box lanes = new Box(names, 0, frame.width() - names, frame.height()).grown(-BEFORE / 2);
     Viewport view = framing.view(frame, lanes, last, look);
     Labels labels = new Labels(sketch, lanes.grown(BEFORE / 2), false);
     Plan plan = Plan.of(sketch, view, labels, last, look, look.kept());
     drawMarks(plan, true);
     if (wordy) {
-      new LaneHeads(plan, names).draw();
+      new LaneHeaders(plan, names).draw();
       plan.labels().write(placements);
     }
     sketch.marks().removeIf(mark -> !wordy && mark instanceof Mark.Words);
@@ -245,14 +245,14 @@ public final class Diagram {
     boolean all = wanted.isForClass() || proof.isEmpty();
     ViewFilter look = all ? wanted : wanted.keeping(Selection.of(timeline).only(proof));
     Sketch page = new Sketch(frame, measure);
-    double head = page.px(ColumnWords.tableHeight(timeline) + ColumnWords.HEAD);
+    double head = page.px(ColumnHeaders.tableHeight(timeline) + ColumnHeaders.HEAD);
     Box lanes = new Box(head, 0, frame.height() - head - page.px(8), frame.width());
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, lanes.grown(page.px(4)), true);
     Viewport view = framing.view(frame, lanes, present, look);
     Plan plan = Plan.of(sketch, view, labels, present, look, framing.shown(present, look));
     drawMarks(plan, false);
-    new ColumnWords(plan).draw();
+    new ColumnHeaders(plan).draw();
     labels.write(placements);
     return page.finish();
   }
@@ -273,7 +273,7 @@ public final class Diagram {
             .anyMatch(a -> timeline.column(a.start()) == timeline.column(last));
     axis = axis.until(axis.at(last) + (leaves ? Viewport.STUMP : 0));
     double high = STEP * (axis.length() + 1);
-    double head = ColumnWords.HEAD - 4;
+    double head = ColumnHeaders.HEAD - 4;
     double scale = STEP / Viewport.NARROWEST;
     Sketch page = new Sketch(new DrawingOptions(width, head + high, theme, 1), measure);
     var all = IntStream.range(0, timeline.laneNames().size()).boxed();
@@ -287,7 +287,7 @@ public final class Diagram {
     lanes.forEach(new LaneMarks(plan)::drawLane);
     new ArrowMarks(plan).draw();
     new EventMarks(plan).drawPoints();
-    new ColumnWords(plan).drawNames(0);
+    new ColumnHeaders(plan).drawNames(0);
     labels.write(placements);
     return page.finish();
   }
@@ -328,15 +328,15 @@ public final class Diagram {
     // A strip has no legend and no ruler, and less above it.
     Box lanes =
         look.strip() == null
-            ? aboveObject(sketch, lanes(sketch, 0, LaneHeads.isNarrow(sketch) ? -LEGEND : 0))
+            ? aboveObject(sketch, lanes(sketch, 0, LaneHeaders.isNarrow(sketch) ? -LEGEND : 0))
             : lanes(sketch, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - Sizes.RULER - LEGEND);
     // The words beside two clusters take the table's place.
-    double left = look.isOfClusters() ? LaneHeads.names(sketch, timeline) : lanes.x();
+    double left = look.isOfClusters() ? LaneHeaders.names(sketch, timeline) : lanes.x();
     return new Box(left, lanes.y(), Math.max(1, lanes.right() - left), lanes.height());
   }
 
   private Box lanes(Sketch sketch, double above, double below) {
-    double left = tableWidths.get(sketch.frame(), () -> LaneHeads.width(sketch, timeline));
+    double left = tableWidths.get(sketch.frame(), () -> LaneHeaders.width(sketch, timeline));
     double width = sketch.frame().width() - left - sketch.px(EDGE);
     double height =
         sketch.frame().height() - sketch.px(above + strip() + Sizes.RULER + LEGEND + below);
@@ -365,7 +365,7 @@ public final class Diagram {
 
   private void drawRun(Plan plan) {
     drawMarks(plan, false);
-    new LaneHeads(plan, plan.view().area().x()).draw();
+    new LaneHeaders(plan, plan.view().area().x()).draw();
     if (plan.look().strip() == null && Plan.hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }

@@ -20,7 +20,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
-import paxoslab.visualizer.playback.state.Forgetting;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
@@ -292,7 +292,9 @@ final class EventMarks extends Marks {
       // A lecture has words of its own.
       return look.isForClass() ? "" : n.shown();
     }
-    return fully || (e instanceof TraceEvent.Result r && Forgetting.isRise(r)) ? aside(e) : "";
+    return fully || (e instanceof TraceEvent.Result r && ForgettingTracker.isRise(r))
+        ? aside(e)
+        : "";
   }
 
   /** All that a peer gives up waiting for at one time, such as {@code no reply from p1, p2}. */

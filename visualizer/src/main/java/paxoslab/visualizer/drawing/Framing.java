@@ -117,7 +117,7 @@ final class Framing {
   private Viewport strip(
       DrawingOptions frame, Box lanes, WhatIfLayout strip, @Nullable BitSet kept) {
     Viewport view = Viewport.of(strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
-    view = whole(view, frame, strip.parting() < 0 ? NARROWEST : 0);
+    view = whole(view, frame, strip.divergence() < 0 ? NARROWEST : 0);
     BitSet few = strip.message() < 0 ? null : kept;
     view = withoutIdleClients(view.inPlainOrder(), few);
     return few != null ? view.without(idle(strip.message(), few)) : view;

@@ -61,12 +61,12 @@ final class Headline extends Marks {
     double right = width - left - sketch.width(place, small);
     sketch.words(right, sketch.px(TITLE), place, small, theme.muted());
     Header header = timeline.trace().header();
-    String played = timeline.trace().played().map(" · "::concat).orElse("");
-    String title = (header.scenario() + "  " + header.title()).strip() + played;
+    String ranWith = timeline.trace().played().map(" · "::concat).orElse("");
+    String title = (header.scenario() + "  " + header.title()).strip() + ranWith;
     sketch.fitted(
         left, sketch.px(TITLE), right - left - small.size(), title, small, theme.second());
 
-    boolean wrong = slide.broken() != null;
+    boolean wrong = slide.violation() != null;
     double indent = wrong ? sketch.px(38) : 0;
     if (wrong) {
       FindingMarks.triangle(sketch, new Point(left + sketch.px(13), sketch.px(SENTENCE - 9)), 14);
@@ -130,7 +130,7 @@ final class Headline extends Marks {
   private static double high(Sketch sketch, List<ProofPoint> boxes) {
     double wide = wide(sketch, boxes.size());
     int lines =
-        boxes.stream().mapToInt(b -> wrapped(sketch, b.words(), wide).size()).max().orElse(1);
+        boxes.stream().mapToInt(b -> wrapped(sketch, b.caption(), wide).size()).max().orElse(1);
     return lines * LINE + PAD * 1.4;
   }
 
@@ -153,14 +153,14 @@ final class Headline extends Marks {
 
     Font font = sketch.font(TEXT, false);
     Point sign = new Point(x + sketch.px(PAD + DISC), y + high / 2);
-    if (slide.kind() != Slide.Kind.TELLS) {
+    if (slide.kind() != Slide.Kind.STATEMENT) {
       sketch.centred(sign, point.number() + ".", font, theme.second());
     } else if (point.number() > 0) {
       int disc = plan.focus().isPresent() ? theme.violation() : theme.text();
       FindingMarks.disc(sketch, sign, String.valueOf(point.number()), DISC, disc);
     }
     double left = x + sketch.px(point.number() > 0 ? 2 * (DISC + PAD) : PAD);
-    List<String> lines = wrapped(sketch, point.words(), wide);
+    List<String> lines = wrapped(sketch, point.caption(), wide);
     double baseline = y + high / 2 - sketch.px(LINE) * (lines.size() / 2.0 - 0.75);
     for (String line : lines) {
       sketch.words(left, baseline, line, font, theme.text());

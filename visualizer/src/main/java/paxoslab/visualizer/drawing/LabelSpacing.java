@@ -104,11 +104,12 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   private Viewport withRoomForProof(Viewport view, ShardHistory parts) {
     Viewport wide = view;
     Map<String, Map.Entry<Integer, String>> last = new HashMap<>();
-    for (Map.Entry<Integer, String> told : FindingText.told(timeline, timeline.size()).entrySet()) {
-      Map.Entry<Integer, String> before = last.put(parts.object(told.getKey()), told);
+    for (Map.Entry<Integer, String> captioned :
+        FindingText.told(timeline, timeline.size()).entrySet()) {
+      Map.Entry<Integer, String> before = last.put(parts.object(captioned.getKey()), captioned);
       if (before != null) {
-        double both = strong(before.getValue(), view) + strong(told.getValue(), view);
-        wide = wide.wider(before.getKey(), told.getKey(), both / 2 + view.scale() * BESIDE);
+        double both = strong(before.getValue(), view) + strong(captioned.getValue(), view);
+        wide = wide.wider(before.getKey(), captioned.getKey(), both / 2 + view.scale() * BESIDE);
       }
     }
     return wide;
@@ -122,7 +123,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   private Viewport withRoomForMoves(Viewport view, ShardHistory parts) {
     return parts.moves().stream()
         .findFirst()
-        .map(move -> width(move.words(), view) - view.x(move.leaves()) + view.area().x())
+        .map(move -> width(move.caption(), view) - view.x(move.leaves()) + view.area().x())
         .map(missing -> view.leading(missing + view.scale() * MARGIN))
         .orElse(view);
   }
@@ -141,13 +142,13 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /** Makes room for a partition's label, between its start and the first message that it drops. */
   private Viewport withRoomForCuts(Viewport view, BitSet shown) {
     Viewport wide = view;
-    boolean told = Selection.of(timeline).areSteps(shown);
+    boolean captioned = Selection.of(timeline).areSteps(shown);
     for (Cut cut : timeline.cuts()) {
       int next = shown.nextSetBit(cut.start() + 1);
       while (next >= 0 && !Protocol.of(timeline).crowdsPartition(next)) {
         next = shown.nextSetBit(next + 1);
       }
-      boolean drawn = shown.get(cut.start()) || !told;
+      boolean drawn = shown.get(cut.start()) || !captioned;
       if (drawn && next >= 0 && next < cut.end()) {
         wide = wide.wider(cut.start(), next, 1.2 * width(cut.words(timeline, lane -> true), view));
       }

@@ -16,10 +16,10 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.StateTable;
 
 /** Says what colours, lines and symbols mean; shrinks to its place. */
 final class Legend extends Marks {
@@ -122,20 +122,20 @@ final class Legend extends Marks {
       note("not shown: " + listed(absent));
     }
     omitted();
-    boolean table = look.strip() == null && view.area().x() > LaneHeads.names(sketch, timeline);
+    boolean table = look.strip() == null && view.area().x() > LaneHeaders.names(sketch, timeline);
     ServerLog log = ServerTable.of(timeline).log();
     if (!log.isEmpty()) {
       String filled = alone || look.strip() != null ? LogBoxes.decided(log) : "";
       if (table) {
 
-        filled = new LaneHeads(plan, view.area().x()).entries.filled();
+        filled = new LaneHeaders(plan, view.area().x()).entries.filled();
       }
       if (!filled.isEmpty()) {
         note("filled: " + filled);
       }
     }
     if (look.strip() == null) {
-      Holdings holdings = plan.holdings();
+      StateTable holdings = plan.holdings();
       if (table && holdings.hasBallots() && Acceptors.of(timeline).manyInstances()) {
         note("#%d: instance %<d".formatted(plan.lastInstance()));
       }

@@ -94,15 +94,14 @@ final class OperationMarks extends Marks {
             .anyMatch(i -> plan.isKept(i) && timeline.lane(i) == one.client());
   }
 
-  private boolean isAnswered(ClientOperation one) {
+  private boolean isCompleted(ClientOperation one) {
     return !one.isPending() && one.result() <= plan.present();
   }
 
   /** True once a client has received a result that no order of the operations allows. */
   private boolean isWrong(ClientOperation one) {
-    return isAnswered(one)
-        && plan.findings().stream()
-            .anyMatch(f -> Findings.accusesResult(f, one.result(), timeline));
+    return isCompleted(one)
+        && plan.findings().stream().anyMatch(f -> Findings.blamesResult(f, one.result(), timeline));
   }
 
   private Box box(ClientOperation one) {
@@ -110,7 +109,7 @@ final class OperationMarks extends Marks {
     // Reserve the bar's final extent from the start.
     double end = view.area().right();
     double right = one.isPending() ? end : view.clamp(view.x(one.result()) + sketch.px(OVER));
-    if (isAtOnce(one)) {
+    if (isImmediate(one)) {
       right = Math.min(end, left + needed(one, timeline, sketch::width, view.scale()));
     }
     double high = height(sketch, view);
@@ -118,7 +117,7 @@ final class OperationMarks extends Marks {
   }
 
   /** True for an operation that completes in the step that calls it, without a request. */
-  private boolean isAtOnce(ClientOperation one) {
+  private boolean isImmediate(ClientOperation one) {
     return !one.isPending() && timeline.column(one.call()) == timeline.column(one.result());
   }
 
@@ -131,12 +130,12 @@ final class OperationMarks extends Marks {
     Box place = box(one);
     labels.reserve(place.grown(-sketch.px(6)));
     boolean wrong = isWrong(one);
-    boolean answered = isAnswered(one);
+    boolean answered = isCompleted(one);
     Font font = sketch.font(15, false);
     String words = one.text(LETTERS);
     boolean asks = look.quiz() && one.call() == plan.present();
     boolean disc = !one.isPending() && plan.hasDisc(one.result());
-    boolean begins = asks || plan.hasDisc(one.call()) || (disc && isAtOnce(one));
+    boolean begins = asks || plan.hasDisc(one.call()) || (disc && isImmediate(one));
     double left = place.x() + sketch.px(PAD + (begins ? Sizes.DISC : 0));
     // A pending bar ends at the current event, or after its label.
     double least = left + sketch.width(words, font) + sketch.px(PAD);
@@ -150,7 +149,9 @@ final class OperationMarks extends Marks {
     double baseline = view.y(one.client()) + font.size() * 0.36;
     int now = plan.present();
     String answer =
-        answered ? ObjectHistory.answer(timeline, one) : Operations.of(timeline).asked(one, now);
+        answered
+            ? ObjectHistory.answer(timeline, one)
+            : Operations.of(timeline).retrySummary(one, now);
     boolean asked = !asks && look.quiz() && timeline.lane(now) == one.client();
     double sign = sketch.px(Sizes.DISC);
     double right =
@@ -162,11 +163,17 @@ final class OperationMarks extends Marks {
     double rest = room - Math.min(room / 2, sketch.width(words, font)) - sketch.px(2 * PAD);
     // A pending operation's remark is shown in full or not at all.
     boolean whole = answered || sketch.width(answer, strong) <= rest;
-    String told = answer.equals("–") || !whole ? "" : fit(answer, strong, rest);
-    double taken = told.isEmpty() ? 0 : sketch.width(told, strong) + sketch.px(2 * PAD);
+    String shownResult = answer.equals("–") || !whole ? "" : fit(answer, strong, rest);
+    double taken =
+        shownResult.isEmpty() ? 0 : sketch.width(shownResult, strong) + sketch.px(2 * PAD);
     sketch.fitted(
-        left, baseline, told.isEmpty() ? right - left : room - taken, words, font, theme.text());
-    sketch.words(tail - taken + sketch.px(PAD), baseline, told, strong, theme.text());
+        left,
+        baseline,
+        shownResult.isEmpty() ? right - left : room - taken,
+        words,
+        font,
+        theme.text());
+    sketch.words(tail - taken + sketch.px(PAD), baseline, shownResult, strong, theme.text());
   }
 
   /** The rightmost end, up to a limit, for a label of this width that no disc on the bar covers. */
@@ -183,7 +190,7 @@ final class OperationMarks extends Marks {
   /** Abbreviates a long value to its end, or to the text that it contains twice. */
   private String fit(String value, Font font, double room) {
     boolean fits = sketch.width(value, font) <= room;
-    return sketch.fitEnd(fits ? value : ServerStores.of(timeline).telling(value), font, room);
+    return sketch.fitEnd(fits ? value : ServerStores.of(timeline).abbreviate(value), font, room);
   }
 
   /** The width that a bar needs for its label and result. */

@@ -31,7 +31,7 @@ public record Palette(Timeline run, Theme theme) {
     if (!Protocol.of(run).hasPhases()) {
       return number(cell.number());
     }
-    return cell.sure() ? theme.decided() : theme.accept();
+    return cell.decided() ? theme.decided() : theme.accept();
   }
 
   /** The colour of a term, view or ballot. Colour means either phase or term, never both. */

@@ -29,11 +29,11 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.FindingText;
-import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.StateTable;
 
 /**
  * The things that all parts of one drawing share.
@@ -314,7 +314,7 @@ record Plan(
   }
 
   /** The table beside the lanes. */
-  Holdings holdings() {
+  StateTable holdings() {
     return Protocol.of(timeline).holdings(lastInstance(), present);
   }
 

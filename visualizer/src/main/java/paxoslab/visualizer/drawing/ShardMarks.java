@@ -12,11 +12,11 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
-import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.ReportedValues;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Effect;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
+import paxoslab.visualizer.playback.state.WrongValue;
 
 /**
  * Draws the parts of a service, such as a store's shards, as strands that flow from owner to owner.
@@ -29,13 +29,13 @@ final class ShardMarks extends Marks {
 
   private final ShardHistory parts;
   private final GroupRows rows;
-  private final Optional<Difference> difference;
+  private final Optional<WrongValue> difference;
 
   ShardMarks(Plan plan, GroupRows rows) {
     super(plan);
     this.parts = rows.parts();
     this.rows = rows;
-    this.difference = Difference.of(timeline, parts).filter(its -> its.index() <= plan.present());
+    this.difference = WrongValue.of(timeline, parts).filter(its -> its.index() <= plan.present());
   }
 
   /** Draws the layer beneath the client operations. */
@@ -198,7 +198,7 @@ final class ShardMarks extends Marks {
   }
 
   /** Inserts the wrong value that a group returned or received. */
-  private void replace(List<Held> held, Difference its) {
+  private void replace(List<Held> held, WrongValue its) {
     for (int i = held.size() - 1; i >= 0; i--) {
       Held should = held.get(i);
       if (should.group() == its.group() && should.from() <= its.index()) {
@@ -255,10 +255,10 @@ final class ShardMarks extends Marks {
       int calm = one.value().isEmpty() ? theme.muted() : theme.text();
       int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
       // Appended values differ at their ends.
-      String told = first ? text : sketch.fitEnd(text, font, room);
-      told = sketch.fit(told.isEmpty() && !doubt ? text : told, font, room);
+      String labelled = first ? text : sketch.fitEnd(text, font, room);
+      labelled = sketch.fit(labelled.isEmpty() && !doubt ? text : labelled, font, room);
       if (room >= 0) {
-        sketch.words(x, y + font.size() * 0.36, told + mark, font, ink);
+        sketch.words(x, y + font.size() * 0.36, labelled + mark, font, ink);
       }
     }
   }
@@ -279,7 +279,7 @@ final class ShardMarks extends Marks {
     int until = plan.isHidden(one.until()) ? plan.present() + 1 : one.until();
     boolean rejected =
         plan.findings().stream()
-            .flatMapToInt(parts::refusals)
+            .flatMapToInt(parts::rejections)
             .filter(i -> i >= one.from() && i < until && parts.object(i).equals(object))
             .anyMatch(i -> parts.groupOf(timeline.lane(i)) == one.group());
     return !rejected
@@ -297,7 +297,7 @@ final class ShardMarks extends Marks {
   /** True for each place where an operation took effect, once it has done so a second time. */
   private boolean isWrong(Effect effect) {
     return effect.index() <= plan.present()
-        && parts.isAccused(effect.operation())
+        && parts.isBlamed(effect.operation())
         && parts.effects().stream()
             .filter(other -> other.again() && other.operation().equals(effect.operation()))
             .anyMatch(other -> other.index() <= plan.present());
@@ -366,15 +366,15 @@ final class ShardMarks extends Marks {
       int ink = past(move.leaves(), theme.text());
       sketch.add(new Mark.Disc(edge, sketch.px(5), ink));
       ShardProofMarks.below(
-          plan, edge.plus(0, sketch.px(5)), move.words() + unconfirmed, font, ink);
+          plan, edge.plus(0, sketch.px(5)), move.caption() + unconfirmed, font, ink);
       return;
     }
     double y = rows.box(move.from()).bottom() - font.size();
     double below = rows.box(move.to()).bottom() - 0.8 * font.size();
     boolean differs = difference.filter(its -> its.index() == move.leaves()).isPresent();
-    boolean told = differs || !plan.inShort(move.leaves()).isEmpty();
-    String words = topic && !told ? new ShardCaptions(timeline, parts).lost(move) : "";
-    String text = words.isEmpty() ? move.words() + unconfirmed : words;
+    boolean labelled = differs || !plan.inShort(move.leaves()).isEmpty();
+    String words = topic && !labelled ? new ShardCaptions(timeline, parts).lost(move) : "";
+    String text = words.isEmpty() ? move.caption() + unconfirmed : words;
     double wide = sketch.width(text, font) / 2;
     Point before = new Point(left - wide - sketch.px(10), y);
     Point after = new Point(view.x(move.arrives()) + wide + sketch.px(10), below);

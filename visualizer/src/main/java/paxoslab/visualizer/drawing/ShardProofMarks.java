@@ -13,10 +13,10 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
-import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 import paxoslab.visualizer.playback.state.ShardHistory.Wait;
+import paxoslab.visualizer.playback.state.WrongValue;
 
 /**
  * Draws the proof of a violation in a shard diagram: a wrong value and its cause, or who waits for
@@ -24,23 +24,26 @@ import paxoslab.visualizer.playback.state.ShardHistory.Wait;
  */
 final class ShardProofMarks extends Marks {
   private final ShardHistory parts;
-  private final ShardCaptions words;
+  private final ShardCaptions captions;
   private final GroupRows rows;
 
   ShardProofMarks(Plan plan, GroupRows rows) {
     super(plan);
     this.parts = rows.parts();
-    this.words = new ShardCaptions(timeline, parts);
+    this.captions = new ShardCaptions(timeline, parts);
     this.rows = rows;
   }
 
-  void draw(Optional<Difference> difference) {
+  void draw(Optional<WrongValue> difference) {
     difference.ifPresent(this::prove);
-    int proven = difference.map(Difference::index).orElse(-1);
+    int proven = difference.map(WrongValue::index).orElse(-1);
     plan.told().keySet().stream().filter(index -> index != proven).forEach(this::read);
-    parts.news().filter(index -> !plan.isHidden(index) && view.shows(index)).forEach(this::hear);
+    parts
+        .evidenceReplies()
+        .filter(index -> !plan.isHidden(index) && view.shows(index))
+        .forEach(this::drawReceived);
     parts.waits().stream().filter(wait -> wait.index() <= plan.present()).forEach(this::await);
-    plan.findings().stream().flatMapToInt(parts::refusals).forEach(this::refuse);
+    plan.findings().stream().flatMapToInt(parts::rejections).forEach(this::drawRejection);
     plan.findings().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(this::fail);
   }
 
@@ -48,14 +51,14 @@ final class ShardProofMarks extends Marks {
    * Draws arrows from a wrong result to the value that it returned, and from a late message to its
    * effect.
    */
-  private void prove(Difference its) {
+  private void prove(WrongValue its) {
     double half = rows.wide() / 2;
     double y = rows.y(its.object(), its.group()) - half;
     if (its.client() >= 0) {
       Point from = new Point(view.x(its.index()), view.y(its.client()));
       red(from, new Point(from.x(), y), 0);
     } else {
-      note(its.words(), view.x(its.index()), true, its.object(), its.group());
+      note(its.caption(), view.x(its.index()), true, its.object(), its.group());
     }
     Move late = its.late().orElse(null);
     if (late != null) {
@@ -81,11 +84,16 @@ final class ShardProofMarks extends Marks {
   }
 
   /** Labels a reply that a group's server receives. */
-  private void hear(int index) {
+  private void drawReceived(int index) {
     int group = parts.groupOf(timeline.lane(index));
     Point at = new Point(view.x(index), rows.y(parts.object(), group) + rows.wide() / 2);
     sketch.add(new Mark.Disc(at, sketch.px(5), theme.text()));
-    below(plan, at.plus(0, sketch.px(5)), words.hears(index), sketch.font(15, true), theme.text());
+    below(
+        plan,
+        at.plus(0, sketch.px(5)),
+        captions.describeReceived(index),
+        sketch.font(15, true),
+        theme.text());
   }
 
   /** Writes a label below the edge of an object's strand. */
@@ -97,8 +105,8 @@ final class ShardProofMarks extends Marks {
   }
 
   /** Draws a client's request that a group rejects. */
-  private void refuse(int index) {
-    ask(((Reply) timeline.event(index)).to(), index);
+  private void drawRejection(int index) {
+    drawRequest(((Reply) timeline.event(index)).to(), index);
   }
 
   /** Draws a client's request during which a server fails. */
@@ -106,11 +114,11 @@ final class ShardProofMarks extends Marks {
     if (timeline.event(index) instanceof Deliver request
         && timeline.isClient(request.from())
         && rows.isShown(parts.groupOf(request.to()))) {
-      ask(request.from(), index);
+      drawRequest(request.from(), index);
     }
   }
 
-  private void ask(int client, int index) {
+  private void drawRequest(int client, int index) {
     Point from = new Point(view.x(index), view.y(client) + sketch.px(20));
     red(from, view.at(index, timeline.lane(index)), 0);
   }
@@ -124,7 +132,7 @@ final class ShardProofMarks extends Marks {
         double to = rows.y(wait.object(), wait.to());
         double half = Math.signum(to - from) * rows.wide() / 2;
         red(new Point(x, from + half), new Point(x, to - half), 0);
-        note(words.await(wait), x - sketch.px(10), false, has, wait.from());
+        note(captions.await(wait), x - sketch.px(10), false, has, wait.from());
       }
     }
   }

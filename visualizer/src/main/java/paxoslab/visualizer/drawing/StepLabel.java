@@ -9,7 +9,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import paxoslab.visualizer.playback.narration.EventWords;
+import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -35,7 +35,7 @@ record StepLabel(Kind kind, String text) {
   }
 
   static StepLabel at(int index, Plan plan) {
-    String given = plan.look().steps().words().getOrDefault(index, plan.told().get(index));
+    String given = plan.look().steps().labels().getOrDefault(index, plan.told().get(index));
     return given != null ? of(given) : own(index, plan);
   }
 
@@ -53,18 +53,19 @@ record StepLabel(Kind kind, String text) {
       return inComparison(index, plan);
     }
     boolean worded = call || event instanceof TraceEvent.Result;
-    boolean says =
+    boolean showsLabel =
         stops == null
             ? numbered && (plan.hasDisc(index) || !plan.isOfSteps())
             : stops.contains(index) && !worded;
-    String words = says ? EventWords.inShort(event, timeline) : "";
+    String words = showsLabel ? EventLabels.inShort(event, timeline) : "";
     if (!words.isEmpty() && plan.isBeforeThrow(index)) {
       return of(words + ", then throws");
     }
     // A number at a reply stands for the step that it confirms.
-    int asked = says && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
+    int asked =
+        showsLabel && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
     boolean confirms = event instanceof TraceEvent.Reply;
-    return of(asked < 0 || !confirms ? words : ServerTable.of(timeline).told(asked));
+    return of(asked < 0 || !confirms ? words : ServerTable.of(timeline).actionLabel(asked));
   }
 
   /**
@@ -76,12 +77,12 @@ record StepLabel(Kind kind, String text) {
     ViewFilter look = plan.look();
     TraceEvent event = timeline.event(index);
     Arrow own = plan.ending(index).orElse(null);
-    boolean refused =
+    boolean rejected =
         timeline.arrows().ending(index).anyMatch(a -> a.refusal(timeline).isPresent());
     if (own != null && (own.copy() || own.isDelayed(timeline))) {
-      String text = (own.copy() ? "duplicate" : "1 s late") + (refused ? ", rejected" : "");
+      String text = (own.copy() ? "duplicate" : "1 s late") + (rejected ? ", rejected" : "");
       return new StepLabel(own.copy() ? Kind.OTHER : Kind.LATE, text);
-    } else if (refused && (own != null || timeline.phase(index) == Phase.STORE)) {
+    } else if (rejected && (own != null || timeline.phase(index) == Phase.STORE)) {
       return of("rejects");
     } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
       String verb = timeline.matter().isJustLearned(index) ? "learns " : "knows ";
@@ -95,7 +96,7 @@ record StepLabel(Kind kind, String text) {
     boolean offends = wrong.contains(index) && wrong.stream().anyMatch(later -> later > index);
     return Milestone.decisions(timeline, Acceptors.of(timeline).instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply && !offends)
-        .map(chosen -> of(chosen.words()))
+        .map(chosen -> of(chosen.sentence()))
         .findFirst()
         .orElseGet(() -> ofSending(index, plan));
   }
@@ -106,11 +107,11 @@ record StepLabel(Kind kind, String text) {
     Record sent = timeline.carries(index);
     boolean leads = Roles.of(timeline).begins(timeline).anyMatch(i -> i == index);
     boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
-    boolean differs = index >= Objects.requireNonNull(plan.look().strip()).parting();
-    boolean tells =
+    boolean differs = index >= Objects.requireNonNull(plan.look().strip()).divergence();
+    boolean namesMessage =
         (asks && !leads) || (plan.focus().isEmpty() && timeline.bringsValue(index) && differs);
-    if (sent == null || !tells) {
-      return of(EventWords.inShort(event, timeline));
+    if (sent == null || !namesMessage) {
+      return of(EventLabels.inShort(event, timeline));
     }
     int message = plan.look().message();
     int request = message < 0 ? -1 : timeline.matter().sentAt(message);

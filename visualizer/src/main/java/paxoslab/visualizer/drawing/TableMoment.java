@@ -6,18 +6,18 @@ import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
-import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.StateTable;
 
 /**
  * The moment that the table beside the lanes shows. At a violation it is the moment that the
  * proof's cards describe, which needn't be the current event.
  *
  * @param index the event after which the state is shown
- * @param words a note for the legend; "" for the current event
+ * @param legendNote a note for the legend; "" for the current event
  */
-record TableMoment(int index, String words) {
+record TableMoment(int index, String legendNote) {
 
-  static TableMoment of(Plan plan, Holdings holdings) {
+  static TableMoment of(Plan plan, StateTable holdings) {
     Timeline run = plan.timeline();
     int now = plan.present();
     TableMoment present = new TableMoment(now, "");
@@ -36,7 +36,7 @@ record TableMoment(int index, String words) {
     if (found == null || plan.look().endsNow() || now == run.size() - 1) {
       return present;
     }
-    return holdings instanceof Holdings.DoneAndMin && found.facts().waited() > 0
+    return holdings instanceof StateTable.DoneAndMin && found.facts().waited() > 0
         ? new TableMoment(run.size() - 1, "table at the end of the trace")
         : after(Disks.of(run).afterWrites(now), "table", plan);
   }

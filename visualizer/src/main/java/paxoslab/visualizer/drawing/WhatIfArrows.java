@@ -44,7 +44,7 @@ final class WhatIfArrows extends Marks {
   private static final double CROSS = 7;
 
   /** The rank of an important label: it is placed early, but hides no other message. */
-  private static final double TELLS = 2 * Labels.PROOF - 2;
+  private static final double IMPORTANT_RANK = 2 * Labels.PROOF - 2;
 
   private final WhatIfLayout strip;
   private final Font font;
@@ -54,7 +54,7 @@ final class WhatIfArrows extends Marks {
   private final Map<Arrow, Wait> waits = new HashMap<>();
 
   /** Messages of one ballot with the same text share one label. */
-  private final Map<Word, List<Line>> words = new LinkedHashMap<>();
+  private final Map<ArrowLabel, List<Line>> labelLines = new LinkedHashMap<>();
 
   /**
    * The dotted line of a waiting message, from its send to the point where it turns to its
@@ -62,7 +62,7 @@ final class WhatIfArrows extends Marks {
    */
   private record Wait(Point start, Point end, Line line) {}
 
-  private record Word(
+  private record ArrowLabel(
       String text, MessageLabel label, int ballot, boolean asks, int ink, double rank) {}
 
   WhatIfArrows(Plan plan, WhatIfLayout strip) {
@@ -80,7 +80,7 @@ final class WhatIfArrows extends Marks {
     List<Arrow> seen = timeline.arrows().stream().filter(drawn).toList();
     for (Arrow arrow : seen.stream().filter(a -> a.start() != strip.asked()).toList()) {
       if (!isSeen(arrow.end())) {
-        underWay(arrow);
+        drawInFlight(arrow);
       } else if (!view.shows(arrow.end())
           || (!view.shows(arrow.start()) && view.x(arrow.end()) < edge)) {
         earlier++;
@@ -92,7 +92,7 @@ final class WhatIfArrows extends Marks {
     }
     // The question mark must avoid all other messages, so it is placed last.
     seen.stream().filter(a -> a.start() == strip.asked()).forEach(this::asked);
-    words.forEach(this::write);
+    labelLines.forEach(this::write);
     if (earlier > 0) {
       String text = "◂ " + earlier + " earlier message" + (earlier == 1 ? "" : "s");
       Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
@@ -119,7 +119,7 @@ final class WhatIfArrows extends Marks {
     int ink = own ? theme.text() : palette.arrow(arrow);
     // Fade surplus votes, which clutter, and other losses, which look like the user's choice.
     boolean yes = arrow.phase() != Phase.STORE && !arrow.rejected() && isSeen(arrow.end());
-    boolean spare = yes && Round.isSpare(timeline, arrow);
+    boolean spare = yes && Round.isSurplusReply(timeline, arrow);
     return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.7) : ink;
   }
 
@@ -128,7 +128,7 @@ final class WhatIfArrows extends Marks {
   private void asked(Arrow arrow) {
     double ahead = strip.middle() - view.axis().at(plan.present());
     Point to = view.at(plan.present(), arrow.to()).plus(ahead * view.columnWidth(), 0);
-    Point from = setsOut(arrow, to.x());
+    Point from = departurePoint(arrow, to.x());
     Line line = point(arrow, from, tip(arrow, from, to, 0), 3, 6);
     // Requests fan out towards their receivers, and replies converge there.
     double share = Math.min(0.5, view.laneHeight() / 2 / Math.abs(to.y() - from.y()));
@@ -140,7 +140,10 @@ final class WhatIfArrows extends Marks {
     FindingMarks.disc(sketch, sign, "?", Sizes.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
     Font large = sketch.font(18, true);
-    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS; // Else it would hide its arrowhead.
+    double rank =
+        look.isByHand()
+            ? IMPORTANT_RANK + 1
+            : 2 * IMPORTANT_RANK; // Else it would hide its arrowhead.
     double apart = look.isByHand() ? disc : 1.8 * disc;
     List<Line> way = List.of(line);
     labels.atOrBeside(sign, apart, Side.AFTER, way, name(arrow), large, theme.text(), rank);
@@ -150,13 +153,14 @@ final class WhatIfArrows extends Marks {
    * Draws a message in flight. In a manual run it points to its receiver, unless it only confirms a
    * decision or would crowd a proof.
    */
-  private void underWay(Arrow arrow) {
-    boolean polite = arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
+  private void drawInFlight(Arrow arrow) {
+    boolean irrelevant =
+        arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
     int sent = arrow.start();
     Point from = view.at(sent, arrow.from());
     boolean crowds = look.parts() || !plan.findings().isEmpty();
-    boolean waits = look.isByHand() && !crowds && view.shows(sent) && !polite;
-    boolean tells = ServerTable.of(timeline).asksForVote(sent) || timeline.bringsValue(sent);
+    boolean waits = look.isByHand() && !crowds && view.shows(sent) && !irrelevant;
+    boolean important = ServerTable.of(timeline).asksForVote(sent) || timeline.bringsValue(sent);
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
     Fate fate = isChosen(arrow) && !arrow.copy() ? look.steps().fate() : null;
     boolean putOff = waits && isLate(arrow) && arrow.end() < 0;
@@ -164,9 +168,9 @@ final class WhatIfArrows extends Marks {
       late(arrow);
     } else if (fate == Fate.LOST || fate == Fate.LATE || putOff) {
       stops(arrow);
-    } else if (fate != null || (!look.isByHand() && !look.parts() && tells)) {
+    } else if (fate != null || (!look.isByHand() && !look.parts() && important)) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may continue with this message.
-    } else if (waits && Round.isSpare(timeline, arrow)) {
+    } else if (waits && Round.isSurplusReply(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
       sketch.line(from, tip, 1.5, theme.muted()); // Whether it arrives makes no difference.
     } else if (waits) {
@@ -186,7 +190,7 @@ final class WhatIfArrows extends Marks {
     labels.reserve(Box.around(end, 2 * disc, 2 * disc));
     String fate = arrow.refusal(timeline).isPresent() ? "1 s late, rejected" : "1 s late";
     Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
-    labels.at(end, disc, side, fate, strong, theme.text(), 2 * TELLS);
+    labels.at(end, disc, side, fate, strong, theme.text(), 2 * IMPORTANT_RANK);
     nameChosen(arrow, wait.line());
   }
 
@@ -204,26 +208,29 @@ final class WhatIfArrows extends Marks {
     double column = view.x(arrow.start()) + share * view.columnWidth();
     column = !isSeen(arrow.end()) ? column : Math.max(view.x(arrow.end()), column);
     boolean cut = !late && Route.isCut(arrow, timeline);
-    Point from = setsOut(arrow, cut || late ? 0 : column);
+    Point from = departurePoint(arrow, cut || late ? 0 : column);
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
-    boolean told = look.isByHand() || isChosen(arrow);
+    boolean labelled = look.isByHand() || isChosen(arrow);
     sketch.dashed(from, to, width(arrow), late ? 4 : 0, ink(arrow));
     String whither = ", to " + timeline.laneName(arrow.to());
     if (late) {
       clock(to, "late" + whither);
     } else if (!lost && Route.isTooLate(arrow, timeline)) {
-      clock(to, told ? "too late" : "");
+      clock(to, labelled ? "too late" : "");
     } else {
       double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
-      sketch.add(new Mark.Cross(to, size, 0.4 * size, told ? theme.text() : ink(arrow)));
+      sketch.add(new Mark.Cross(to, size, 0.4 * size, labelled ? theme.text() : ink(arrow)));
       labels.reserve(Box.around(to, 2 * size, 2 * size));
-      say(to, Side.AFTER, !told ? "" : lost ? "lost" : "receiver down");
-      if (!told && look.parts() && arrow.isLost() && plan.isWith(strip.message(), arrow.start())) {
-        labels.at(to, size, Side.AFTER, "lost" + whither, font, theme.second(), TELLS);
+      labelFate(to, Side.AFTER, !labelled ? "" : lost ? "lost" : "receiver down");
+      if (!labelled
+          && look.parts()
+          && arrow.isLost()
+          && plan.isWith(strip.message(), arrow.start())) {
+        labels.at(to, size, Side.AFTER, "lost" + whither, font, theme.second(), IMPORTANT_RANK);
       }
     }
     Line line = line(arrow, from, to);
-    if (told) {
+    if (labelled) {
       name(arrow, line, "");
     }
   }
@@ -232,13 +239,13 @@ final class WhatIfArrows extends Marks {
     double size = sketch.px(1.5 * CROSS);
     PauseMarks.clock(sketch, at, size, theme.text());
     labels.reserve(Box.around(at, 2 * size, 2 * size));
-    say(at, Side.AFTER, fate);
+    labelFate(at, Side.AFTER, fate);
   }
 
   private void arrives(Arrow arrow) {
     boolean numbered = plan.isNumbered(arrow.end());
     Point lane = view.at(arrow.end(), arrow.to());
-    Point from = setsOut(arrow, lane.x());
+    Point from = departurePoint(arrow, lane.x());
     Point tip = tip(arrow, from, lane, numbered ? Sizes.DISC : WhatIfMarks.VOTE);
     name(arrow, point(arrow, from, tip, width(arrow), 0), isLate(arrow) ? ", late" : "");
     if (waits.containsKey(arrow) && isChosen(arrow) && arrow.isDelayed(timeline)) {
@@ -250,7 +257,7 @@ final class WhatIfArrows extends Marks {
     }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
-      say(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
+      labelFate(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
     }
   }
 
@@ -297,7 +304,7 @@ final class WhatIfArrows extends Marks {
   }
 
   /** The point from which a message goes straight to its receiver, after its wait if it has one. */
-  private Point setsOut(Arrow arrow, double column) {
+  private Point departurePoint(Arrow arrow, double column) {
     Point start = view.at(arrow.start(), arrow.from());
     // In the outcome of a what-if, a wait would be mistaken for the delay that the user chose.
     boolean straight = look.parts() && !look.isByHand() && !arrow.isDelayed(timeline);
@@ -329,7 +336,7 @@ final class WhatIfArrows extends Marks {
    * Places a label. Requests and reported values are labelled outside the lanes, where they cross
    * nothing.
    */
-  private void write(Word word, List<Line> lines) {
+  private void write(ArrowLabel word, List<Line> lines) {
     Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
     Point at = way.points().get(0);
     boolean report =
@@ -350,9 +357,9 @@ final class WhatIfArrows extends Marks {
     }
   }
 
-  private void say(Point at, Side side, String fate) {
+  private void labelFate(Point at, Side side, String fate) {
     // In a manual run, a label over another message would be mistaken for that one's fate.
-    double rank = look.isByHand() ? TELLS + 1 : 2 * TELLS + 1;
+    double rank = look.isByHand() ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK + 1;
     Font letters = look.isByHand() ? font : strong;
     if (!fate.isEmpty()) {
       labels.at(at, sketch.px(1.5 * CROSS), side, fate, letters, theme.text(), rank);
@@ -363,7 +370,7 @@ final class WhatIfArrows extends Marks {
   private void name(Arrow arrow, Line way, String fate) {
     Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
     String text = name(arrow);
-    boolean tells =
+    boolean important =
         !fate.isEmpty()
             || timeline.bringsValue(arrow.start())
             || arrow.copy()
@@ -372,25 +379,26 @@ final class WhatIfArrows extends Marks {
     double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
     if (isChosen(arrow)) {
       nameChosen(arrow, line);
-    } else if (!fate.isEmpty() || !isSaid(arrow)) {
+    } else if (!fate.isEmpty() || !isAlreadyLabelled(arrow)) {
       int ballot = timeline.matter().ballot(arrow.start());
       // A label in its message's colour isn't mistaken for a neighbour's.
       int ink = theme.words(palette.arrow(arrow));
       // A turning point may already label the send. In a manual run, that is enough.
       boolean free =
-          strip.steps().turns().keySet().stream().noneMatch(i -> plan.isWith(i, arrow.start()));
+          strip.steps().turningPoints().keySet().stream()
+              .noneMatch(i -> plan.isWith(i, arrow.start()));
       boolean asks =
           arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE;
-      Word word =
-          new Word(
+      ArrowLabel word =
+          new ArrowLabel(
               text + fate,
               MessageLabel.of(arrow, timeline),
               ballot,
               asks && free,
               ink,
-              tells ? TELLS : usual);
+              important ? IMPORTANT_RANK : usual);
       if (free || !asks || !look.isByHand()) {
-        words.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
+        labelLines.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
       }
     }
   }
@@ -399,22 +407,26 @@ final class WhatIfArrows extends Marks {
    * True if the choice, a number, a rejection's symbol or a bar already labels the message, or it
    * needs no label.
    */
-  private boolean isSaid(Arrow arrow) {
+  private boolean isAlreadyLabelled(Arrow arrow) {
     int sent = arrow.start();
     int own = look.isByHand() ? strip.asked() : strip.message();
     boolean before = look.isByHand() ? arrow.end() < 0 : sent < own && arrow.kind() == Kind.REQUEST;
     boolean beside = plan.isWith(own, sent) || (own >= 0 && before);
     boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
-    boolean told =
+    boolean labelled =
         isNamedAtNumber(arrow)
             || plan.labelsAtNumber(sent).anyMatch(step -> step.kind() == StepLabel.Kind.RETRY);
     // With a second proposer, a dot is enough for a vote.
     boolean plain =
         arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent) && !reportsNothing(arrow);
     boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
-    boolean polite = plain && crowded && arrow.phase() != Phase.STORE;
-    polite |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
-    return (alike && !arrow.copy()) || told || polite || arrow.rejected() || plan.isInBar(arrow);
+    boolean irrelevant = plain && crowded && arrow.phase() != Phase.STORE;
+    irrelevant |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
+    return (alike && !arrow.copy())
+        || labelled
+        || irrelevant
+        || arrow.rejected()
+        || plan.isInBar(arrow);
   }
 
   /** Labels the chosen message at its send, unless a client's bar already names it. */
@@ -425,9 +437,10 @@ final class WhatIfArrows extends Marks {
       Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
       List<Line> way = List.of(line);
       if (plan.isNumbered(arrow.start())) {
-        labels.on(way, name(arrow), strong, theme.text(), TELLS + 1);
+        labels.on(way, name(arrow), strong, theme.text(), IMPORTANT_RANK + 1);
       } else {
-        labels.atOrBeside(start, radius, side, way, name(arrow), strong, theme.text(), 2 * TELLS);
+        labels.atOrBeside(
+            start, radius, side, way, name(arrow), strong, theme.text(), 2 * IMPORTANT_RANK);
       }
     }
   }
@@ -481,7 +494,7 @@ final class WhatIfArrows extends Marks {
           label.value().isEmpty()
               ? plan.label(arrow)
               : sender + " reports " + label.value() + " at " + label.ballot();
-      case REFUSAL -> plan.instance(arrow) + protocol.rejection(label);
+      case REJECTION -> plan.instance(arrow) + protocol.rejection(label);
       case HEARTBEAT -> label.brief();
       default -> plan.label(arrow);
     };

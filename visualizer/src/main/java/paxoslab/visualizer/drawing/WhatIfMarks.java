@@ -42,7 +42,7 @@ final class WhatIfMarks extends Marks {
       sketch.dashed(from, to, 3, 4, theme.text());
       labels.at(to, 0, Side.AFTER, "duplicate", sketch.font(16, true), theme.text(), 2 * TURN);
     }
-    strip.steps().turns().forEach((index, words) -> turn(index, words, false));
+    strip.steps().turningPoints().forEach((index, words) -> turn(index, words, false));
     Stream<Arrow> drawn = timeline.arrows().stream().filter(a -> plan.isKept(a.start()));
     drawn
         .filter(a -> !a.loopback() && !a.isOfClient(timeline) && a.refusal(timeline).isPresent())
@@ -53,7 +53,7 @@ final class WhatIfMarks extends Marks {
   }
 
   /** Labels an unnumbered step, on the side of its lane that faces away from the middle. */
-  private void turn(int index, String words, boolean refuses) {
+  private void turn(int index, String words, boolean rejects) {
     boolean seen = plan.isInKeptStep(index) && !plan.isHidden(index) && view.shows(index);
     if (seen && !plan.isNumbered(index)) {
       Point at = view.at(index, timeline.lane(index));
@@ -65,12 +65,12 @@ final class WhatIfMarks extends Marks {
       }
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
-      boolean adopts = loud && !refuses;
+      boolean adopts = loud && !rejects;
       int ink = adopts ? theme.words(theme.accept()) : loud ? theme.text() : theme.second();
       if (adopts && isInner(timeline.lane(index))) {
         labels.ahead(at, words, font, ink, 2 * TURN);
       } else {
-        labels.at(at, sketch.px(RING), side, words, font, ink, refuses ? TURN : 3 * TURN);
+        labels.at(at, sketch.px(RING), side, words, font, ink, rejects ? TURN : 3 * TURN);
       }
     }
   }
@@ -119,7 +119,8 @@ final class WhatIfMarks extends Marks {
         labels.ahead(at, chosen.value() + " chosen", sketch.font(15, true), ink, 2 * TURN);
       } else {
         Side side = lane == 0 ? Side.MIDDLE : Side.BELOW;
-        labels.at(at, sketch.px(RING), side, chosen.words(), sketch.font(17, true), ink, 2 * TURN);
+        labels.at(
+            at, sketch.px(RING), side, chosen.sentence(), sketch.font(17, true), ink, 2 * TURN);
       }
     }
   }

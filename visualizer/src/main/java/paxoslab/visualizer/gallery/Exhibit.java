@@ -14,21 +14,21 @@ import paxoslab.solution.SolutionFinder;
  * @param name the base name of its files, starting with its number
  * @param duel the scope of a search in which proposers compete until two peers disagree; null if a
  *     scene scripts the run
- * @param breaks the id of the rule that a seeded bug violates; empty for none
+ * @param violatedRule the id of the rule that a seeded bug violates; empty for none
  * @param peers the correct solution that runs it, or that the bug is seeded into
  */
-record Exhibit(String name, String title, @Nullable Scope duel, String breaks, String peers) {
+record Exhibit(String name, String title, @Nullable Scope duel, String violatedRule, String peers) {
   /** The gallery's folder, relative to the project root. */
   static final String FOLDER = "docs/gallery";
 
   private static final String REFERENCE = "reference";
   private static final String DURABLE = SolutionFinder.DURABLE;
 
-  static Exhibit played(String name, String title) {
+  static Exhibit correct(String name, String title) {
     return new Exhibit(name, title, null, "", REFERENCE);
   }
 
-  private static Exhibit mistaken(String name, String title, RuleEntry breaks, String peers) {
+  private static Exhibit buggy(String name, String title, RuleEntry breaks, String peers) {
     return new Exhibit(name, title, null, breaks.id(), peers);
   }
 
@@ -38,36 +38,36 @@ record Exhibit(String name, String title, @Nullable Scope duel, String breaks, S
   }
 
   /** True if the run uses a solution with a seeded bug. */
-  boolean mistaken() {
-    return !breaks.isEmpty();
+  boolean buggy() {
+    return !violatedRule.isEmpty();
   }
 
   /** All exhibits, in lecture order. */
   static final List<Exhibit> ALL =
       List.of(
-          played("01-one-proposer", "One proposer"),
-          played("02-adoption", "Two proposers: the second adopts the first one's value"),
+          correct("01-one-proposer", "One proposer"),
+          correct("02-adoption", "Two proposers: the second adopts the first one's value"),
           duel("03-why-promises", "Why promises", 3, 2),
           duel("04-why-the-highest", "Why the value of the highest ballot", 3, 3),
-          played("05-duel", "Duelling proposers, and backoff"),
-          played("06-lost-reply", "A reply is lost after the request was executed"),
-          played("07-partition", "Partition: a minority waits, and learns after the heal"),
-          played("08-late-accept", "An accept that comes late"),
-          played("09-forgetting", "Forgetting, and a straggler"),
+          correct("05-duel", "Duelling proposers, and backoff"),
+          correct("06-lost-reply", "A reply is lost after the request was executed"),
+          correct("07-partition", "Partition: a minority waits, and learns after the heal"),
+          correct("08-late-accept", "An accept that comes late"),
+          correct("09-forgetting", "Forgetting, and a straggler"),
           duel("10-why-a-majority", "Why a majority, and not half", 4, 2),
-          played("11-out-of-order", "Instances are decided in any order"),
-          played("12-stopped-peer", "A stopped peer freezes min"),
-          played("13-race", "A store: two clients race for one instance"),
-          played("14-another-server", "A store: a retry at another server is executed once"),
-          played("15-minority", "A store: a minority stalls while the majority continues"),
-          mistaken(
+          correct("11-out-of-order", "Instances are decided in any order"),
+          correct("12-stopped-peer", "A stopped peer freezes min"),
+          correct("13-race", "A store: two clients race for one instance"),
+          correct("14-another-server", "A store: a retry at another server is executed once"),
+          correct("15-minority", "A store: a minority stalls while the majority continues"),
+          buggy(
               "16-stale-get",
               "A store: a get from local state is not linearizable",
               StoreRules.KV_LINEARIZABLE,
               REFERENCE),
           new Exhibit(
               "17-all-crash", "All peers crash, and the decision survives", null, "", DURABLE),
-          mistaken(
+          buggy(
               "18-early-reply",
               "A reply that leaves before its sync ends",
               Rules.PROMISE_HONEST,

@@ -72,10 +72,10 @@ public final class GalleryCommand implements Callable<Integer> {
   private String title = "";
 
   @ArgGroup(exclusive = false, multiplicity = "0..*")
-  private List<Said> said = new ArrayList<>();
+  private List<StopOptions> stopOptions = new ArrayList<>();
 
   /** The options for one stop of the lecture. */
-  static final class Said {
+  static final class StopOptions {
     @Option(
         names = "--show",
         paramLabel = "WORDS",
@@ -101,7 +101,7 @@ public final class GalleryCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException {
     PrintWriter out = spec.commandLine().getOut();
-    if (added == null && !(said.isEmpty() && (title + fault).isEmpty())) {
+    if (added == null && !(stopOptions.isEmpty() && (title + fault).isEmpty())) {
       throw new UserError("these options describe a run to add; name it with --add");
     } else if (added != null && title.isBlank()) {
       throw new UserError("give the run a title: --title \"A forgotten promise\"");
@@ -124,11 +124,11 @@ public final class GalleryCommand implements Callable<Integer> {
         Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");
         Trace run = new Recorder(root).record(exhibit, file);
         GalleryFolders.write(file, run);
-        tell(file, run, out);
+        report(file, run, out);
       }
       List<String> failed = new ArrayList<>();
       scripted.recordAll(
-          written -> tell(written.file(), written.moments().trace(), out), failed::add);
+          written -> report(written.file(), written.moments().trace(), out), failed::add);
       progress.clear();
       failed.forEach(why -> err.println("lab gallery: " + why));
       return failed.isEmpty() ? 0 : 1;
@@ -137,21 +137,21 @@ public final class GalleryCommand implements Callable<Integer> {
     }
   }
 
-  private void tell(Path file, Trace run, PrintWriter out) {
+  private void report(Path file, Trace run, PrintWriter out) {
     out.printf("%-50s %4d events%n", root.relativize(file), run.events().size());
   }
 
   /** Adds a run of a test. */
   private int add(ScriptedRuns scripted, String lesson, PrintWriter out) throws IOException {
     Written written = scripted.add(new Script(lesson, fault, title.strip(), stops()));
-    Moments moments = written.moments();
+    ScriptMatch moments = written.moments();
     out.println("seed      " + moments.trace().header().seed());
     for (int event : moments.notes().keySet()) {
       out.printf("event %-3d %s%n", event, moments.sentence(event));
     }
     Path script = root.relativize(written.script());
     out.println("change it " + script + ", then ./lab gallery");
-    return tell(written.file(), Shell.ofProcess().path(script) + " ", out);
+    return report(written.file(), Shell.ofProcess().path(script) + " ", out);
   }
 
   /**
@@ -160,7 +160,7 @@ public final class GalleryCommand implements Callable<Integer> {
   private List<Stop> stops() {
     List<Stop> stops = new ArrayList<>();
     List<String> event = new ArrayList<>();
-    for (Said one : said) {
+    for (StopOptions one : stopOptions) {
       if (one.ask.isBlank() && !one.answer.isBlank()) {
         throw new UserError("--answer \"%s\" has no question; add --ask".formatted(one.answer));
       }
@@ -184,19 +184,19 @@ public final class GalleryCommand implements Callable<Integer> {
 
   /** Adds a recorded run. */
   private int add(Path trace, PrintWriter out) throws IOException {
-    Said all = said.isEmpty() ? new Said() : said.get(0);
-    if (said.size() > 1 || !(fault + all.show + all.answer).isEmpty()) {
+    StopOptions all = stopOptions.isEmpty() ? new StopOptions() : stopOptions.get(0);
+    if (stopOptions.size() > 1 || !(fault + all.show + all.answer).isEmpty()) {
       throw new UserError(
           "--show, --answer and --fault are for tests; write notes on this run in the visualizer, with M");
     }
     PrintWriter err = spec.commandLine().getErr();
     Path added =
-        new OwnExhibits(root, line -> err.println("lab gallery: " + line))
+        new CourseGallery(root, line -> err.println("lab gallery: " + line))
             .add(trace, title.strip(), all.text.strip(), all.ask.strip());
-    return tell(added, "", out);
+    return report(added, "", out);
   }
 
-  private int tell(Path added, String script, PrintWriter out) {
+  private int report(Path added, String script, PrintWriter out) {
     Path run = root.relativize(added);
     out.println("added     " + run);
     out.println("show it   ./lab view " + Shell.ofProcess().path(run) + " --present");

@@ -20,7 +20,7 @@ import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 /**
  * The folders of a lab's gallery.
@@ -40,7 +40,7 @@ record GalleryFolders(Path runs, Path scripts) {
   static GalleryFolders of(@Nullable InstalledLab lab, Path root) {
     return lab == null
         ? new GalleryFolders(
-            root.resolve(OwnExhibits.FOLDER), root.resolve("lessons/src/hidden/gallery"))
+            root.resolve(CourseGallery.FOLDER), root.resolve("lessons/src/hidden/gallery"))
         : new GalleryFolders(
             lab.folder().resolve("gallery"), lab.folder().resolve("hidden/gallery"));
   }
@@ -116,6 +116,10 @@ record GalleryFolders(Path runs, Path scripts) {
     int scale = run.header().nodes().size() > MANY_LANES ? 120 : 80;
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
     new RunExporter(new Timeline(run, Notes.of(file)), end)
-        .write(Code.NONE, ExportKind.PNG, file.resolveSibling(name(file) + ".png"), percent -> {});
+        .write(
+            RunSources.NONE,
+            ExportKind.PNG,
+            file.resolveSibling(name(file) + ".png"),
+            percent -> {});
   }
 }

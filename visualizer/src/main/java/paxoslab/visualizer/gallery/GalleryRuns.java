@@ -41,16 +41,16 @@ public final class GalleryRuns {
     Scope duel = exhibit.duel();
     return duel == null
         ? WhatIf.of(trace, peers, Scenario.of(Scenes.of(exhibit), peers))
-        : WhatIf.of(trace, peers, recorded -> Recorder.again(peers, duel, recorded));
+        : WhatIf.of(trace, peers, recorded -> Recorder.replayDuel(peers, duel, recorded));
   }
 
   /** Prepares a run of a lab's gallery, with the test and the seeded bug of its script. */
   private static WhatIf scripted(Trace trace, InstalledLab lab, Path root)
       throws NoWhatIfException, IOException {
-    GalleryFolders shelf = GalleryFolders.of(lab, root);
+    GalleryFolders folders = GalleryFolders.of(lab, root);
     ScriptedRuns scripted = new ScriptedRuns(root, any -> {});
-    for (Path file : shelf.scriptFiles()) {
-      Path run = shelf.run(GalleryFolders.name(file));
+    for (Path file : folders.scriptFiles()) {
+      Path run = folders.run(GalleryFolders.name(file));
       if (Files.isRegularFile(run) && TraceFile.header(run).equals(trace.header())) {
         Script script = Script.read(file);
         LessonMethod lesson = scripted.lesson(script.lesson(), lab);

@@ -57,16 +57,18 @@ record Recorder(Path root) {
   Trace record(Exhibit exhibit, Path file) throws IOException {
     Solution solution = solution(exhibit);
     if (exhibit.duel() != null) {
-      return shown(exhibit, again(solution, exhibit.duel(), TraceReader.read(file).trace()));
+      return anonymized(
+          exhibit, replayDuel(solution, exhibit.duel(), TraceReader.read(file).trace()));
     }
     try (CarrierPool pool = new CarrierPool()) {
-      return shown(exhibit, new LessonRunner(solution, pool).run(Scenes.of(exhibit), SEED).trace());
+      return anonymized(
+          exhibit, new LessonRunner(solution, pool).run(Scenes.of(exhibit), SEED).trace());
     }
   }
 
   /** The solution that runs an exhibit. */
   Solution solution(Exhibit exhibit) throws IOException {
-    if (!exhibit.mistaken()) {
+    if (!exhibit.buggy()) {
       return SolutionFinder.find(exhibit.peers(), root);
     }
     Map<String, String> sources = SolutionFinder.sources(exhibit.peers(), root).files();
@@ -80,16 +82,19 @@ record Recorder(Path root) {
    * Replays a duel with a trace's choices and title. The search looked only for two reported
    * values, but a run that goes differently is checked against all rules.
    */
-  static Trace again(Solution broken, Scope duel, Trace recorded) {
+  static Trace replayDuel(Solution broken, Scope duel, Trace recorded) {
     try (CarrierPool pool = new CarrierPool()) {
       Schedules schedules = new Schedules(broken, pool, duel, AGREEMENT::contains);
       long seed = recorded.header().seed();
-      Trace played = schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();
+      Trace original = schedules.replay(seed, recorded.choiceValues(), Integer.MAX_VALUE).trace();
       Header header =
-          header(played.header(), played.header().scenario(), recorded.header().title(), Map.of());
+          header(
+              original.header(), original.header().scenario(), recorded.header().title(), Map.of());
       List<Finding> findings =
-          played.failure().isPresent() ? played.findings() : twoValuesFirst(Checks.run(played));
-      return new Trace(header, played.choices(), played.events(), findings);
+          original.failure().isPresent()
+              ? original.findings()
+              : twoValuesFirst(Checks.run(original));
+      return new Trace(header, original.choices(), original.events(), findings);
     }
   }
 
@@ -103,39 +108,40 @@ record Recorder(Path root) {
   }
 
   /** An exhibit's trace for publication, without any reference to the code that produced it. */
-  static Trace shown(Exhibit exhibit, Trace trace) {
+  static Trace anonymized(Exhibit exhibit, Trace trace) {
     // A bug may violate more rules than the one that the exhibit is about.
-    Predicate<Finding> meant = f -> !exhibit.mistaken() || f.rule().equals(exhibit.breaks());
+    Predicate<Finding> meant = f -> !exhibit.buggy() || f.rule().equals(exhibit.violatedRule());
     List<Finding> findings = trace.findings().stream().filter(meant).toList();
-    Header played = trace.header();
+    Header original = trace.header();
     // Another lab's parameters hold its name and its groups.
-    Map<String, String> params = played.lab().isEmpty() ? Map.of() : played.params();
-    Header header = header(played, exhibit.name().substring(0, 2), exhibit.title(), params);
+    Map<String, String> params = original.lab().isEmpty() ? Map.of() : original.params();
+    Header header = header(original, exhibit.name().substring(0, 2), exhibit.title(), params);
     // A scene regenerates its choices, but a search's run can only be replayed from them.
     List<Choice> choices = exhibit.duel() == null ? List.of() : trace.choices();
-    return shown(new Trace(header, choices, trace.events(), findings), "");
+    return anonymized(new Trace(header, choices, trace.events(), findings), "");
   }
 
   /** A test's trace for publication, without any reference to the code that produced it. */
-  static Trace shown(Trace run, String title) {
-    Header played = run.header();
-    String named = title.isEmpty() ? played.title() : title;
+  static Trace anonymized(Trace run, String title) {
+    Header original = run.header();
+    String named = title.isEmpty() ? original.title() : title;
     return new Trace(
-        header(played, played.scenario(), named, played.params()),
+        header(original, original.scenario(), named, original.params()),
         run.choices(),
-        run.events().stream().map(Recorder::bare).toList(),
+        run.events().stream().map(Recorder::withoutLine).toList(),
         run.findings().stream().map(Finding::withoutLines).toList());
   }
 
   /** A header that doesn't name the solution. */
   private static Header header(
-      Header played, String scenario, String title, Map<String, String> params) {
-    long timeout = played.rpcTimeoutMicros();
-    return new Header(scenario, title, played.seed(), params, played.nodes(), null, null, timeout);
+      Header original, String scenario, String title, Map<String, String> params) {
+    long timeout = original.rpcTimeoutMicros();
+    return new Header(
+        scenario, title, original.seed(), params, original.nodes(), null, null, timeout);
   }
 
   /** The event without its source line. */
-  private static TraceEvent bare(TraceEvent event) {
+  private static TraceEvent withoutLine(TraceEvent event) {
     if (event instanceof Send s) {
       return new Send(s.id(), s.t(), s.rpc(), s.from(), s.to(), s.msg(), s.cause(), null);
     } else if (event instanceof Reply r) {

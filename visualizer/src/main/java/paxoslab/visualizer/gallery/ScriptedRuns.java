@@ -37,9 +37,9 @@ import paxoslab.visualizer.playback.file.TraceFile;
  */
 record ScriptedRuns(Path root, Consumer<String> progress) {
   /** The search for a seed gives up after this many short runs, or fewer long ones. */
-  private static final long MOST_SEEDS = 1_000;
+  private static final long MAX_SEEDS = 1_000;
 
-  private static final long MOST_EVENTS = 200_000;
+  private static final long MAX_EVENTS = 200_000;
 
   /** The number of captions suggested for a text that no run contains. */
   private static final int NEAREST = 5;
@@ -51,7 +51,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    * @param script its script file
    * @param moments the script's events, as located in the run
    */
-  record Written(Path file, Path script, Moments moments) {}
+  record Written(Path file, Path script, ScriptMatch moments) {}
 
   /**
    * Records all scripts again. Each keeps its seed if that still produces all of its events.
@@ -64,8 +64,8 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     Labs.names(root).forEach(name -> labs.add(Labs.find(name, root)));
     labs.add(null);
     for (InstalledLab lab : labs) {
-      GalleryFolders shelf = GalleryFolders.of(lab, root);
-      for (Path script : shelf.scriptFiles()) {
+      GalleryFolders folders = GalleryFolders.of(lab, root);
+      for (Path script : folders.scriptFiles()) {
         try {
           written.accept(record(Script.read(script), script, lab));
         } catch (UserError e) {
@@ -78,9 +78,9 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   /** Records a new script's run, and saves the script for later recordings. */
   Written add(Script script) throws IOException {
     LessonMethod lesson = lesson(script.lesson(), null);
-    GalleryFolders shelf = GalleryFolders.of(lesson.lab(), root);
-    String name = shelf.newName(script.title().isEmpty() ? lesson.title() : script.title(), root);
-    Path file = shelf.script(name);
+    GalleryFolders folders = GalleryFolders.of(lesson.lab(), root);
+    String name = folders.newName(script.title().isEmpty() ? lesson.title() : script.title(), root);
+    Path file = folders.script(name);
     Written written = record(script, file, lesson.lab());
     written.moments().resolved().write(file);
     return written;
@@ -88,19 +88,19 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
 
   private Written record(Script script, Path file, @Nullable InstalledLab lab) throws IOException {
     Path trace = GalleryFolders.of(lab, root).run(GalleryFolders.name(file));
-    Moments moments = record(script, lab, trace);
+    ScriptMatch moments = record(script, lab, trace);
     if (lab == null) {
-      new OwnExhibits(root, progress).writePage();
+      new CourseGallery(root, progress).writePage();
     }
     return new Written(trace, file, moments);
   }
 
   /** Writes a script's run to a file, with its notes and its image beside it. */
-  Moments record(Script script, @Nullable InstalledLab lab, Path trace) throws IOException {
+  ScriptMatch record(Script script, @Nullable InstalledLab lab, Path trace) throws IOException {
     long seed = Files.exists(trace) ? TraceFile.header(trace).seed() : 1;
-    Moments moments = play(script, lesson(script.lesson(), lab), seed);
+    ScriptMatch moments = findRun(script, lesson(script.lesson(), lab), seed);
     Notes.write(trace.resolveSibling(trace.getFileName() + ".notes.json"), moments.notes(), true);
-    GalleryFolders.write(trace, Recorder.shown(moments.trace(), script.title()));
+    GalleryFolders.write(trace, Recorder.anonymized(moments.trace(), script.title()));
     return moments;
   }
 
@@ -132,21 +132,21 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    * @param first the seed to try first, so that the run stays the same if it still fits
    * @throws UserError if no run has all events
    */
-  Moments play(Script script, LessonMethod lesson, long first) throws IOException {
+  ScriptMatch findRun(Script script, LessonMethod lesson, long first) throws IOException {
     String fault = script.fault();
     Solution solution = solution(fault, lesson);
-    @Nullable Moments nearest = null;
+    @Nullable ScriptMatch nearest = null;
     long seeds = 0;
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool);
-      for (long events = 0; events < MOST_EVENTS; seeds++) {
+      for (long events = 0; events < MAX_EVENTS; seeds++) {
         progress.accept("%s, seed %d".formatted(lesson.id(), seeds));
         SeedRun run = runner.run(lesson, seeds == 0 ? first : seeds);
-        events += Math.max(MOST_EVENTS / MOST_SEEDS, run.events());
+        events += Math.max(MAX_EVENTS / MAX_SEEDS, run.events());
         if (run.passed() == fault.isEmpty() && run.events() > 0) {
-          Moments moments = new Moments(script, run.trace());
+          ScriptMatch moments = new ScriptMatch(script, run.trace());
           if (moments.missing() == null) {
-            return fault.isEmpty() ? moments : told(script, runner, lesson, run);
+            return fault.isEmpty() ? moments : shortenedRun(script, runner, lesson, run);
           } else if (nearest == null || moments.notes().size() > nearest.notes().size()) {
             nearest = moments;
           }
@@ -160,17 +160,18 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
    * The shortened failing run that a report would show, unless shortening loses one of the script's
    * events.
    */
-  private static Moments told(
+  private static ScriptMatch shortenedRun(
       Script script, LessonRunner runner, LessonMethod lesson, SeedRun failing) {
     LessonResult whole = runner.run(lesson, new RunOptions(0, failing.seed(), true));
     LessonResult shortest = new Shortener().shorten(runner, whole);
-    Moments moments = new Moments(script, shortest.told().orElseThrow());
+    ScriptMatch moments = new ScriptMatch(script, shortest.told().orElseThrow());
     return moments.missing() == null
         ? moments
-        : new Moments(script, whole.firstFailure().orElseThrow().trace());
+        : new ScriptMatch(script, whole.firstFailure().orElseThrow().trace());
   }
 
-  private UserError none(Script script, LessonMethod lesson, long seeds, @Nullable Moments nearest)
+  private UserError none(
+      Script script, LessonMethod lesson, long seeds, @Nullable ScriptMatch nearest)
       throws IOException {
     if (nearest == null) {
       String why = script.fault().isEmpty() ? "fails" : "passes in spite of " + script.fault();

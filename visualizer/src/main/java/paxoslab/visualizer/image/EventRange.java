@@ -20,7 +20,7 @@ public record EventRange(int from, int until) {
   public static final EventRange ALL = new EventRange(TraceEvent.NONE, TraceEvent.NONE);
 
   /** When an excerpt is truncated, the fraction of it that follows the focus event. */
-  private static final double AFTER = 0.1;
+  private static final double FRACTION_AFTER_FOCUS = 0.1;
 
   /**
    * Selects the events of this range for an export with a size limit. If there are too many, it
@@ -36,7 +36,8 @@ public record EventRange(int from, int until) {
     int first = from == TraceEvent.NONE ? 0 : timeline.run().atOrBefore(from - 1) + 1;
     int end = until == TraceEvent.NONE ? timeline.size() : timeline.run().atOrBefore(until) + 1;
     if (first >= end) {
-      String asked = "from " + words(from, "the first") + " until " + words(until, "the last");
+      String asked =
+          "from " + idOrDefault(from, "the first") + " until " + idOrDefault(until, "the last");
       String all = timeline.event(0).id() + " to " + timeline.event(timeline.size() - 1).id();
       throw new IllegalArgumentException("no event is " + asked + "; events are " + all);
     }
@@ -47,7 +48,7 @@ public record EventRange(int from, int until) {
     // Centre the focus. If it is too long, keep its end and a little of what follows.
     int spare = most - (place.last - place.first + 1);
     int centred = place.first - spare / 2;
-    int cut = place.last + 1 + (int) (most * AFTER) - most;
+    int cut = place.last + 1 + (int) (most * FRACTION_AFTER_FOCUS) - most;
     int begin = Math.max(first, Math.min(spare >= 0 ? centred : cut, end - most));
     String ids = timeline.event(begin).id() + " to " + timeline.event(begin + most - 1).id();
     String form = "events %s of %,d are shown, %s: %s takes %,d; --from and --until choose others";
@@ -88,7 +89,7 @@ public record EventRange(int from, int until) {
     return at >= 0 ? at : timeline.indexOf(finding);
   }
 
-  private static String words(int id, String none) {
+  private static String idOrDefault(int id, String none) {
     return id == TraceEvent.NONE ? none : String.valueOf(id);
   }
 

@@ -33,7 +33,7 @@ final class GifWriter implements AutoCloseable {
    * The significant bits of each channel. Similar colours are merged, because antialiased text has
    * many greys.
    */
-  private static final int TELLING = 0xf8f8f8;
+  private static final int COLOUR_MASK = 0xf8f8f8;
 
   private final IndexColorModel colours;
 
@@ -68,7 +68,7 @@ final class GifWriter implements AutoCloseable {
     Map<Integer, int[]> counts = new LinkedHashMap<>();
     for (BufferedImage image : images) {
       for (int rgb : pixels(image)) {
-        counts.computeIfAbsent(rgb & TELLING, any -> new int[] {rgb, 0})[1]++;
+        counts.computeIfAbsent(rgb & COLOUR_MASK, any -> new int[] {rgb, 0})[1]++;
       }
     }
     Comparator<int[]> commonFirst = Comparator.comparingInt(count -> -count[1]);

@@ -28,7 +28,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.Notes.Note;
@@ -37,7 +37,7 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 /**
  * Writes a self-contained page that replays a run in a browser, with the visualizer's drawing for
@@ -67,10 +67,10 @@ final class HtmlExporter {
   private static final double MOST = 1.2;
 
   private final Timeline timeline;
-  private final Code code;
+  private final RunSources code;
   private final Excerpt shown;
   private final SnapshotOptions options;
-  private final Stops stops;
+  private final LectureStops stops;
 
   /**
    * The event index of each step. An event with a lecture question has two steps: the question and
@@ -88,7 +88,7 @@ final class HtmlExporter {
    */
   private final Map<Mark, Integer> numbers = new HashMap<>();
 
-  private final PageInks inks = new PageInks();
+  private final PageColours inks = new PageColours();
 
   /**
    * Prepares a page.
@@ -97,13 +97,13 @@ final class HtmlExporter {
    * @param shown the events to show, one step each
    * @param options the page's proportions, and the event and theme at which it opens
    */
-  HtmlExporter(Timeline timeline, Code code, Excerpt shown, SnapshotOptions options) {
+  HtmlExporter(Timeline timeline, RunSources code, Excerpt shown, SnapshotOptions options) {
     // Never embed the reference solution's code, because students may get the page.
-    this.code = code.staffs() ? Code.NONE : code;
+    this.code = code.isReference() ? RunSources.NONE : code;
     this.timeline = timeline;
     this.shown = shown;
     this.options = options;
-    this.stops = Stops.of(timeline);
+    this.stops = LectureStops.of(timeline);
     for (int index : shown.indexes()) {
       Note note = stops.notes().get(index);
       if (note != null && !note.ask().isEmpty()) {
@@ -133,7 +133,7 @@ final class HtmlExporter {
       int index = indexes.get(step);
       Note note = stops.notes().get(index);
       boolean waits = asks.contains(step);
-      int present = Stops.shown(note, index, waits, timeline);
+      int present = LectureStops.shown(note, index, waits, timeline);
       ViewFilter look =
           note == null ? usual : ViewFilter.ALL.asking(waits).lecture(stops, note, timeline);
       boolean between = step > 0 && note == null && !stops.notes().containsKey(index - 1);
@@ -146,9 +146,9 @@ final class HtmlExporter {
         columns.add(numbers(NARROW, TALL, frame -> diagram.drawColumns(frame, present, look)));
       }
       Slide slide = Slide.at(timeline, index, note, waits);
-      String head = PageWords.head(slide);
-      boolean tells = slide.kind() == Slide.Kind.TELLS;
-      String side = tells ? PageWords.side(timeline, code, index) : PageWords.choices(slide);
+      String head = PageText.head(slide);
+      boolean isStatement = slide.kind() == Slide.Kind.STATEMENT;
+      String side = isStatement ? PageText.side(timeline, code, index) : PageText.choices(slide);
       heads.add(words.computeIfAbsent(head, any -> words.size()));
       sides.add(words.computeIfAbsent(side, any -> words.size()));
       percent.accept(100 * heads.size() / indexes.size());
@@ -227,15 +227,15 @@ final class HtmlExporter {
 
   /** Draws a diagram and returns its mark numbers. Each distinct mark is stored once. */
   private List<Integer> numbers(
-      double wide, double high, Function<DrawingOptions, Drawing> picture) {
-    Drawing drawing = inks.draw(theme -> picture.apply(new DrawingOptions(wide, high, theme, 1)));
+      double wide, double high, Function<DrawingOptions, Drawing> painter) {
+    Drawing drawing = inks.draw(theme -> painter.apply(new DrawingOptions(wide, high, theme, 1)));
     return drawing.marks().stream()
         .map(mark -> numbers.computeIfAbsent(mark, this::number))
         .toList();
   }
 
   private int number(Mark mark) {
-    return marks.computeIfAbsent(PageInks.element(mark), any -> marks.size());
+    return marks.computeIfAbsent(PageColours.element(mark), any -> marks.size());
   }
 
   /** Fills a template in a single pass, because a run's text may contain a placeholder's name. */

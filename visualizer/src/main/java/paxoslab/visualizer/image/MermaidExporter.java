@@ -39,7 +39,7 @@ record MermaidExporter(Timeline timeline) {
       TraceEvent event = timeline.event(i);
       if (event instanceof Deliver || event instanceof DeliverReply || event instanceof Drop) {
         timeline.arrows().ending(i).map(this::message).forEach(lines::add);
-      } else if (timeline.carries(i) == null && !saysLittle(event)) {
+      } else if (timeline.carries(i) == null && !isMinorResult(event)) {
         lines.add(note(timeline.lane(i), new Captions(timeline).at(i)));
       }
       Stream<Finding> findings = timeline.trace().findings().stream();
@@ -49,7 +49,7 @@ record MermaidExporter(Timeline timeline) {
   }
 
   /** True for a peer's result to the application that isn't a decision. */
-  private static boolean saysLittle(TraceEvent event) {
+  private static boolean isMinorResult(TraceEvent event) {
     return event instanceof TraceEvent.Result result && !result.isChosen() && !result.isStores();
   }
 

@@ -23,11 +23,11 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.selection.Selection;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -62,7 +62,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
    * @throws IOException if the file cannot be written
    * @throws IllegalArgumentException if the run has no events, or the options choose none
    */
-  public Optional<String> write(Code code, ExportKind kind, Path file, IntConsumer percent)
+  public Optional<String> write(RunSources code, ExportKind kind, Path file, IntConsumer percent)
       throws IOException {
     if (timeline.size() == 0) {
       throw new IllegalArgumentException("the trace holds no events; there is nothing to show");
@@ -149,7 +149,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
   private Drawing drawing(TextMeasure measure) {
     DrawingOptions size = frame();
     Diagram diagram = new Diagram(timeline, measure);
-    Stops stops = Stops.of(timeline);
+    LectureStops stops = LectureStops.of(timeline);
     boolean asked = options.at() != TraceEvent.NONE;
     int stop =
         asked || stops.notes().isEmpty() ? timeline.indexOf(options.at()) : stops.notes().lastKey();

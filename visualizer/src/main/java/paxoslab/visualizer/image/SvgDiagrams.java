@@ -10,7 +10,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 /** Draws runs for the grade pages. */
 public final class SvgDiagrams implements DiagramMaker {
@@ -35,6 +35,6 @@ public final class SvgDiagrams implements DiagramMaker {
   public Optional<String> story(Trace trace, Map<String, String> sources) {
     Map<String, List<String>> lines = new TreeMap<>();
     sources.forEach((name, text) -> lines.put(name, text.lines().toList()));
-    return StoryPage.part(trace, new Code(lines, false, false));
+    return ViolationPage.part(trace, new RunSources(lines, false, false));
   }
 }

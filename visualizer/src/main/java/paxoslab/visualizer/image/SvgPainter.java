@@ -102,9 +102,9 @@ public final class SvgPainter {
       String dashes =
           p.dash() > 0 ? sized("stroke-dasharray", p.dash()) + " stroke-linecap=\"butt\"" : "";
       String pen = pen(p.width(), p.ink(), inks);
-      return "<path d=\"" + way(p.points()) + "\" fill=\"none\"" + pen + dashes + "/>";
+      return "<path d=\"" + pathData(p.points()) + "\" fill=\"none\"" + pen + dashes + "/>";
     } else if (mark instanceof Mark.Area a) {
-      return "<path d=\"" + way(a.points()) + "z\"" + inks.apply(FILL, a.ink()) + "/>";
+      return "<path d=\"" + pathData(a.points()) + "z\"" + inks.apply(FILL, a.ink()) + "/>";
     } else if (mark instanceof Mark.Words w) {
       String place = sized("x", w.left().x()) + sized("y", w.left().y());
       String font = sized("font-size", w.font().size());
@@ -118,7 +118,8 @@ public final class SvgPainter {
       return circle(r.centre(), r.radius()) + " fill=\"none\"" + pen + "/>";
     }
     Mark.Cross cross = (Mark.Cross) mark;
-    String strokes = cross.strokes().stream().map(SvgPainter::way).collect(Collectors.joining());
+    String strokes =
+        cross.strokes().stream().map(SvgPainter::pathData).collect(Collectors.joining());
     return "<path d=\"" + strokes + "\"" + pen(cross.width(), cross.ink(), inks) + "/>";
   }
 
@@ -126,7 +127,7 @@ public final class SvgPainter {
     return inks.apply("stroke", ink) + sized("stroke-width", width);
   }
 
-  private static String way(List<Point> points) {
+  private static String pathData(List<Point> points) {
     return points.stream()
         .map(p -> number(p.x()) + " " + number(p.y()))
         .collect(Collectors.joining("L", "M", ""));

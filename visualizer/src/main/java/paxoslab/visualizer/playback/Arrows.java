@@ -122,7 +122,7 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
   }
 
   /** Like {@link #events}, for the matching requests and the replies to those that arrive. */
-  public BitSet withAnswers(Predicate<Arrow> requests) {
+  public BitSet withReplies(Predicate<Arrow> requests) {
     BitSet events = events(requests);
     events.or(events(a -> a.kind() == Kind.REPLY && a.follows(events, timeline)));
     return events;

@@ -10,7 +10,8 @@ import paxoslab.trace.Trace;
 
 /** Picks a run's main violation, and classifies violations. */
 public final class Findings {
-  private static final Set<String> ANSWERS = Set.of(LabRules.ONCE.id(), LabRules.LINEARIZABLE.id());
+  private static final Set<String> WRONG_RESULT_RULES =
+      Set.of(LabRules.ONCE.id(), LabRules.LINEARIZABLE.id());
 
   private Findings() {}
 
@@ -19,27 +20,31 @@ public final class Findings {
    * wrong client result takes precedence, because its diagram also shows the cause.
    */
   public static Optional<Finding> main(Trace trace) {
-    Stream<Finding> answers = trace.findings().stream().filter(one -> ANSWERS.contains(one.rule()));
-    return answers.findFirst().or(trace::failure).or(() -> trace.findings().stream().findFirst());
+    Stream<Finding> wrongResults =
+        trace.findings().stream().filter(one -> WRONG_RESULT_RULES.contains(one.rule()));
+    return wrongResults
+        .findFirst()
+        .or(trace::failure)
+        .or(() -> trace.findings().stream().findFirst());
   }
 
   /**
    * False if the run violates an invariant between servers or makes no progress, because the value
    * of the clients' object proves nothing there.
    */
-  public static boolean isOfAnswers(Trace trace) {
-    return main(trace).filter(finding -> !isOfAnswer(finding)).isEmpty();
+  public static boolean concernsResults(Trace trace) {
+    return main(trace).filter(finding -> !isWrongResult(finding)).isEmpty();
   }
 
   /** True if the violation is a wrong result returned to a client. */
-  private static boolean isOfAnswer(Finding finding) {
+  private static boolean isWrongResult(Finding finding) {
     return finding.law() == null
         && finding.kind() != Finding.Kind.PROGRESS
         && finding.kind() != Finding.Kind.EXPECTATION;
   }
 
   /** True if a violation says that the result which a client gets at an event is wrong. */
-  public static boolean accusesResult(Finding finding, int index, Timeline run) {
+  public static boolean blamesResult(Finding finding, int index, Timeline run) {
     boolean ofResult =
         switch (finding.kind()) {
           case WRONG_ANSWER, REPEATED -> true;

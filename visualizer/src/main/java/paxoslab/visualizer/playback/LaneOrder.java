@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 public record LaneOrder(List<Integer> ranks) {
   /** Maximum number of partitions considered, because no order suits more of them. */
-  private static final int MOST = 3;
+  private static final int MAX_PARTITIONS = 3;
 
   /** The lanes in the order of the trace header. */
   public static final LaneOrder PLAIN = new LaneOrder(List.of());
@@ -29,19 +29,19 @@ public record LaneOrder(List<Integer> ranks) {
 
   private static LaneOrder compute(Timeline timeline) {
     int lanes = timeline.laneNames().size();
-    int broken = Findings.main(timeline.trace()).map(timeline::indexOf).orElse(timeline.size());
+    int violation = Findings.main(timeline.trace()).map(timeline::indexOf).orElse(timeline.size());
     List<int[]> cuts =
         timeline.cuts().stream()
             .filter(cut -> cut.groups().size() > 1)
             // Prefer the partition in which the violation occurs, or the latest earlier one.
-            .sorted(Comparator.comparing(cut -> Math.abs(broken - cut.start())))
+            .sorted(Comparator.comparing(cut -> Math.abs(violation - cut.start())))
             .map(cut -> cut.sides(timeline))
-            .limit(MOST)
+            .limit(MAX_PARTITIONS)
             .toList();
     if (cuts.isEmpty()) {
       return PLAIN;
     }
-    int last = broken < timeline.size() ? timeline.lane(broken) : -1;
+    int last = violation < timeline.size() ? timeline.lane(violation) : -1;
     IntStream mirrorings = IntStream.range(0, 1 << cuts.size());
     Stream<List<Integer>> orders = mirrorings.mapToObj(mirrored -> order(cuts, mirrored, lanes));
     List<Integer> best = orders.min(Comparator.comparing(o -> cost(o, cuts, last))).orElseThrow();
@@ -67,7 +67,7 @@ public record LaneOrder(List<Integer> ranks) {
    * Scores an order by the lines needed to draw the partitions, plus a penalty if the violation's
    * side isn't last.
    */
-  private static long cost(List<Integer> order, List<int[]> cuts, int broken) {
+  private static long cost(List<Integer> order, List<int[]> cuts, int violation) {
     long borders = 0;
     for (int place = 1; place < order.size(); place++) {
       int upper = order.get(place - 1);
@@ -75,7 +75,7 @@ public record LaneOrder(List<Integer> ranks) {
       borders += cuts.stream().filter(cut -> cut[upper] != cut[lower]).count();
     }
     int[] sides = cuts.get(0);
-    boolean ends = broken < 0 || sides[broken] == sides[order.get(order.size() - 1)];
+    boolean ends = violation < 0 || sides[violation] == sides[order.get(order.size() - 1)];
     return 2 * borders + (ends ? 0 : 1);
   }
 }

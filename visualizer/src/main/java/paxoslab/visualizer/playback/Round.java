@@ -13,19 +13,19 @@ import paxoslab.wire.Messages;
 /**
  * The replies to one request that a server has collected when it acts on them.
  *
- * @param asked the request
+ * @param request the request
  * @param yes the positive replies, one per server; or the replies that the violation marks, if any
  */
-public record Round(TraceEvent.Send asked, List<Arrow> yes) {
+public record Round(TraceEvent.Send request, List<Arrow> yes) {
   /** The round of the reply that arrives at an event; empty if no reply arrives there. */
-  public static Optional<Round> heard(int index, Timeline timeline, List<Integer> marks) {
+  public static Optional<Round> atArrival(int index, Timeline timeline, List<Integer> marks) {
     boolean arrives = index >= 0 && timeline.event(index) instanceof TraceEvent.DeliverReply;
     Optional<TraceEvent.Send> asked = arrives ? timeline.matter().request(index) : Optional.empty();
     return asked.map(its -> new Round(its, yes(its, index, timeline, marks)));
   }
 
   /** True for a reply that changes nothing, as a majority has said yes before it arrives. */
-  public static boolean isSpare(Timeline run, Arrow reply) {
+  public static boolean isSurplusReply(Timeline run, Arrow reply) {
     boolean arrives = reply.isHeard();
     int before = arrives ? reply.end() - 1 : run.size() - 1;
     Optional<TraceEvent.Send> asked = run.matter().request(reply.start());

@@ -9,7 +9,7 @@ import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveScript;
 import paxoslab.report.Shell;
@@ -101,7 +101,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   /** Starts new servers, and lets time pass. */
   void start(LiveSession.Setup setup) {
-    work.play(
+    work.submit(
         "Starting the servers of lab " + setup.lab() + " …",
         () -> started(LiveSession.start(setup, root), 0),
         started -> showLive(started).play());
@@ -166,7 +166,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   /** Continues a saved run with the present code, at a virtual time or else at its end. */
   private void resume(Trace trace, double micros) {
     long end = Math.max(LiveScript.end(trace.choiceValues()), lastTime(trace));
-    work.play(
+    work.submit(
         "Running the saved commands again …",
         () -> started(LiveSession.resume(trace, solution, root), end),
         started -> {
@@ -186,7 +186,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     ClusterPlayer player = player();
     LiveSession session = player.session().orElseThrow();
     long seen = (long) player.seen();
-    work.play("Saving …", () -> write(session, seen), this::say);
+    work.submit("Saving …", () -> write(session, seen), this::say);
     saved = session.choices();
   }
 
@@ -206,7 +206,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
       return "Saved. To continue later: %s view --live %s"
           .formatted(shell.launcher(), shell.path(shown));
     } catch (IOException e) {
-      return "can't save " + file + ": " + FileTrouble.inWords(e);
+      return "can't save " + file + ": " + FileErrors.inWords(e);
     }
   }
 
@@ -234,7 +234,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
       show(live);
       return;
     }
-    work.play(
+    work.submit(
         "Preparing the cluster view …",
         () -> PreparedRun.of(open.timeline().trace(), root),
         run -> {
@@ -257,7 +257,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     }
     // The player's trace includes the future, which the diagram would give away.
     long seen = (long) player.seen();
-    work.play(
+    work.submit(
         "Preparing the diagram …",
         () -> RunScreen.of(new Timeline(session.run(seen))),
         run -> {

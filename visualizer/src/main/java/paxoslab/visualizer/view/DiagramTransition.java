@@ -97,7 +97,7 @@ final class DiagramTransition implements Transition {
   /** True if a message is under way with the first, and doesn't take much longer. */
   private boolean travelsWith(Arrow other, Arrow first) {
     long arrival = run.time(end(first));
-    long patience = Math.max(Milestone.AT_ONCE, arrival - run.time(first.start()));
+    long patience = Math.max(Milestone.SIMULTANEOUS_MICROS, arrival - run.time(first.start()));
     boolean left = other.start() < end(first) || other.start() <= run.lastOfStep(first.start());
     return left && run.time(end(other)) - arrival <= patience;
   }

@@ -59,7 +59,7 @@ final class EventList extends BorderPane {
       new BackgroundRunner("search", outcome::setText, outcome::setText);
 
   /** The pending jump from Enter during a search: 1 for the next match, -1 for the previous. */
-  private int goes;
+  private int pendingJump;
 
   /**
    * Creates an empty list.
@@ -122,8 +122,8 @@ final class EventList extends BorderPane {
 
   private void onKey(KeyEvent key, Node home) {
     if (key.getCode() == KeyCode.ENTER) {
-      goes = key.isShiftDown() ? -1 : 1;
-      goOn();
+      pendingJump = key.isShiftDown() ? -1 : 1;
+      performPendingJump();
       key.consume();
     } else if (key.getCode() == KeyCode.ESCAPE) {
       field.clear();
@@ -134,10 +134,10 @@ final class EventList extends BorderPane {
   }
 
   /** Performs the pending jump once the result is known. */
-  private void goOn() {
-    if (found != null && goes != 0) {
-      int to = goes > 0 ? found.next(run.index()) : found.previous(run.index());
-      goes = 0;
+  private void performPendingJump() {
+    if (found != null && pendingJump != 0) {
+      int to = pendingJump > 0 ? found.next(run.index()) : found.previous(run.index());
+      pendingJump = 0;
       if (to >= 0) {
         goTo.accept(to);
       }
@@ -148,7 +148,7 @@ final class EventList extends BorderPane {
   private void query() {
     background.forget();
     found = null;
-    goes = 0;
+    pendingJump = 0;
     if (field.getText().isBlank()) {
       outcome.setText("");
       filter(null);
@@ -159,7 +159,7 @@ final class EventList extends BorderPane {
     if (timeline.size() < LONG) {
       search(text, timeline).run();
     } else {
-      background.play("…", () -> search(text, timeline), Runnable::run);
+      background.submit("…", () -> search(text, timeline), Runnable::run);
     }
   }
 
@@ -178,7 +178,7 @@ final class EventList extends BorderPane {
     int events = query.matches().size();
     outcome.setText(String.format(Locale.ROOT, "%,d event%s", events, events == 1 ? "" : "s"));
     filter(query);
-    goOn();
+    performPendingJump();
   }
 
   // ---- the list ----

@@ -4,8 +4,8 @@ import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.playback.selection.Followed.By;
-import paxoslab.visualizer.view.widgets.Copying;
+import paxoslab.visualizer.playback.selection.FollowedEvents.By;
+import paxoslab.visualizer.view.widgets.CopySupport;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 
 /** The visualizer's keyboard shortcuts. */
@@ -28,7 +28,7 @@ final class Keys {
       case O -> window.controls::chooseFile;
       case E -> window.controls.files()::export;
       case R -> window::reload;
-      case C -> () -> Copying.copySelectionOr(window.screens.shown());
+      case C -> () -> CopySupport.copySelectionOr(window.screens.shown());
       default -> null;
     };
   }
@@ -89,7 +89,7 @@ final class Keys {
       case U -> () -> screens.spotlight.follow(By.VALUE);
       case D -> () -> screens.atDesk(DeskView::toggleCode);
       case E -> () -> screens.atDesk(DeskView::toggleMoreEvents);
-      case R -> () -> screens.atDesk(DeskView::tellRule);
+      case R -> () -> screens.atDesk(DeskView::showRule);
       case A -> () -> screens.atDesk(desk -> desk.lanes.toggleHiddenMessages());
       case K -> window.cluster::showOpenRun;
       case O -> controls::jump;

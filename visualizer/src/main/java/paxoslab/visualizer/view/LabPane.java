@@ -15,7 +15,7 @@ import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import javafx.stage.Stage;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.diagnose.Hints;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -31,7 +31,7 @@ import paxoslab.visualizer.view.widgets.Appearance;
 import paxoslab.visualizer.view.widgets.Background;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
-import paxoslab.visualizer.view.widgets.Copying;
+import paxoslab.visualizer.view.widgets.CopySupport;
 import paxoslab.visualizer.view.widgets.FocusRing;
 import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -58,7 +58,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   final ClusterScreen cluster;
   final PlayerBar bar;
   final FocusRing focusRing;
-  final NewsBar news = new NewsBar(this::reload, this::toggleStart);
+  final ReloadBar news = new ReloadBar(this::reload, this::toggleStart);
 
   /** The course's setting for a run. */
   Function<Trace, Hints> hints = run -> Hints.FULL;
@@ -101,7 +101,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
     getStyleClass().add("lab");
     setTop(new VBox(top, news));
-    Copying.offerIn(this);
+    CopySupport.offerIn(this);
     setCenter(new StackPane(screens, notice));
     placeNotice();
     setBottom(new VBox(notes, bar));
@@ -177,7 +177,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     try {
       settings.addRecent(path);
     } catch (IOException e) {
-      say("the list of runs opened last can't be kept: " + FileTrouble.inWords(e));
+      say("the list of runs opened last can't be kept: " + FileErrors.inWords(e));
     }
     whenOpened.run();
     whenOpened = () -> {};
@@ -446,7 +446,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       }
       settings.save();
     } catch (IOException e) {
-      say("how the window was left can't be kept: " + FileTrouble.inWords(e));
+      say("how the window was left can't be kept: " + FileErrors.inWords(e));
     }
   }
 }

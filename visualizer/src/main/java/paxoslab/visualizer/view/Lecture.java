@@ -8,8 +8,8 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.FileTrouble;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.cli.common.FileErrors;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.Notes.Note;
@@ -32,7 +32,7 @@ final class Lecture {
   private @Nullable Notes notes;
   private String whyNone = NO_FILE;
   private @Nullable Turn turn;
-  Stops stops = Stops.NONE;
+  LectureStops stops = LectureStops.NONE;
 
   /** The indexes of the stops whose answer is revealed. They stay revealed after a what-if. */
   final Set<Integer> answered = new HashSet<>();
@@ -56,7 +56,7 @@ final class Lecture {
     file = trace;
     try {
       notes = Notes.of(trace.toAbsolutePath());
-      stops = Stops.of(notes, run);
+      stops = LectureStops.of(notes, run);
       notes.doubts(run.trace()).stream().findFirst().ifPresent(notice::say);
     } catch (IOException e) {
       // Showing all errors of a long file would cover the run.
@@ -69,7 +69,7 @@ final class Lecture {
     file = null;
     notes = null;
     whyNone = NO_FILE;
-    stops = Stops.NONE;
+    stops = LectureStops.NONE;
   }
 
   /** The notes to edit. If none can be saved, reports why and returns null. */
@@ -89,9 +89,9 @@ final class Lecture {
     try {
       notes.put(event, note);
     } catch (IOException e) {
-      notice.say("the note can't be kept in " + notes.file() + ": " + FileTrouble.inWords(e));
+      notice.say("the note can't be kept in " + notes.file() + ": " + FileErrors.inWords(e));
     } finally {
-      stops = Stops.of(notes, run);
+      stops = LectureStops.of(notes, run);
       answered.remove(run.indexOf(event));
     }
   }

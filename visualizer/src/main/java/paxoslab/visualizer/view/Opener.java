@@ -117,7 +117,8 @@ final class Opener {
   private void read(Reading reading) {
     Path path = reading.path;
     try {
-      TraceFile file = TraceFile.open(path, (events, done) -> goesOn(reading, events, done));
+      TraceFile file =
+          TraceFile.open(path, (events, done) -> reportProgress(reading, events, done));
       RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes(path)));
       later(reading, () -> whole(reading, file, screen));
     } catch (CancellationException e) {
@@ -156,7 +157,7 @@ final class Opener {
         });
   }
 
-  private boolean goesOn(Reading reading, int events, long done) {
+  private boolean reportProgress(Reading reading, int events, long done) {
     later(reading, () -> window.progress(reading.progress(events, done)));
     return wanted == reading;
   }

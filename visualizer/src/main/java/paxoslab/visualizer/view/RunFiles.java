@@ -12,14 +12,14 @@ import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.report.Shell;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.WholeFile;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
-import paxoslab.visualizer.image.StoryPage;
+import paxoslab.visualizer.image.ViolationPage;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.Background;
@@ -79,7 +79,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     }
   }
 
-  void tellStory() {
+  void exportViolationPage() {
     SaveDialog.ask(window, "Save how it came about", "bug.html")
         .ifPresent(file -> export(file, true));
   }
@@ -111,14 +111,14 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
             // A timeline isn't thread-safe.
             Timeline own = new Timeline(run.timeline().trace(), run.timeline().notes());
             if (story) {
-              WholeFile.write(file, StoryPage.text(own, run.quotable(), name));
+              WholeFile.write(file, ViolationPage.text(own, run.quotable(), name));
               return "wrote " + file;
             }
             Optional<String> leftOut =
                 new RunExporter(own, options).write(run.quotable(), kind, file, percent);
             return "wrote " + file + leftOut.map(words -> "; " + words).orElse("");
           } catch (IOException e) {
-            return "can't write " + file + ": " + FileTrouble.inWords(e);
+            return "can't write " + file + ": " + FileErrors.inWords(e);
           } catch (IllegalArgumentException e) {
             return "can't write " + file + ": " + e.getMessage();
           }

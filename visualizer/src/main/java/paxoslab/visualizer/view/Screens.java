@@ -61,7 +61,7 @@ final class Screens extends StackPane {
         MouseEvent.MOUSE_MOVED,
         e -> {
           if (wantsAll()) {
-            controls.stir();
+            controls.reveal();
           }
         });
   }
@@ -148,7 +148,7 @@ final class Screens extends StackPane {
     if (!presents) {
       togglePresent();
       lectures = true;
-      controls.stir();
+      controls.reveal();
     }
   }
 

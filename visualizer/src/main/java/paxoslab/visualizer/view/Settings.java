@@ -17,7 +17,7 @@ import paxoslab.trace.WholeFile;
  * output folder. An unreadable file counts as empty, because only preferences are lost.
  */
 final class Settings {
-  private static final int MOST_RUNS = 8;
+  private static final int MAX_RECENT_RUNS = 8;
 
   private final Path folder;
   private final Properties values = new Properties();
@@ -73,7 +73,7 @@ final class Settings {
   void addRecent(Path trace) throws IOException {
     Path opened = trace.toAbsolutePath().normalize();
     Stream<Path> all = Stream.concat(Stream.of(opened), recent().stream()).distinct();
-    String lines = all.limit(MOST_RUNS).map(run -> run + "\n").collect(Collectors.joining());
+    String lines = all.limit(MAX_RECENT_RUNS).map(run -> run + "\n").collect(Collectors.joining());
     WholeFile.write(file("recent.txt"), lines);
   }
 }

@@ -33,7 +33,7 @@ final class SlideControls extends HBox {
     setVisible(false);
   }
 
-  void stir() {
+  void reveal() {
     setVisible(true);
     time.playFromStart();
   }

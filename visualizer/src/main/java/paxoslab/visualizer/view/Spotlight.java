@@ -3,7 +3,7 @@ package paxoslab.visualizer.view;
 import java.util.BitSet;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.playback.selection.Followed;
+import paxoslab.visualizer.playback.selection.FollowedEvents;
 import paxoslab.visualizer.playback.selection.HappenedBefore;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
@@ -33,14 +33,14 @@ record Spotlight(PlaybackController player, Notice notice, LanesView lanes, Slid
   }
 
   /** Toggles dimming the events that don't share the current event's instance, ballot or value. */
-  void follow(Followed.By by) {
+  void follow(FollowedEvents.By by) {
     RunScreen run = player.run();
-    Followed thread = Followed.from(run.timeline(), run.index(), by).orElse(null);
+    FollowedEvents thread = FollowedEvents.from(run.timeline(), run.index(), by).orElse(null);
     boolean again = thread != null && thread.events().equals(lit());
     on(thread == null || again ? null : thread.events());
     notice.say(
         thread == null
             ? "This event has no " + by.name().toLowerCase(Locale.ROOT) + "."
-            : again ? "" : "Following " + thread.words() + "; the same key ends that.");
+            : again ? "" : "Following " + thread.description() + "; the same key ends that.");
   }
 }

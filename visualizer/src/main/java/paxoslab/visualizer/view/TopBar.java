@@ -62,7 +62,8 @@ final class TopBar extends HBox {
     MenuButton menu = new MenuButton("", Icon.MORE.node());
     menu.setAccessibleText("More");
     Styles.tooltip(menu, "More");
-    MenuItem story = Styles.item("Export the violation as a page", controls.files()::tellStory);
+    MenuItem story =
+        Styles.item("Export the violation as a page", controls.files()::exportViolationPage);
     MenuItem quiz = Styles.item("Quiz (Q)", screens::toggleQuiz);
     List<MenuItem> ofRun =
         List.of(
@@ -100,7 +101,7 @@ final class TopBar extends HBox {
     Styles.shown(cluster, header != null);
     // A manual run needs no "what if".
     boolean byHand = header != null && header.scenario().equals(LiveRun.SCENARIO);
-    Styles.shown(whatIf, header != null && !byHand && Branches.canPlay(header));
+    Styles.shown(whatIf, header != null && !byHand && Branches.canBranch(header));
   }
 
   private static String nodes(Header header) {

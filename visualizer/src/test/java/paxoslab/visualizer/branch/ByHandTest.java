@@ -31,7 +31,7 @@ class ByHandTest {
   }
 
   private static Change end(InFlight message, Kind kind) {
-    return message.ends().stream().filter(end -> end.kind() == kind).findFirst().orElseThrow();
+    return message.fates().stream().filter(end -> end.kind() == kind).findFirst().orElseThrow();
   }
 
   private static InFlight find(Branch run, String text) {
@@ -44,7 +44,7 @@ class ByHandTest {
   private static Branch deliver(WhatIf live, Branch run, String... messages) {
     Branch last = run;
     for (String message : messages) {
-      last = live.play(last, end(find(last, message), Kind.DELIVER));
+      last = live.branchFrom(last, end(find(last, message), Kind.DELIVER));
     }
     return last;
   }
@@ -72,7 +72,7 @@ class ByHandTest {
   @Test
   void aMajoritysMessagesDecide() throws Exception {
     WhatIf live = begin();
-    Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     assertThat(started.title()).isEqualTo("p0 start(0, \"x\")");
     assertThat(waiting(started))
         .as("what p0 sends to itself has arrived")
@@ -95,8 +95,8 @@ class ByHandTest {
   @Test
   void aDroppedMessageNeverArrives() throws Exception {
     WhatIf live = begin();
-    Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    Branch run = live.play(started, end(find(started, "prepare 3 from p0 to p1"), Kind.DROP));
+    Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
+    Branch run = live.branchFrom(started, end(find(started, "prepare 3 from p0 to p1"), Kind.DROP));
     assertThat(run.title()).isEqualTo("drop prepare 3 from p0 to p1");
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p2");
     assertThat(run.trace().events()).anyMatch(e -> e instanceof TraceEvent.Drop);
@@ -105,8 +105,9 @@ class ByHandTest {
   @Test
   void aDelayedMessageComesWhenTimePasses() throws Exception {
     WhatIf live = begin();
-    Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    Branch run = live.play(started, end(find(started, "prepare 3 from p0 to p1"), Kind.DELAY));
+    Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
+    Branch run =
+        live.branchFrom(started, end(find(started, "prepare 3 from p0 to p1"), Kind.DELAY));
     assertThat(run.title()).isEqualTo("delay prepare 3 from p0 to p1 by 1 s");
     assertThat(waiting(run)).as("it is still under way").hasSize(2);
     assertThat(run.trace().events()).isEqualTo(started.trace().events());
@@ -120,39 +121,39 @@ class ByHandTest {
   @Test
   void aRequestCanArriveTwice() throws Exception {
     WhatIf live = begin();
-    Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    Branch run = live.play(started, end(find(started, "prepare 3 from p0 to p1"), Kind.TWICE));
+    Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
+    Branch run =
+        live.branchFrom(started, end(find(started, "prepare 3 from p0 to p1"), Kind.TWICE));
     assertGoesOn(run, started);
     assertThat(run.trace().events())
         .filteredOn(e -> e instanceof TraceEvent.Deliver d && d.to() == 1)
         .hasSize(2);
     assertThat(waiting(run)).contains("prepare 3 from p0 to p2").anyMatch(s -> s.contains("p1 to"));
-    Branch on = live.play(run, end(find(run, "prepare 3 from p0 to p2"), Kind.DELIVER));
+    Branch on = live.branchFrom(run, end(find(run, "prepare 3 from p0 to p2"), Kind.DELIVER));
     assertGoesOn(on, run);
   }
 
   @Test
   void overACutLinkNothingArrivesUntilItHeals() throws Exception {
     WhatIf live = begin();
-    Branch run = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    run = live.play(run, LiveStep.cutOff(2));
+    Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
+    run = live.branchFrom(run, LiveStep.cutOff(2));
     assertThat(run.title()).isEqualTo("cut off p2");
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p1");
     assertThat(run.at(run.lastStep()).fixed())
         .contains("prepare 3 from p0 to p2 can't arrive now: the link is cut.");
-    run = live.play(run, LiveStep.heal());
+    run = live.branchFrom(run, LiveStep.heal());
     assertThat(waiting(run)).hasSize(2);
-    run = live.play(run, LiveStep.cut(0, 1));
+    run = live.branchFrom(run, LiveStep.cut(0, 1));
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p2");
     Trace trace = run.trace();
-    assertThat(TraceDiff.first(trace, Scenario.of(trace.header(), REFERENCE).play(trace)))
-        .isEmpty();
+    assertThat(TraceDiff.first(trace, Scenario.of(trace.header(), REFERENCE).run(trace))).isEmpty();
   }
 
   @Test
   void timeGoesOnToTheNextTimeout() throws Exception {
     WhatIf live = begin();
-    Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     Branch run = live.passToNext(started).orElseThrow();
     assertThat(LiveRun.now(run.trace())).isEqualTo(500_000);
     assertThat(run.title()).isEqualTo("500 ms pass");
@@ -171,24 +172,24 @@ class ByHandTest {
   @Test
   void allThatWaitsArrivesInOrder() throws Exception {
     WhatIf live = begin();
-    Branch run = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    run = live.play(run, Change.together(run, run.at(run.lastStep()).waiting()));
+    Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
+    run = live.branchFrom(run, Change.together(run, run.at(run.lastStep()).waiting()));
     assertThat(run.title()).isEqualTo("deliver all 2 messages");
     assertThat(waiting(run)).containsExactly("promise 3 from p1 to p0", "promise 3 from p2 to p0");
     while (!(isDecided(run, 0) && isDecided(run, 1) && isDecided(run, 2))) {
       assertThat(waiting(run)).isNotEmpty();
-      run = live.play(run, Change.together(run, run.at(run.lastStep()).waiting()));
+      run = live.branchFrom(run, Change.together(run, run.at(run.lastStep()).waiting()));
     }
   }
 
   @Test
   void aPeerCanBeKilledAndBeDone() throws Exception {
     WhatIf live = begin();
-    Branch run = live.play(live.original(), LiveStep.start(0, 0, "x"));
-    run = live.play(run, LiveStep.kill(1));
+    Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
+    run = live.branchFrom(run, LiveStep.kill(1));
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p2");
     assertThat(run.at(run.lastStep()).fixed()).contains("p1 has stopped.");
-    run = live.play(run, LiveStep.done(2, 0));
+    run = live.branchFrom(run, LiveStep.done(2, 0));
     assertThat(run.trace().events())
         .anyMatch(e -> e instanceof TraceEvent.Call c && c.peer() == 2 && c.op().equals("done"));
   }
@@ -196,7 +197,7 @@ class ByHandTest {
   @Test
   void oneCanGoBackAndDoSomethingElse() throws Exception {
     WhatIf live = begin();
-    Branch started = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    Branch started = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     Branch one = deliver(live, started, "prepare 3 from p0 to p1");
     Branch other = deliver(live, started, "prepare 3 from p0 to p2");
     assertThat(one.parent()).contains(started);
@@ -207,7 +208,7 @@ class ByHandTest {
   @Test
   void aBrokenRuleEndsTheRun() throws Exception {
     WhatIf live = WhatIf.begin(Runs.faulty("proposer-counts-lost-promises"), 3);
-    Branch run = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     run = live.passToNext(run).orElseThrow();
     assertThat(run.trace().failure().orElseThrow().rule()).isEqualTo("quorum-before-accept");
     assertThat(waiting(run)).isEmpty();
@@ -216,21 +217,21 @@ class ByHandTest {
   @Test
   void aSavedRunIsPlayedAgainAndGoesOn() throws Exception {
     WhatIf live = begin();
-    Branch run = live.play(live.original(), LiveStep.start(1, 4, "a/b \"c\""));
+    Branch run = live.branchFrom(live.original(), LiveStep.start(1, 4, "a/b \"c\""));
     run = deliver(live, run, waiting(run).get(0));
-    run = live.play(run, end(find(run, waiting(run).get(0)), Kind.DROP));
+    run = live.branchFrom(run, end(find(run, waiting(run).get(0)), Kind.DROP));
     run = live.passToNext(run).orElseThrow();
-    run = live.play(run, LiveStep.start(0, 4, ""));
+    run = live.branchFrom(run, LiveStep.start(0, 4, ""));
     Path file = directory.resolve("live.jsonl.gz");
     TraceWriter.write(file, run.trace());
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(run.trace(), read)).isEmpty();
-    Trace again = Scenario.of(read.header(), REFERENCE).play(read);
+    Trace again = Scenario.of(read.header(), REFERENCE).run(read);
     assertThat(TraceDiff.first(read, again)).isEmpty();
     WhatIf back = WhatIf.of(read, REFERENCE);
     Branch reopened = back.original();
     assertThat(waiting(reopened)).isEqualTo(waiting(run));
-    Branch on = back.play(reopened, Runs.changes(reopened, reopened.lastStep()).get(0));
+    Branch on = back.branchFrom(reopened, Runs.changes(reopened, reopened.lastStep()).get(0));
     assertGoesOn(on, run);
   }
 

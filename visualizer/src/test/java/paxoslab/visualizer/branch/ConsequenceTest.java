@@ -16,7 +16,7 @@ import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.narration.ProofPoint;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Roles;
 
 /** What-if names the first thing that a choice changes, and why. */
@@ -24,11 +24,11 @@ import paxoslab.visualizer.playback.state.Roles;
 class ConsequenceTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
-  private static Consequence of(String run, String change) throws Exception {
+  private static WhatIfOutcome of(String run, String change) throws Exception {
     return of(ROOT.resolve(run + ".jsonl"), change, Branch::timeline);
   }
 
-  private static Consequence of(Path file, String change, Function<Branch, Timeline> noted)
+  private static WhatIfOutcome of(Path file, String change, Function<Branch, Timeline> noted)
       throws Exception {
     WhatIf whatIf = GalleryRuns.whatIf(TraceReader.read(file).trace(), null, ROOT);
     Branch original = whatIf.original();
@@ -39,24 +39,25 @@ class ConsequenceTest {
         .findFirst()
         .map(
             offered ->
-                Consequence.of(whatIf.play(original, offered), noted.apply(original), Code.NONE))
+                WhatIfOutcome.of(
+                    whatIf.branchFrom(original, offered), noted.apply(original), RunSources.NONE))
         .orElseThrow();
   }
 
   private static List<String> steps(RunSummary tale) {
-    return tale.steps().stream().map(ProofPoint::words).toList();
+    return tale.steps().stream().map(ProofPoint::caption).toList();
   }
 
   @Test
   void aLostRequestThatIsNeededCostsATimeout() throws Exception {
-    Consequence came = of("docs/gallery/02-adoption", "drop prepare 5 from p2 to p1");
+    WhatIfOutcome came = of("docs/gallery/02-adoption", "drop prepare 5 from p2 to p1");
     assertThat(came.heading())
         .isEqualTo("If prepare 5 from p2 to p1 is lost, p2 learns \"first\" anyway, 530 ms later");
     assertThat(came.detail())
         .isEqualTo("p2 waits, and tries again. In both runs, \"first\" is chosen.");
     assertThat(came.without()).isEqualTo("As it ran, p2 learns \"first\"");
     assertThat(steps(came.before())).endsWith("After 4 ms, p2 learns \"first\"");
-    assertThat(came.inShort(false)).isEqualTo("Same, 530 ms later");
+    assertThat(came.shortVerdict(false)).isEqualTo("Same, 530 ms later");
     assertThat(steps(came.after()))
         .containsExactly(
             "After 530 ms, p2 sends prepare 8",
@@ -66,14 +67,14 @@ class ConsequenceTest {
 
   @Test
   void aLostDoneDelaysForgetting() throws Exception {
-    Consequence came = of("docs/gallery/09-forgetting", "drop done 0 from p2 to p1");
+    WhatIfOutcome came = of("docs/gallery/09-forgetting", "drop done 0 from p2 to p1");
     assertThat(came.heading()).endsWith("p1 forgets instance 0 anyway, 508 ms later");
     assertThat(steps(came.after())).hasSize(2).first().asString().contains("p2 sends done 0 again");
   }
 
   @Test
   void anotherValueIsNamed() throws Exception {
-    Consequence came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
+    WhatIfOutcome came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
     assertThat(came.heading()).endsWith("is lost, \"second\" is chosen instead");
     assertThat(steps(came.after()))
         .last()
@@ -83,7 +84,7 @@ class ConsequenceTest {
 
   @Test
   void bothRunsSayWhereTheNextProposerHasItsValueFrom() throws Exception {
-    Consequence came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
+    WhatIfOutcome came = of("docs/gallery/02-adoption", "drop accept 3 \"first\" from p0 to p1");
     assertThat(came.detail())
         .isEqualTo("\"first\" gets no majority, and p2 doesn't have to adopt it.");
     assertThat(steps(came.before()))
@@ -94,11 +95,12 @@ class ConsequenceTest {
 
   @Test
   void aLateMessageArrivesAlthoughTheSceneIsOver() throws Exception {
-    Consequence paxos =
+    WhatIfOutcome paxos =
         of("docs/gallery/02-adoption", "delay accept 3 \"first\" from p0 to p1 by 1 s");
     assertThat(steps(paxos.after()))
         .endsWith("The late message comes: p1 rejects it, as it has promised 5");
-    Consequence raft = of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
+    WhatIfOutcome raft =
+        of("labs/raft/gallery/06-repair", "delay entry \"b\" from s0 to s2 by 1 s");
     assertThat(raft.heading())
         .endsWith("is 1 s late, s2 adds \"b\" to its log another way, 93 ms later");
     assertThat(steps(raft.after()))
@@ -107,14 +109,15 @@ class ConsequenceTest {
 
   @Test
   void aCopyHasAStepOfItsOwn() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("docs/gallery/02-adoption", "deliver accept 3 \"first\" from p0 to p1 twice");
     assertThat(steps(came.after())).anyMatch(step -> step.startsWith("The duplicate reaches p1"));
   }
 
   @Test
   void theRefusalOfACopyIsNotToldOfTheOriginal() throws Exception {
-    Consequence came = of("docs/gallery/01-one-proposer", "deliver prepare 3 from p0 to p2 twice");
+    WhatIfOutcome came =
+        of("docs/gallery/01-one-proposer", "deliver prepare 3 from p0 to p2 twice");
     assertThat(steps(came.after()))
         .filteredOn(step -> step.contains("rejects"))
         .containsExactly("The duplicate comes: p2 rejects it, as it has promised 3");
@@ -123,7 +126,7 @@ class ConsequenceTest {
   @Test
   void anElectionThatBothRunsHaveIsDrawnInBoth() throws Exception {
     String run = "labs/raft/gallery/03-next-leader";
-    Consequence came = of(run, "drop entry \"a\" from s0 to s2");
+    WhatIfOutcome came = of(run, "drop entry \"a\" from s0 to s2");
     assertThat(came.detail()).startsWith("s0 stops before it can try again; s1 takes over.");
     Timeline original = new Timeline(TraceReader.read(ROOT.resolve(run + ".jsonl")).trace());
     assertThat(came.before().events()).contains(Roles.of(original).begins(original).toArray()[1]);
@@ -131,23 +134,23 @@ class ConsequenceTest {
 
   @Test
   void aSecondTryIsToldAboveALongProof() throws Exception {
-    Consequence came = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2");
+    WhatIfOutcome came = of("labs/raft/gallery/figure-8", "drop entry \"old\" from s1 to s2");
     assertThat(came.heading()).endsWith("s1 still takes its wrong step");
     assertThat(came.detail()).startsWith("s1 waits, and tries again.");
-    assertThat(came.inShort(false)).isEqualTo("Same bug");
+    assertThat(came.shortVerdict(false)).isEqualTo("Same bug");
   }
 
   @Test
   void noSecondTryIsClaimedOfALeaderThatStops() throws Exception {
     String late = "delay entry \"a\" from s0 to s2 by 1 s";
-    Consequence came = of("labs/raft/gallery/03-next-leader", late);
+    WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", late);
     assertThat(came.heading()).endsWith("s2 adds \"a\" to its log another way, 370 ms later");
     assertThat(came.detail()).startsWith("s0 stops before it can try again; s1 takes over.");
   }
 
   @Test
   void aCopyThatChangesNothingIsToldBeforeAMistakeThatComesLongAfterIt() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("labs/raft/gallery/figure-8", "deliver entry \"old\" from s1 to s2 twice");
     assertThat(came.detail()).startsWith("The duplicate reaches s2, and changes nothing.");
     assertThat(came.after().wrong()).hasSize(2);
@@ -171,7 +174,7 @@ class ConsequenceTest {
 
   @Test
   void anElectionThatTakesAsLongAsBeforeStillBeginsWithItsTimeout() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("labs/raft/gallery/04-split-vote", "drop \"vote in term 2?\" from s1 to s2");
     assertThat(steps(came.after()))
         .containsExactly("After 447 ms, s2 times out, and asks for votes", "s2 leads term 3");
@@ -180,17 +183,17 @@ class ConsequenceTest {
   @Test
   void aHiddenMistakeSaysWhetherItIsStillMade() throws Exception {
     String run = "labs/raft/gallery/forgotten-vote";
-    Consequence came = of(run, "drop \"vote in term 1?\" from s0 to s1");
+    WhatIfOutcome came = of(run, "drop \"vote in term 1?\" from s0 to s1");
     assertThat(came.detail()).startsWith("The red step is still a bug, but nothing exposes it.");
-    assertThat(came.inShort(false)).isEqualTo("Bug hidden");
-    assertThat(came.inShort(true)).isEqualTo("A rule is violated");
+    assertThat(came.shortVerdict(false)).isEqualTo("Bug hidden");
+    assertThat(came.shortVerdict(true)).isEqualTo("A rule is violated");
     assertThat(of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0").detail())
         .startsWith("As it ran, the bug showed only because p0 got this message in time.");
   }
 
   @Test
   void anotherLeaderIsGreaterNewsThanALateEntry() throws Exception {
-    Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
+    WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
     assertThat(came.heading()).endsWith("is lost, s2 leads term 3 instead");
   }
 
@@ -235,7 +238,7 @@ class ConsequenceTest {
 
   @Test
   void anotherVoterMakesTheMajority() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("labs/raft/gallery/01-election", "drop the reply \"yes in term 1\" from s0 to s1");
     assertThat(came.heading()).endsWith("is lost, s1 leads term 1 all the same");
     assertThat(came.detail()).startsWith("s1 gets the reply of s2 instead.");
@@ -243,7 +246,7 @@ class ConsequenceTest {
 
   @Test
   void aFollowerGetsALostEntryLater() throws Exception {
-    Consequence came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
+    WhatIfOutcome came = of("labs/raft/gallery/02-one-word", "drop entry \"a\" from s0 to s2");
     assertThat(came.heading()).matches(".*s2 adds \"a\" to its log anyway, \\d+ ms later");
     assertThat(came.detail()).isEqualTo("s0 waits, and tries again.");
   }
@@ -251,13 +254,15 @@ class ConsequenceTest {
   /** The copy moves later timeouts, so that the next election takes one term more. */
   @Test
   void whatRandomTimeoutsChangeLaterIsNotBlamedOnTheChoice() throws Exception {
-    Consequence came = of("labs/raft/gallery/06-repair", "deliver entry \"a\" from s0 to s2 twice");
+    WhatIfOutcome came =
+        of("labs/raft/gallery/06-repair", "deliver entry \"a\" from s0 to s2 twice");
     assertThat(came.heading()).endsWith("s2 adds \"a\" to its log all the same");
   }
 
   @Test
   void twoValuesAreToldAlikeInBothRunsWhicheverRuleNoticesThem() throws Exception {
-    Consequence came = of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
+    WhatIfOutcome came =
+        of("docs/gallery/03-why-promises", "deliver prepare 3 from p0 to p2 twice");
     assertThat(came.heading()).endsWith("comes twice, two values are still chosen");
     assertThat(steps(came.after())).containsSequence(steps(came.before()));
     assertThat(steps(came.before()))
@@ -269,7 +274,7 @@ class ConsequenceTest {
 
   @Test
   void aMistakeThatNoLongerShowsKeepsItsProof() throws Exception {
-    Consequence came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
+    WhatIfOutcome came = of("docs/gallery/03-why-promises", "drop prepare 4 from p1 to p0");
     assertThat(came.heading()).endsWith("is lost, the bug stays hidden");
     assertThat(came.detail()).as("no line is to blame").endsWith("The code is still wrong.");
     assertThat(came.before().verdict()).isEqualTo("Two values were chosen");
@@ -281,7 +286,7 @@ class ConsequenceTest {
   void theStepThatIsBlamedIsTheMistakeAlsoAfterAValueIsChosen() throws Exception {
     Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
-    Consequence came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
+    WhatIfOutcome came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
     assertThat(came.detail()).startsWith("The bug: p2 reports").contains("but p0 proposes");
     assertThat(steps(came.before()).get(2)).startsWith("But p0 proposes \"v0\"");
     assertThat(came.before().wrong()).hasSameElementsAs(came.before().events().subList(2, 4));
@@ -289,7 +294,7 @@ class ConsequenceTest {
 
   @Test
   void aFollowersYesIsCalledTheAckOfItsEntry() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("labs/raft/gallery/02-one-word", "drop the ack of entry \"a\" from s1 to s0");
     assertThat(came.detail()).isEqualTo("s0 gets the reply of s2 instead.");
   }
@@ -303,9 +308,9 @@ class ConsequenceTest {
 
   @Test
   void theStepsOfAMistakeThatBothRunsShareHaveTheSameNumbersInBoth() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("labs/raft/gallery/forgotten-vote", "drop \"vote in term 1?\" from s0 to s1");
-    assertThat(came.after().broken()).isFalse();
+    assertThat(came.after().hasViolation()).isFalse();
     assertThat(came.before().steps()).hasSize(4);
     assertThat(came.after().steps()).isEqualTo(came.before().steps().subList(0, 3));
     assertThat(came.after().wrong()).containsExactly(came.before().events().get(1));
@@ -313,13 +318,14 @@ class ConsequenceTest {
 
   @Test
   void aLateMessageThatTheBrokenRuleOvertakesIsSaidNotToArrive() throws Exception {
-    Consequence came = of("labs/raft/gallery/figure-8", "delay entry \"old\" from s1 to s2 by 1 s");
+    WhatIfOutcome came =
+        of("labs/raft/gallery/figure-8", "delay entry \"old\" from s1 to s2 by 1 s");
     assertThat(came.detail()).contains("The rule is violated before the late message arrives.");
   }
 
   @Test
   void aLateMessageThatNobodyHearsIsToldAfterTheSteps() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of(
             "labs/raft/gallery/01-election",
             "delay the reply \"yes in term 1\" from s0 to s1 by 1 s");
@@ -331,27 +337,27 @@ class ConsequenceTest {
 
   @Test
   void aPeerThatHasForgottenAnInstanceIsNotSaidToHaveAPromise() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("docs/gallery/09-forgetting", "delay accept 3 \"x\" from p0 to p1 by 1 s");
     assertThat(steps(came.after())).endsWith("The late message comes: p1 rejects it");
   }
 
   @Test
   void theGoodOutcomeIsMarkedWhereverItStandsAmongTheSteps() throws Exception {
-    Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
+    WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s2");
     assertThat(came.before().events()).hasSize(2).startsWith(came.before().outcome());
     assertThat(came.after().events()).hasSize(2).endsWith(came.after().outcome());
   }
 
   @Test
   void aRefusalThatIsNotHeardLetsTheOtherBallotWin() throws Exception {
-    Consequence came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
+    WhatIfOutcome came = of("docs/gallery/05-duel", "drop accept 3 \"left\" from p0 to p1");
     assertThat(came.detail()).startsWith("p0 waits for the reply").endsWith("so ballot 4 wins.");
   }
 
   @Test
   void aCommitWithoutTheLostAckNamesItsMajority() throws Exception {
-    Consequence came =
+    WhatIfOutcome came =
         of("labs/raft/gallery/figure-8", "drop the ack of entry \"old\" from s4 to s1");
     assertThat(steps(came.after()))
         .anyMatch(step -> step.contains("from s2, s3") && step.contains("3 of 5"));
@@ -359,13 +365,13 @@ class ConsequenceTest {
 
   @Test
   void aReplyBeyondTheMajorityIsSaidToBeSpare() throws Exception {
-    Consequence came = of("docs/gallery/05-duel", "drop promise 4 from p2 to p1");
+    WhatIfOutcome came = of("docs/gallery/05-duel", "drop promise 4 from p2 to p1");
     assertThat(came.detail()).isEqualTo("p1 has a majority without it.");
   }
 
   @Test
   void aServerThatMissesAnEntryIsToldToLoseTheElectionByIt() throws Exception {
-    Consequence came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
+    WhatIfOutcome came = of("labs/raft/gallery/03-next-leader", "drop entry \"a\" from s0 to s1");
     assertThat(steps(came.after()))
         .contains("s2 rejects \"vote in term 2?\", as s1's log lacks \"a\"");
   }
@@ -380,7 +386,7 @@ class ConsequenceTest {
   @Test
   void aVoteThatComesAfterTheElectionIsToldByThatElection() throws Exception {
     String vote = "the reply \"yes in term 1\" from s2 to s1";
-    Consequence came = of("labs/raft/gallery/01-election", "delay " + vote + " by 1 s");
+    WhatIfOutcome came = of("labs/raft/gallery/01-election", "delay " + vote + " by 1 s");
     assertThat(came.heading()).endsWith("s1 leads term 1 all the same");
     assertThat(steps(came.after()).get(0)).startsWith("s1 leads term 1");
   }
@@ -397,7 +403,7 @@ class ConsequenceTest {
     RunSummary broken =
         RunSummary.of("", "A rule", RunSummary.Ending.BROKEN, Map.of(), Set.of(), -1);
 
-    assertThat(new Consequence("", "", broken, broken, "", false).inShort(false))
+    assertThat(new WhatIfOutcome("", "", broken, broken, "", false).shortVerdict(false))
         .doesNotContain("Same");
   }
 }

@@ -30,8 +30,8 @@ class RefusalTest {
 
     assertThat(run.arrows())
         .filteredOn(asks -> asks.isHeard() && asks.kind() == Arrow.Kind.REQUEST)
-        .extracting(asks -> Refusal.of(asks, 0, run).reason())
+        .extracting(asks -> RejectionReason.of(asks, 0, run).reason())
         .isNotEmpty()
-        .doesNotContain(Refusal.Reason.LOG_LACKS, Refusal.Reason.LOG_DIFFERS);
+        .doesNotContain(RejectionReason.Reason.LOG_LACKS, RejectionReason.Reason.LOG_DIFFERS);
   }
 }

@@ -46,8 +46,8 @@ public final class Runs {
   /** The other things that could happen after the step to which an event belongs. */
   public static List<Change> changes(Branch run, int index) {
     return run.at(index).waiting().stream()
-        .flatMap(message -> message.ends().stream())
-        .filter(change -> !change.asItRan())
+        .flatMap(message -> message.fates().stream())
+        .filter(change -> !change.isUnchanged())
         .toList();
   }
 

@@ -27,21 +27,21 @@ class TwoClustersTest {
 
   @TempDir Path directory;
 
-  static List<WithoutRule> rules() {
-    return WithoutRule.all(ROOT);
+  static List<DisabledRule> rules() {
+    return DisabledRule.all(ROOT);
   }
 
   @Test
   void atLeastSixRulesCanBeSwitchedOff() {
     assertThat(rules())
-        .extracting(WithoutRule::rule)
+        .extracting(DisabledRule::rule)
         .doesNotHaveDuplicates()
         .hasSizeGreaterThanOrEqualTo(6);
   }
 
   @ParameterizedTest
   @MethodSource("rules")
-  void thePreparedScheduleLeadsToTwoValuesWithoutTheRuleOnly(WithoutRule rule) throws Exception {
+  void thePreparedScheduleLeadsToTwoValuesWithoutTheRuleOnly(DisabledRule rule) throws Exception {
     TwoClusters two = new TwoClusters(rule, ROOT);
     Branch run = two.live().original();
 
@@ -49,7 +49,10 @@ class TwoClustersTest {
     for (Optional<Branch> next = two.next(run); next.isPresent(); next = two.next(run)) {
       assertThat(run.trace().failure()).as("only the last step breaks it").isEmpty();
       run = next.get();
-      told.add(two.part(run) && run.trace().failure().isEmpty() ? two.without(run).verdict() : "");
+      told.add(
+          two.haveDiverged(run) && run.trace().failure().isEmpty()
+              ? two.without(run).verdict()
+              : "");
     }
     assertThat(run.depth()).isEqualTo(rule.steps().size()).isLessThan(10);
     assertThat(run.trace().failure().map(Finding::rule))
@@ -66,9 +69,9 @@ class TwoClustersTest {
 
   @Test
   void aRunThatLeftTheScheduleGoesBackToIt() throws Exception {
-    TwoClusters two = new TwoClusters(WithoutRule.find("promise-kept", ROOT), ROOT);
+    TwoClusters two = new TwoClusters(DisabledRule.find("promise-kept", ROOT), ROOT);
     Branch first = two.next(two.live().original()).orElseThrow();
-    Branch elsewhere = two.live().play(first, Runs.changes(first, first.lastStep()).get(1));
+    Branch elsewhere = two.live().branchFrom(first, Runs.changes(first, first.lastStep()).get(1));
     Branch second = two.next(elsewhere).orElseThrow();
     assertThat(second.parent()).contains(first);
     assertThat(two.next(first)).as("what was played is not run again").contains(second);
@@ -76,7 +79,7 @@ class TwoClustersTest {
 
   @Test
   void aSavedRunWithoutARuleIsPlayedAgain() throws Exception {
-    WithoutRule rule = WithoutRule.find("promise-honest", ROOT);
+    DisabledRule rule = DisabledRule.find("promise-honest", ROOT);
     TwoClusters two = new TwoClusters(rule, ROOT);
     Branch run = two.live().original();
     for (int step = 0; step < 7; step++) {
@@ -93,12 +96,12 @@ class TwoClustersTest {
 
   @Test
   void aStudentsTreeHasNoRulesToSwitchOff() {
-    assertThat(WithoutRule.all(directory)).isEmpty();
-    assertThatThrownBy(() -> WithoutRule.find("promise-kept", directory))
+    assertThat(DisabledRule.all(directory)).isEmpty();
+    assertThatThrownBy(() -> DisabledRule.find("promise-kept", directory))
         .hasMessage(
             "a rule can be switched off only where the reference solution is, and this tree has"
                 + " none");
-    assertThatThrownBy(() -> WithoutRule.find("promise", ROOT))
+    assertThatThrownBy(() -> DisabledRule.find("promise", ROOT))
         .hasMessageStartingWith("no rule \"promise\" can be switched off; use promise-kept, ");
   }
 }

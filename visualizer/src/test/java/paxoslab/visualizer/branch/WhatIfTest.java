@@ -27,7 +27,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Change.Kind;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
 
 @Tag("slow")
@@ -97,7 +97,7 @@ class WhatIfTest {
             .filter(change -> change.kind() == Kind.DROP)
             .findFirst()
             .orElseThrow();
-    Branch branch = whatIf.play(whatIf.original(), drop);
+    Branch branch = whatIf.branchFrom(whatIf.original(), drop);
     assertThat(branch.trace().events()).isNotEqualTo(run.events());
     assertThat(branch.trace().failure()).isEmpty();
   }
@@ -108,7 +108,7 @@ class WhatIfTest {
   void aDroppedMessageIsLostAndTheRunGoesOn() throws Exception {
     WhatIf whatIf = reference("A01");
     Change drop = find(whatIf.original(), "drop accept 3 \"hello\" from p0 to p1");
-    Branch branch = whatIf.play(whatIf.original(), drop);
+    Branch branch = whatIf.branchFrom(whatIf.original(), drop);
     assertSameUpTo(branch, whatIf.original(), drop.after());
     assertThat(parting(branch))
         .isInstanceOfSatisfying(
@@ -124,7 +124,7 @@ class WhatIfTest {
     WhatIf whatIf = reference("M09");
     String message = "append(k, \"(0.0)\") from c0 to s0";
     Change drop = find(whatIf.original(), "drop " + message);
-    Branch branch = whatIf.play(whatIf.original(), drop);
+    Branch branch = whatIf.branchFrom(whatIf.original(), drop);
     assertSameUpTo(branch, whatIf.original(), drop.after());
     assertThat(branch.trace().failure()).isEmpty();
     assertThat(Operations.of(branch.timeline()).all())
@@ -142,7 +142,7 @@ class WhatIfTest {
             .filter(c -> c.kind() == Kind.DELAY)
             .findFirst()
             .orElseThrow();
-    Branch branch = whatIf.play(original, delay);
+    Branch branch = whatIf.branchFrom(original, delay);
     assertSameUpTo(branch, original, delay.after());
     assertThat(delay.text()).startsWith("delay ").endsWith(" by 1 s");
     assertThat(arrival(branch, delay)).isEqualTo(arrival(original, delay) + 1_000_000);
@@ -165,7 +165,7 @@ class WhatIfTest {
     for (int index = 250; index < last; index += 11) {
       for (Change change : Runs.changes(original, index).subList(0, 12)) {
         if (change.kind() != Kind.DROP && change.kind() != Kind.DELAY) {
-          Branch branch = whatIf.play(original, change);
+          Branch branch = whatIf.branchFrom(original, change);
           assertSameUpTo(branch, original, change.after());
           boolean next = isArrival(branch.timeline().event(change.after() + 1), change.message());
           assertThat(parting(branch)).matches(e -> isArrival(e, change.message()));
@@ -180,14 +180,14 @@ class WhatIfTest {
   void answersOfThePeerThatActedAreNoEventBeforeTheArrival() throws Exception {
     WhatIf whatIf = reference("A01");
     Change twice = find(whatIf.original(), "deliver prepare 3 from p0 to p1 twice");
-    assertThat(parting(whatIf.play(whatIf.original(), twice)).t()).isEqualTo(1);
+    assertThat(parting(whatIf.branchFrom(whatIf.original(), twice)).t()).isEqualTo(1);
   }
 
   @Test
   void aMessageArrivesAsItRanIfOnlyAPeersOwnMessagesComeBeforeIt() throws Exception {
     List<InFlight> prepares = reference("A01").original().at(0).waiting();
     assertThat(prepares)
-        .allMatch(one -> one.ends().get(0).asItRan())
+        .allMatch(one -> one.fates().get(0).isUnchanged())
         .extracting(InFlight::comesNext)
         .containsExactly(true, false);
   }
@@ -200,7 +200,7 @@ class WhatIfTest {
     assertThat(original.timeline().event(change.after() + 1).t())
         .as("another message arrives at the same moment")
         .isEqualTo(original.timeline().event(change.after()).t());
-    Branch branch = whatIf.play(original, change);
+    Branch branch = whatIf.branchFrom(original, change);
     assertThat(isArrival(parting(branch), change.message())).isTrue();
     assertThat(partsAt(branch)).isEqualTo(change.after() + 1);
   }
@@ -223,7 +223,7 @@ class WhatIfTest {
     Change change =
         Runs.changes(original, lost).stream().filter(c -> c.message() == message).findFirst().get();
     assertThat(change.text()).startsWith("deliver ");
-    Branch branch = whatIf.play(original, change);
+    Branch branch = whatIf.branchFrom(original, change);
     assertThat(branch.trace().events()).anyMatch(e -> isArrival(e, message));
     assertThat(branch.trace().events())
         .noneMatch(e -> e instanceof TraceEvent.Drop gone && gone.send() == message);
@@ -231,7 +231,7 @@ class WhatIfTest {
 
   @Test
   void aSavedRunInWhichAllMessagesWaitStillOpensAndPlaysAgain() throws Exception {
-    Trace held = reference("A01").again(Map.of(Choices.HELD, 1L));
+    Trace held = reference("A01").replay(Map.of(Choices.HELD, 1L));
     assertThat(held.events())
         .noneMatch(e -> e instanceof TraceEvent.Deliver d && d.from() != d.to());
     Path file = directory.resolve("held.jsonl");
@@ -248,18 +248,19 @@ class WhatIfTest {
     Trace passed = Runs.of("A01", faulty);
     assertThat(passed.failure()).isEmpty();
     WhatIf whatIf = WhatIf.of(passed, faulty);
-    Branch one = whatIf.play(whatIf.original(), drop(whatIf.original(), "p1"));
+    Branch one = whatIf.branchFrom(whatIf.original(), drop(whatIf.original(), "p1"));
     assertThat(one.trace().failure()).as("p2's promise is a majority").isEmpty();
-    Branch both = whatIf.play(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
+    Branch both =
+        whatIf.branchFrom(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
     assertThat(both.trace().failure().orElseThrow().rule()).isEqualTo("quorum-before-accept");
-    assertThat(Consequence.of(one, whatIf.original().timeline(), Code.NONE).heading())
+    assertThat(WhatIfOutcome.of(one, whatIf.original().timeline(), RunSources.NONE).heading())
         .isEqualTo("If prepare 3 from p0 to p1 is lost, \"hello\" is chosen all the same");
-    assertThat(Consequence.of(both, one.timeline(), Code.NONE).heading())
+    assertThat(WhatIfOutcome.of(both, one.timeline(), RunSources.NONE).heading())
         .startsWith("If prepare 3 from p0 to p2 is lost, a rule is violated: p0 ");
-    assertThat(Consequence.of(both, one.timeline(), Code.NONE).before().title())
+    assertThat(WhatIfOutcome.of(both, one.timeline(), RunSources.NONE).before().title())
         .isEqualTo("Before this choice");
-    Branch back = whatIf.play(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
-    assertThat(Consequence.of(back, both.timeline(), Code.NONE).detail())
+    Branch back = whatIf.branchFrom(both, findAfter(both, 0, "deliver prepare 3 from p0 to p2"));
+    assertThat(WhatIfOutcome.of(back, both.timeline(), RunSources.NONE).detail())
         .as("no replay has proved a line to be the cause")
         .endsWith("The code is still wrong.");
   }
@@ -271,14 +272,14 @@ class WhatIfTest {
   @Test
   void aSavedBranchIsPlayedAgainAndBranchesOn() throws Exception {
     WhatIf whatIf = reference("B02");
-    Branch one = whatIf.play(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
-    Branch two = whatIf.play(one, Runs.changes(one, partsAt(one) + 3).get(1));
+    Branch one = whatIf.branchFrom(whatIf.original(), Runs.changes(whatIf.original(), 20).get(1));
+    Branch two = whatIf.branchFrom(one, Runs.changes(one, partsAt(one) + 3).get(1));
     Path file = directory.resolve("branches/two.jsonl");
     TraceWriter.write(file, two.trace());
     Trace read = TraceReader.read(file).trace();
     assertThat(TraceDiff.first(two.trace(), read)).isEmpty();
     assertThat(read.choices()).extracting(Choice::key).anyMatch(k -> k.startsWith("takes/"));
-    Trace again = Scenario.of(read.header(), REFERENCE).play(read);
+    Trace again = Scenario.of(read.header(), REFERENCE).run(read);
     assertThat(TraceDiff.first(read, again)).isEmpty();
     assertThat(Runs.changes(WhatIf.of(read, REFERENCE).original(), 9)).isNotEmpty();
   }
@@ -287,9 +288,10 @@ class WhatIfTest {
   void branchesStandBelowTheRunTheyPartFrom() throws Exception {
     WhatIf whatIf = reference("A01");
     Branch original = whatIf.original();
-    Branch one = whatIf.play(original, drop(original, "p1"));
-    Branch two = whatIf.play(original, drop(original, "p2"));
-    Branch three = whatIf.play(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
+    Branch one = whatIf.branchFrom(original, drop(original, "p1"));
+    Branch two = whatIf.branchFrom(original, drop(original, "p2"));
+    Branch three =
+        whatIf.branchFrom(one, findAfter(one, partsAt(one), "drop prepare 3 from p0 to p2"));
     assertThat(whatIf.tree()).containsExactly(original, one, three, two);
     assertThat(whatIf.tree()).extracting(Branch::depth).containsExactly(0, 1, 2, 1);
     assertThat(three.parent()).contains(one);
@@ -300,7 +302,7 @@ class WhatIfTest {
     Trace found = Runs.searched(REFERENCE);
     WhatIf whatIf = WhatIf.of(found, REFERENCE);
     Change change = Runs.changes(whatIf.original(), 10).get(0);
-    Branch branch = whatIf.play(whatIf.original(), change);
+    Branch branch = whatIf.branchFrom(whatIf.original(), change);
     assertSameUpTo(branch, whatIf.original(), change.after());
     assertThat(branch.trace().failure()).isEmpty();
   }

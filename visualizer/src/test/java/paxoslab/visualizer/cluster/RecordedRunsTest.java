@@ -24,7 +24,7 @@ import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 /** The cluster view plays any trace; those of the galleries cover all labs and many faults. */
 @Tag("slow")
@@ -41,7 +41,7 @@ class RecordedRunsTest {
   @MethodSource("galleries")
   void everyMessageIsSeenAndRedMeansTheViolation(Path file) throws IOException {
     Trace trace = TraceFile.open(file).trace();
-    Code code = Code.find(trace.header());
+    RunSources code = RunSources.find(trace.header());
     Timeline run = new Timeline(trace);
     Motion motion = Motion.of(run);
     double length = motion.secondsAt(run.size() - 1);

@@ -29,7 +29,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.image.SvgPainter;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.EventWords;
+import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.sample.HandRun;
 
@@ -179,7 +179,7 @@ class ChecksPageTest {
                   // The sign of a peer that learns a value stands for the message that tells it.
                   || remove(label.replaceFirst("^chosen ", "learns "), rest)
                   || remove(label.replaceFirst("^chosen ", "knows "), rest)
-                  || remove(EventWords.inShort(event, timeline), rest))
+                  || remove(EventLabels.inShort(event, timeline), rest))
           .as("%s in %s", label, texts)
           .isTrue();
     }

@@ -450,9 +450,9 @@ final class DiagramAudit {
                         words.text().equals(number)
                             && words.font().bold()
                             && isInStep(words, card.index()));
-        require(drawn, "card: step %s, '%s', is not drawn", number, card.words());
+        require(drawn, "card: step %s, '%s', is not drawn", number, card.caption());
       }
-      for (MatchResult call : OPERATION.matcher(card.words()).results().toList()) {
+      for (MatchResult call : OPERATION.matcher(card.caption()).results().toList()) {
         int[] named = indexes().filter(i -> isCall(i, call.group(1), call.group(2))).toArray();
         require(
             named.length == 0 || IntStream.of(named).anyMatch(this::isCallDrawn),

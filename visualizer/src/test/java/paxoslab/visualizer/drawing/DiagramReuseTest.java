@@ -18,7 +18,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -69,7 +69,7 @@ class DiagramReuseTest {
     Path file = ProjectRoot.ofProcess().resolve(name);
     Labs.use(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
-    ViewFilter look = ViewFilter.ALL.lecture(Stops.of(run), null, run);
+    ViewFilter look = ViewFilter.ALL.lecture(LectureStops.of(run), null, run);
     Diagram diagram = new Diagram(run, measure);
 
     int[] skipped =

@@ -24,7 +24,7 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -175,14 +175,14 @@ class DiagramsMatchTracesTest {
     views.checkState(end);
     views.checkObject();
     views.checkMoves();
-    Stops stops = Stops.of(run);
+    LectureStops stops = LectureStops.of(run);
     stops
         .notes()
         .forEach(
             (index, note) ->
                 views.check(
                     "lecture",
-                    Stops.shown(note, index, false, run),
+                    LectureStops.shown(note, index, false, run),
                     ViewFilter.ALL.lecture(stops, note, run),
                     List.of()));
     return problems;
@@ -227,7 +227,7 @@ class DiagramsMatchTracesTest {
       Set<Object> requests = new HashSet<>();
       for (var move : ShardHistory.of(run).map(ShardHistory::moves).orElse(List.of())) {
         if (move.arrives() < run.size() && !requests.add(run.matter().asked(move.arrives()))) {
-          problems.add("move: '%s' is drawn again for a duplicate".formatted(move.words()));
+          problems.add("move: '%s' is drawn again for a duplicate".formatted(move.caption()));
         }
       }
     }

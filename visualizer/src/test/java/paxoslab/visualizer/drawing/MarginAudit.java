@@ -21,9 +21,9 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Messages;
 
 /**
@@ -107,7 +107,7 @@ final class MarginAudit {
 
   /** The legend explains each sign of the table if, and only if, it is drawn. */
   private void checkExplained() {
-    for (String sign : List.of(Holdings.UNKNOWN)) {
+    for (String sign : List.of(StateTable.UNKNOWN)) {
       boolean drawn =
           words.stream().anyMatch(w -> w.text().equals(sign) && w.left().x() < layout.left());
       require(drawn == isExplained(sign), "legend: '%s' and its entry don't go together", sign);
@@ -194,7 +194,7 @@ final class MarginAudit {
     boolean promised =
         words.stream()
             .anyMatch(w -> w.text().equals("promised") && w.left().x() == cell.left().x());
-    if (promised && cell.text().equals(Holdings.NOTHING)) {
+    if (promised && cell.text().equals(StateTable.NOTHING)) {
       int claim = last(lane, this::isClaim);
       require(claim < 0, "table: %s has a dash, but has promised", run.laneName(lane));
     }

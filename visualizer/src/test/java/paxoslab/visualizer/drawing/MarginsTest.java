@@ -24,7 +24,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -117,7 +117,7 @@ class MarginsTest {
     b.finding(HostRules.RUN_LIMITS.id(), log, 0, "The run is too large.", List.of());
     Timeline run = new Timeline(b.build());
     return ProofPoint.of(run.trace().findings().get(0), run).stream()
-        .map(ProofPoint::words)
+        .map(ProofPoint::caption)
         .toList();
   }
 
@@ -238,7 +238,7 @@ class MarginsTest {
     Labs.use("backup", ROOT);
     Path file = ROOT.resolve("labs/backup/gallery/split-brain.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
-    Stops stops = Stops.of(run);
+    LectureStops stops = LectureStops.of(run);
 
     Drawing drawing =
         diagram(run).drawStop(FRAME.scaled(1.2), stops, stops.notes().lastKey(), false);

@@ -111,7 +111,7 @@ final class MessageAudit {
             .filter(sent -> run.column(sent) == run.column(index))
             .anyMatch(sent -> run.event(sent).getClass() == run.event(index).getClass());
     if (sends && !drawn) {
-      problems.add("card: the message of '%s' is not drawn".formatted(card.words()));
+      problems.add("card: the message of '%s' is not drawn".formatted(card.caption()));
     }
   }
 

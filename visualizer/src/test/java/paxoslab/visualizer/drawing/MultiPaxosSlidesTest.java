@@ -14,8 +14,8 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -41,7 +41,7 @@ class MultiPaxosSlidesTest {
     Labs.use("multipaxos", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/multipaxos/gallery/" + name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
-    Stops stops = Stops.of(run);
+    LectureStops stops = LectureStops.of(run);
     var note = first ? stops.notes().firstEntry() : stops.notes().lastEntry();
     return new Stop(run, note.getKey(), ViewFilter.ALL.lecture(stops, note.getValue(), run));
   }

@@ -20,7 +20,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -30,7 +30,7 @@ class RouteTest {
   static Drawing lastStop(String name, int width, int height) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
-    Stops stops = Stops.of(Notes.of(file), run);
+    LectureStops stops = LectureStops.of(Notes.of(file), run);
     return new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
         .drawStop(
             DrawingOptions.of(width, height, Theme.LIGHT).scaled(1.2),

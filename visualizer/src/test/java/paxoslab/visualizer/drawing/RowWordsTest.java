@@ -17,7 +17,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 
@@ -114,12 +114,12 @@ class RowWordsTest {
 
   @Test
   void whatARestartedPeerMayHaveReadFromItsDiskIsUnknown() throws IOException {
-    var holdings = new Holdings.Votes(new Timeline(gallery("17-all-crash")), 0);
+    var holdings = new StateTable.Votes(new Timeline(gallery("17-all-crash")), 0);
     int crash = holdings.timeline().where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
     int lane = holdings.timeline().lane(crash);
 
     assertThat(holdings.at(crash - 1, lane, 0)).containsOnlyDigits();
-    assertThat(holdings.at(crash, lane, 0)).isEqualTo(Holdings.UNKNOWN);
+    assertThat(holdings.at(crash, lane, 0)).isEqualTo(StateTable.UNKNOWN);
   }
 
   @Test

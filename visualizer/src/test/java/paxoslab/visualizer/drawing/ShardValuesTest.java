@@ -22,8 +22,8 @@ import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
-import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.WrongValue;
 import paxoslab.visualizer.sample.ShardRuns;
 
 class ShardValuesTest {
@@ -59,7 +59,7 @@ class ShardValuesTest {
     ShardRuns.withoutKeys(folder);
     Timeline run = edited(folder, "\"linearizable\"", "\"once\"");
 
-    assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isPresent();
+    assertThat(WrongValue.of(run, ShardHistory.of(run).orElseThrow())).isPresent();
   }
 
   /** The next owner is sent the value, but never shows that it has kept it. */
@@ -124,7 +124,7 @@ class ShardValuesTest {
     ShardRuns.withoutKeys(folder);
     Timeline run = edited(folder, reply, other);
 
-    assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow())).isEmpty();
+    assertThat(WrongValue.of(run, ShardHistory.of(run).orElseThrow())).isEmpty();
   }
 
   @Test
@@ -143,7 +143,7 @@ class ShardValuesTest {
     ShardRuns.readAndHandedOver("1", handed, folder);
     Timeline run = edited(folder, "\"at\":14", "\"at\":12");
 
-    assertThat(Difference.of(run, ShardHistory.of(run).orElseThrow()).isPresent()).isEqualTo(wrong);
+    assertThat(WrongValue.of(run, ShardHistory.of(run).orElseThrow()).isPresent()).isEqualTo(wrong);
   }
 
   @Test

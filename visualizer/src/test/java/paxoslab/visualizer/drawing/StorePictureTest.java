@@ -23,7 +23,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -162,7 +162,7 @@ class StorePictureTest {
   void noMessageRunsThroughWhatAnotherServerHears() throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/13-race.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
-    Stops stops = Stops.of(Notes.of(file), run);
+    LectureStops stops = LectureStops.of(Notes.of(file), run);
     for (int width = 900; width <= 1800; width += 50) {
       DrawingOptions frame = new DrawingOptions(width, 700, THEME, 1);
       Drawing drawing =
@@ -214,7 +214,7 @@ class StorePictureTest {
   private static Drawing lastStop(String name) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery").resolve(name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
-    Stops stops = Stops.of(Notes.of(file), run);
+    LectureStops stops = LectureStops.of(Notes.of(file), run);
     DrawingOptions frame = new DrawingOptions(1600, 700, THEME, 1);
     return new Diagram(run, MEASURE).drawStop(frame, stops, stops.notes().lastKey(), false);
   }

@@ -12,7 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -49,7 +49,7 @@ class TellingWordsTest {
   void lectureSaysWhichValueCountsInTheEnd(String name, String words) throws IOException {
     Path file = ProjectRoot.ofProcess().resolve(name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
-    Stops stops = Stops.of(Notes.of(file), run);
+    LectureStops stops = LectureStops.of(Notes.of(file), run);
     Drawing drawing =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
             .drawStop(

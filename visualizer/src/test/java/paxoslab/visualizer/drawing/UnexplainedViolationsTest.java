@@ -50,7 +50,7 @@ class UnexplainedViolationsTest {
 
     Evidence proof = Evidence.of(new Timeline(b.build()));
 
-    assertThat(proof.words().values()).singleElement().asString().contains("status(0)");
+    assertThat(proof.captions().values()).singleElement().asString().contains("status(0)");
   }
 
   @Test

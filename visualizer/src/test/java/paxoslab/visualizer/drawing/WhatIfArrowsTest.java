@@ -38,12 +38,12 @@ class WhatIfArrowsTest {
   @BeforeEach
   void play() throws NoWhatIfException {
     live = WhatIf.begin(Runs.reference(), 3);
-    run = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     choose(Kind.DELIVER, "prepare 3 from p0 to p1");
     choose(Kind.DROP, "prepare 3 from p0 to p2");
     choose(Kind.DELIVER, "promise 3 from p1 to p0");
     choose(Kind.DELAY, "accept 3 \"x\" from p0 to p1");
-    run = live.play(run, LiveStep.start(2, 0, "y"));
+    run = live.branchFrom(run, LiveStep.start(2, 0, "y"));
     choose(Kind.DELIVER, "prepare 5 from p2 to p0");
     choose(Kind.DELIVER, "promise 5, had 3 \"x\" from p0 to p2");
   }
@@ -52,8 +52,8 @@ class WhatIfArrowsTest {
     var waiting = run.at(run.lastStep()).waiting().stream();
     var found = waiting.filter(one -> one.text().equals(message)).findFirst().orElseThrow();
     run =
-        live.play(
-            run, found.ends().stream().filter(one -> one.kind() == end).findFirst().orElseThrow());
+        live.branchFrom(
+            run, found.fates().stream().filter(one -> one.kind() == end).findFirst().orElseThrow());
   }
 
   private List<Mark.Words> words(int columns) {
@@ -77,7 +77,8 @@ class WhatIfArrowsTest {
                     -1,
                     choice,
                     -1,
-                    new WhatIfLayout.Steps(Set.of(), Map.of(), ManualRunCaptions.turns(timeline))));
+                    new WhatIfLayout.Steps(
+                        Set.of(), Map.of(), ManualRunCaptions.turningPoints(timeline))));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
     return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
   }
@@ -112,7 +113,7 @@ class WhatIfArrowsTest {
 
   @Test
   void messagesThatLeaveTogetherArriveInOneColumn() {
-    run = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     choose(Kind.DELIVER, "prepare 3 from p0 to p1");
     choose(Kind.DELIVER, "prepare 3 from p0 to p2");
     List<Point> promises = votes(Theme.DARK.prepare());
@@ -122,7 +123,7 @@ class WhatIfArrowsTest {
 
   @Test
   void aLateMessageIsSeenToWaitAlsoIfItArrivesNext() {
-    run = live.play(live.original(), LiveStep.start(0, 0, "x"));
+    run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     choose(Kind.DROP, "prepare 3 from p0 to p2");
     choose(Kind.DELAY, "prepare 3 from p0 to p1");
     choose(Kind.DELIVER, "prepare 3 from p0 to p1");

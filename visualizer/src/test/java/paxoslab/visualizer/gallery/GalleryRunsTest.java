@@ -15,11 +15,11 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
-import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 class GalleryRunsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -38,7 +38,7 @@ class GalleryRunsTest {
             .filter(change -> change.text().startsWith("drop accept 3 \"first\" from p0 to p1"))
             .findFirst()
             .orElseThrow();
-    assertThat(whatIf.play(original, lost).trace().events().toString()).contains("second");
+    assertThat(whatIf.branchFrom(original, lost).trace().events().toString()).contains("second");
   }
 
   @ParameterizedTest
@@ -52,7 +52,7 @@ class GalleryRunsTest {
     }
     // A message that the run no longer delivers may be lost without a trace.
     assertThat(Runs.changes(original, asked))
-        .map(change -> whatIf.play(original, change).trace().events())
+        .map(change -> whatIf.branchFrom(original, change).trace().events())
         .anyMatch(events -> !events.equals(original.trace().events()));
   }
 
@@ -81,9 +81,9 @@ class GalleryRunsTest {
             .filter(change -> change.text().startsWith("drop the reply"))
             .findFirst()
             .orElseThrow();
-    Branch branch = whatIf.play(original, lost);
+    Branch branch = whatIf.branchFrom(original, lost);
     assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
-    assertThat(Consequence.of(branch, original.timeline(), Code.NONE).heading())
+    assertThat(WhatIfOutcome.of(branch, original.timeline(), RunSources.NONE).heading())
         .endsWith("two values are still chosen");
   }
 }

@@ -104,8 +104,8 @@ class GalleryTest {
     recorded.forEach(
         (exhibit, trace) -> {
           List<String> rules = trace.findings().stream().map(Finding::rule).toList();
-          if (exhibit.mistaken()) {
-            assertThat(rules).as(exhibit.name()).containsExactly(exhibit.breaks());
+          if (exhibit.buggy()) {
+            assertThat(rules).as(exhibit.name()).containsExactly(exhibit.violatedRule());
           } else {
             assertThat(rules).as(exhibit.name()).isEmpty();
           }

@@ -21,7 +21,7 @@ import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.Notes.Note;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 @Tag("slow")
 class OwnExhibitsTest {
@@ -30,13 +30,13 @@ class OwnExhibitsTest {
   @TempDir private Path root;
   private final List<String> warnings = new ArrayList<>();
 
-  private OwnExhibits own() {
-    return new OwnExhibits(root, warnings::add);
+  private CourseGallery own() {
+    return new CourseGallery(root, warnings::add);
   }
 
   @Test
   void addedRunsHaveTheirTitleNotesAndPage() throws IOException {
-    OwnExhibits own = own();
+    CourseGallery own = own();
     own.add(GALLERY.resolve("01-one-proposer.jsonl"), "Ours: für alle", "Watch p0.", "Why?");
     Path second = own.add(GALLERY.resolve("03-why-promises.jsonl"), "Again", "", "");
 
@@ -69,7 +69,7 @@ class OwnExhibitsTest {
     int last = events.get(events.size() - 1).id();
     Note asked = new Note("Look.", "Who asks?", List.of("p0", "p1"), 1, "p0.", List.of(first));
     Notes.of(trace).put(first, asked);
-    OwnExhibits own = own();
+    CourseGallery own = own();
 
     Notes added = Notes.of(own.add(trace, "One", "One proposes.", "Why?"));
     assertThat(added.all().get(first)).isEqualTo(asked);
@@ -77,17 +77,17 @@ class OwnExhibitsTest {
         .isEqualTo(new Note("", "One proposes. Why?", List.of(), 0, ""));
     assertThatThrownBy(() -> own.add(trace, "One", "", ""))
         .hasMessageContaining(
-            "to replace it, first delete the files " + OwnExhibits.FOLDER + "/01-one.*");
+            "to replace it, first delete the files " + CourseGallery.FOLDER + "/01-one.*");
 
     Notes.of(trace).put(last, asked);
     assertThatThrownBy(() -> own.add(trace, "Two", "", "Why?"))
         .hasMessageContaining("at event " + last + ", where the run's notes have one");
-    assertThat(root.resolve(OwnExhibits.FOLDER).resolve("02-two.jsonl")).doesNotExist();
+    assertThat(root.resolve(CourseGallery.FOLDER).resolve("02-two.jsonl")).doesNotExist();
   }
 
   @Test
   void aRunKeepsItsNumberWhenAnotherIsDeleted() throws IOException {
-    OwnExhibits own = own();
+    CourseGallery own = own();
     Path trace = GALLERY.resolve("01-one-proposer.jsonl");
     Path first = own.add(trace, "One", "", "");
     own.add(trace, "Two", "", "");
@@ -106,7 +106,7 @@ class OwnExhibitsTest {
     Trace run = TraceReader.read(trace).trace();
     Path page = root.resolve("run.html");
     new RunExporter(new Timeline(run), SnapshotOptions.DEFAULT)
-        .write(Code.NONE, ExportKind.HTML, page, percent -> {});
+        .write(RunSources.NONE, ExportKind.HTML, page, percent -> {});
     Path added = own().add(page, "A page", "", "");
     assertThat(TraceReader.read(added).trace().events()).isEqualTo(run.events());
     assertThat(warnings).isEmpty();

@@ -59,7 +59,7 @@ class ScriptedRunsTest {
     Trace trace = TraceFile.open(run).trace();
     Labs.use(trace.header().lab(), ROOT);
     Script script = Script.read(file);
-    Moments moments = new Moments(script, trace);
+    ScriptMatch moments = new ScriptMatch(script, trace);
     assertThat(moments.missing()).as(AGAIN, run).isNull();
     assertThat(moments.resolved()).as("%s finds an event by its wording", file).isEqualTo(script);
     Notes notes = Notes.of(run);
@@ -88,7 +88,7 @@ class ScriptedRunsTest {
     while (Runs.changes(original, asked).isEmpty()) {
       asked++;
     }
-    Branch other = whatIf.play(original, Runs.changes(original, asked).get(0));
+    Branch other = whatIf.branchFrom(original, Runs.changes(original, asked).get(0));
     assertThat(other.trace().events()).isNotEqualTo(original.trace().events());
   }
 
@@ -125,8 +125,8 @@ class ScriptedRunsTest {
   @Test
   void aSeedIsFoundThatShowsAllMomentsInTheirOrder() throws IOException {
     LessonMethod lesson = scene("split-vote");
-    Moments moments =
-        new ScriptedRuns(ROOT, progress -> {}).play(split("yes in term 3"), lesson, 1);
+    ScriptMatch moments =
+        new ScriptedRuns(ROOT, progress -> {}).findRun(split("yes in term 3"), lesson, 1);
     List<String> sentences = moments.notes().keySet().stream().map(moments::sentence).toList();
     assertThat(sentences.get(0)).contains("rejected (term 2)");
     assertThat(sentences.get(1)).contains("yes in term 3");
@@ -135,7 +135,8 @@ class ScriptedRunsTest {
         .singleElement()
         .asString()
         .contains("kind=reply", "request=VoteArgs", "request.term=3", "reply.ok=true");
-    assertThat(new Moments(moments.resolved(), moments.trace()).notes()).isEqualTo(moments.notes());
+    assertThat(new ScriptMatch(moments.resolved(), moments.trace()).notes())
+        .isEqualTo(moments.notes());
   }
 
   @Test
@@ -144,7 +145,8 @@ class ScriptedRunsTest {
     Trace election = TraceFile.open(ROOT.resolve("labs/raft/gallery/01-election.jsonl")).trace();
     Stop wanted = new Stop(List.of("s1 asks s2 for a vote"), new Note(""), List.of());
 
-    assertThat(new Moments(new Script("election", "", "", List.of(wanted)), election).nearest(1))
+    assertThat(
+            new ScriptMatch(new Script("election", "", "", List.of(wanted)), election).nearest(1))
         .containsExactly("s1 asks s2: vote in term 1?");
   }
 

@@ -22,7 +22,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.wire.Value;
 
 /** Exports of traces that exceed a size limit. */
@@ -32,7 +32,7 @@ class AbbreviatedExportTest {
   private Path export(Trace run, ExportKind kind, String name) throws IOException {
     Path file = directory.resolve(name);
     new RunExporter(new Timeline(run), SnapshotOptions.DEFAULT)
-        .write(Code.NONE, kind, file, percent -> {});
+        .write(RunSources.NONE, kind, file, percent -> {});
     return file;
   }
 
@@ -50,7 +50,8 @@ class AbbreviatedExportTest {
 
     assertThat(run.header().omitted().notice()).isPresent();
     assertThat(export(run, ExportKind.SVG, "run.svg")).content().contains("</svg>");
-    assertThat(StoryPage.text(new Timeline(run), Code.NONE, "small.jsonl")).contains("</html>");
+    assertThat(ViolationPage.text(new Timeline(run), RunSources.NONE, "small.jsonl"))
+        .contains("</html>");
   }
 
   @Test

@@ -30,13 +30,13 @@ class LessonStoryTest {
 
   private static List<String> told(Trace trace) {
     Timeline run = new Timeline(trace);
-    return IntStream.range(0, run.size()).mapToObj(ServerTable.of(run)::told).toList();
+    return IntStream.range(0, run.size()).mapToObj(ServerTable.of(run)::actionLabel).toList();
   }
 
   @Test
   void aConditionWithoutEvidenceIsToldWhereItFailed() throws IOException {
     Trace run = failed("no leader was elected within 5 s");
-    assertThat(new Story(run.findings().get(0), new Timeline(run)).frames()).hasSize(1);
+    assertThat(new ViolationSteps(run.findings().get(0), new Timeline(run)).frames()).hasSize(1);
   }
 
   @Test

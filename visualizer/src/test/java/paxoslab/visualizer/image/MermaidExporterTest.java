@@ -13,7 +13,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
@@ -58,7 +58,7 @@ class MermaidExporterTest {
     Path file = directory.resolve("long.mmd");
     Optional<String> told =
         new RunExporter(new Timeline(LongSample.of(6_000)), SnapshotOptions.DEFAULT)
-            .write(Code.NONE, ExportKind.MMD, file, percent -> {});
+            .write(RunSources.NONE, ExportKind.MMD, file, percent -> {});
     assertThat(Files.readString(file)).hasSizeBetween(30_000, 50_000);
     assertThat(told).get().asString().contains("are shown", "Mermaid takes");
   }

@@ -30,7 +30,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.FindingCaptions;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
@@ -57,7 +57,7 @@ class ReplayPageTest {
     new RunExporter(
             new Timeline(run, lecture),
             new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT))
-        .write(Code.NONE, ExportKind.HTML, file, percent -> {});
+        .write(RunSources.NONE, ExportKind.HTML, file, percent -> {});
     return Files.readString(file);
   }
 
@@ -76,7 +76,7 @@ class ReplayPageTest {
     Trace evil = new Trace(run.header(), List.of(), events, List.of());
     Path file = directory.resolve("evil.html");
     new RunExporter(new Timeline(evil), SnapshotOptions.DEFAULT)
-        .write(Code.NONE, ExportKind.HTML, file, percent -> {});
+        .write(RunSources.NONE, ExportKind.HTML, file, percent -> {});
     assertThat(Files.readString(file)).doesNotContain("</script><b>");
     assertThat(Pattern.compile("</script>").matcher(Files.readString(file)).results()).hasSize(2);
   }
@@ -202,10 +202,10 @@ class ReplayPageTest {
     int broken = timeline.indexOf(run.findings().get(0));
     Note question = new Note("", "Who errs?", List.of(), 0, "");
     lecture.put(timeline.event(broken).id(), question);
-    String answer = PageWords.head(Slide.at(timeline, broken, null, false));
+    String answer = PageText.head(Slide.at(timeline, broken, null, false));
 
-    assertThat(PageWords.head(Slide.at(timeline, broken, question, true))).isEqualTo("Who errs?");
-    assertThat(answer).startsWith(PageWords.head(Slide.at(timeline, broken, question, false)));
+    assertThat(PageText.head(Slide.at(timeline, broken, question, true))).isEqualTo("Who errs?");
+    assertThat(answer).startsWith(PageText.head(Slide.at(timeline, broken, question, false)));
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
     assertThat(new RunExporter(new Timeline(run, lecture), end).svg())
         .contains(answer.substring(0, answer.indexOf("<")));

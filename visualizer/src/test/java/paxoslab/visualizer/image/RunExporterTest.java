@@ -30,7 +30,7 @@ import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
 
@@ -44,7 +44,7 @@ class RunExporterTest {
     new RunExporter(
             new Timeline(Samples.healthy()),
             new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT))
-        .write(Code.NONE, ExportKind.PNG, file, percent -> {});
+        .write(RunSources.NONE, ExportKind.PNG, file, percent -> {});
 
     BufferedImage image = ImageIO.read(file.toFile());
     assertThat(image.getWidth()).isEqualTo(1280);
@@ -108,7 +108,7 @@ class RunExporterTest {
     SnapshotOptions some =
         new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, new EventRange(3, 8), 500);
     new RunExporter(new Timeline(Samples.brokenPromise()), some)
-        .write(Code.NONE, ExportKind.GIF, file, percent -> {});
+        .write(RunSources.NONE, ExportKind.GIF, file, percent -> {});
 
     ImageReader reader = ImageIO.getImageReadersByFormatName("gif").next();
     try (ImageInputStream in = ImageIO.createImageInputStream(file.toFile())) {
@@ -132,7 +132,7 @@ class RunExporterTest {
       SnapshotOptions whole =
           new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK, range, 500);
       new RunExporter(new Timeline(Samples.brokenPromise()), whole)
-          .write(Code.NONE, ExportKind.GIF, file, percent -> {});
+          .write(RunSources.NONE, ExportKind.GIF, file, percent -> {});
       written.add(Files.readAllBytes(file));
     }
     assertThat(written.get(1)).isEqualTo(written.get(0));
@@ -145,7 +145,7 @@ class RunExporterTest {
       SnapshotOptions last =
           new SnapshotOptions(TraceEvent.NONE, 640, 360, theme, new EventRange(8, 8), 500);
       new RunExporter(new Timeline(Samples.brokenPromise()), last)
-          .write(Code.NONE, ExportKind.GIF, file, percent -> {});
+          .write(RunSources.NONE, ExportKind.GIF, file, percent -> {});
       assertThat(ImageIO.read(file.toFile()).getRGB(2, 2)).isEqualTo(theme.ground());
     }
   }
@@ -158,7 +158,7 @@ class RunExporterTest {
     Path file = directory.resolve("run.svg");
     Trace trace = TraceFile.open(run).trace();
     new RunExporter(new Timeline(trace, Notes.of(run)), options)
-        .write(Code.NONE, ExportKind.SVG, file, percent -> {});
+        .write(RunSources.NONE, ExportKind.SVG, file, percent -> {});
     assertThat(file).content().contains("leads term 2, with votes from ");
   }
 
@@ -251,7 +251,7 @@ class RunExporterTest {
     SnapshotOptions small = new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK);
     Optional<String> said =
         new RunExporter(new Timeline(provenBy(5_990, 6_000).trace()), small)
-            .write(Code.NONE, ExportKind.HTML, file, percent -> {});
+            .write(RunSources.NONE, ExportKind.HTML, file, percent -> {});
     assertThat(said.orElseThrow()).startsWith("events 5496 to 6495 of 10,000 are shown");
     assertThat(file)
         .content()

@@ -18,7 +18,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Forgetting;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
@@ -181,7 +181,7 @@ class TimelineTest {
       Selection.of(run).all();
       for (int lane : run.peerLanes()) {
         ServerTable.of(run).votes(end, lane);
-        Forgetting.of(run).at(end, lane);
+        ForgettingTracker.of(run).at(end, lane);
       }
     }
   }

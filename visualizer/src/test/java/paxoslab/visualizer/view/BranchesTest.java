@@ -203,7 +203,7 @@ class BranchesTest {
     while (whatIf(pane).shown().at(pane.index()).waiting().stream()
         .noneMatch(
             message ->
-                message.ends().get(0).asItRan()
+                message.fates().get(0).isUnchanged()
                     && whatIf(pane).heading().contains(message.text()))) {
       press(pane, KeyCode.RIGHT);
     }

@@ -33,7 +33,7 @@ import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
-import paxoslab.visualizer.view.widgets.Copying;
+import paxoslab.visualizer.view.widgets.CopySupport;
 
 /** The debugger pane, on runs of the reference solution. */
 @Tag("slow")
@@ -254,7 +254,7 @@ class DebuggerTest {
           list("code").getSelectionModel().select(line.getIndex());
           Toolkit.mouse(line, MouseEvent.MOUSE_CLICKED, 50, 5);
           list("code").requestFocus();
-          Copying.copySelectionOr(pane);
+          CopySupport.copySelectionOr(pane);
           assertThat(Clipboard.getSystemClipboard().getString()).isEqualTo(text);
         });
   }

@@ -22,7 +22,7 @@ import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.drawing.DiagramLayout;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
-import paxoslab.visualizer.view.NewsBar.News;
+import paxoslab.visualizer.view.ReloadBar.FileChange;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -123,10 +123,10 @@ class DeskTest {
           made.complete(window);
         });
     LabPane pane = made.join();
-    assertThat(news(pane)).isEqualTo(News.NONE);
+    assertThat(news(pane)).isEqualTo(FileChange.NONE);
 
     Files.writeString(source, "// edited\n", StandardOpenOption.APPEND);
-    assertThat(news(pane)).isEqualTo(News.EDITED);
+    assertThat(news(pane)).isEqualTo(FileChange.EDITED);
     Toolkit.onScreen(
         () -> {
           assertThat(pane.news.isVisible()).isTrue();
@@ -134,18 +134,18 @@ class DeskTest {
           assertThat(pane.index()).isEqualTo(3);
           assertThat(pane.run().code().files().get("PaxosPeer.java")).contains("// edited");
         });
-    assertThat(news(pane)).isEqualTo(News.NONE);
+    assertThat(news(pane)).isEqualTo(FileChange.NONE);
 
     Files.writeString(directory.resolve("results.json"), "{}");
-    assertThat(news(pane)).isEqualTo(News.TESTED);
+    assertThat(news(pane)).isEqualTo(FileChange.TESTED);
     TraceWriter.write(trace, Samples.healthy());
-    assertThat(news(pane)).isEqualTo(News.REWRITTEN);
+    assertThat(news(pane)).isEqualTo(FileChange.REWRITTEN);
     Files.delete(trace);
-    assertThat(news(pane)).isEqualTo(News.DELETED);
+    assertThat(news(pane)).isEqualTo(FileChange.DELETED);
   }
 
-  private static News news(LabPane pane) throws Exception {
-    CompletableFuture<CompletableFuture<News>> check = new CompletableFuture<>();
+  private static FileChange news(LabPane pane) throws Exception {
+    CompletableFuture<CompletableFuture<FileChange>> check = new CompletableFuture<>();
     Toolkit.onScreen(() -> check.complete(pane.news.check().thenApply(done -> pane.news.news())));
     return check.join().get(60, TimeUnit.SECONDS);
   }

@@ -32,7 +32,7 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.whatif.Branches;
-import paxoslab.visualizer.view.whatif.Excerpt;
+import paxoslab.visualizer.view.whatif.WhatIfEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** The pictures of a question and of its outcome, at the end of a lecture. */
@@ -152,7 +152,7 @@ class WhatIfPictureTest {
     LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT1);
     Timeline run = whatIf(pane).compared().timeline();
     BitSet kept = Objects.requireNonNull(whatIf(pane).lower().look().kept());
-    int last = new Excerpt(run, -1, 0, RunSummary.NONE).last(kept);
+    int last = new WhatIfEvents(run, -1, 0, RunSummary.NONE).last(kept);
     assertThat(Acceptors.of(run).at(last, 0, 2).na()).isEqualTo(5);
   }
 

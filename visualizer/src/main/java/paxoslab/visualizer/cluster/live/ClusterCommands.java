@@ -8,8 +8,8 @@ import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.cluster.ClusterHeadlines;
 import paxoslab.visualizer.cluster.Flight;
-import paxoslab.visualizer.cluster.News;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -94,7 +94,7 @@ public final class ClusterCommands {
   /** The messages that can be dropped or delayed now. */
   public List<Flight> messages() {
     return player.run().motion().flights(player.now()).stream()
-        .filter(flight -> flight.isUnderWay(player.now()))
+        .filter(flight -> flight.isInFlight(player.now()))
         .toList();
   }
 
@@ -214,7 +214,7 @@ public final class ClusterCommands {
     Optional<Flight> selected = message();
     if (selected.isPresent()) {
       return "Selected: %s. X drops it, L delays it by a second, and Space continues."
-          .formatted(News.describe(selected.get().arrow(), run()));
+          .formatted(ClusterHeadlines.describe(selected.get().arrow(), run()));
     }
     String state = player.isPlaying() ? "No invariant is violated. " : "Paused: Space continues. ";
     return state + suggestion();
@@ -243,7 +243,7 @@ public final class ClusterCommands {
     Protocol protocol = Protocol.of(run());
     int index = player.now().index();
     NodeState selected = protocol.node(index, server());
-    if (selected.leads() && selected.log().stream().anyMatch(cell -> !cell.sure())) {
+    if (selected.leads() && selected.log().stream().anyMatch(cell -> !cell.decided())) {
       return "%s has the request. Crash it now (C), and watch its successor.".formatted(name());
     }
     for (int lane = 0; lane < run().laneNames().size(); lane++) {

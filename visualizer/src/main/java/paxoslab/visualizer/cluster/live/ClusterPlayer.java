@@ -12,9 +12,9 @@ import paxoslab.sim.Latency;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.ClusterHeadlines;
 import paxoslab.visualizer.cluster.Moment;
 import paxoslab.visualizer.cluster.Motion;
-import paxoslab.visualizer.cluster.News;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -240,7 +240,7 @@ public final class ClusterPlayer {
   private NavigableSet<Double> headlines() {
     Timeline timeline = run.timeline();
     NavigableSet<Double> times = new TreeSet<>();
-    News.of(timeline).forEach(item -> times.add((double) timeline.time(item.index())));
+    ClusterHeadlines.of(timeline).forEach(item -> times.add((double) timeline.time(item.index())));
     return times;
   }
 

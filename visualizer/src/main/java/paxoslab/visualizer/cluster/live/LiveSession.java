@@ -170,7 +170,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
           instance = start.number() + 1;
         }
       }
-      while (instance < log.size() && log.get(instance).sure()) {
+      while (instance < log.size() && log.get(instance).decided()) {
         instance++;
       }
       return LiveStep.start(peer, instance, text);
@@ -202,6 +202,6 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
         values.entrySet().stream().map(it -> new Choice(it.getKey(), it.getValue())).toList();
     LessonMethod test = cluster.test();
     Header header = new Header(test.id(), test.title(), SEED, Map.of(), List.of(), null, null, 0);
-    return Scenario.of(test, solution).play(new Trace(header, all, List.of(), List.of()));
+    return Scenario.of(test, solution).run(new Trace(header, all, List.of(), List.of()));
   }
 }

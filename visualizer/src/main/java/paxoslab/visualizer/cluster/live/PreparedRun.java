@@ -14,12 +14,12 @@ import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
+import paxoslab.visualizer.cluster.ClusterHeadlines;
 import paxoslab.visualizer.cluster.Motion;
-import paxoslab.visualizer.cluster.News;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 /**
  * A run whose analyses are all computed, so that no frame has to wait for one.
@@ -32,7 +32,7 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
   public static PreparedRun of(Trace trace, Path root) {
     Timeline run = new Timeline(trace);
     Motion.of(run);
-    News.of(run);
+    ClusterHeadlines.of(run);
     for (int lane = 0; lane < run.laneNames().size(); lane++) {
       Protocol.of(run).node(run.size() - 1, lane);
     }
@@ -41,7 +41,8 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
       return new PreparedRun(run, Math.max(last, LiveScript.end(trace.choiceValues())), null);
     }
     Header header = trace.header();
-    ViolationText text = ViolationText.of(run, Code.find(header), hints(header, root)).orElse(null);
+    ViolationText text =
+        ViolationText.of(run, RunSources.find(header), hints(header, root)).orElse(null);
     return new PreparedRun(run, last, text);
   }
 

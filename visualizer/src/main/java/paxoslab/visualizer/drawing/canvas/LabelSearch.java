@@ -41,7 +41,7 @@ final class LabelSearch {
   /**
    * More than fit on any screen. Each is compared with every line, and a flood has many of both.
    */
-  static final int MOST_LABELS = 1_000;
+  static final int MAX_LABELS = 1_000;
 
   /**
    * A label without its colours, which don't affect its placement.
@@ -111,7 +111,7 @@ final class LabelSearch {
         IntStream.range(0, labels.size())
             .boxed()
             .sorted(rank.reversed())
-            .limit(MOST_LABELS)
+            .limit(MAX_LABELS)
             .toList();
     List<Integer> first = all.stream().filter(i -> labels.get(i).rank() >= PROOF - 2).toList();
     // A label that has room where it belongs isn't pushed aside by one that may go elsewhere.

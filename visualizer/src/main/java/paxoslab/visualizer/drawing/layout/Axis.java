@@ -8,7 +8,7 @@ import java.util.stream.LongStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.EventWords;
+import paxoslab.visualizer.playback.narration.EventLabels;
 
 /**
  * The positions of events along the lanes, in column widths.
@@ -61,9 +61,9 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     after = MissedDeadline.of(timeline).isEmpty() ? after : MARKED;
     // So does the last step's label, if it is long.
     boolean numbered = last >= 0 && marked.contains(last);
-    boolean tells =
-        numbered && EventWords.inShort(timeline.event(last), timeline).length() > LONG_LABEL;
-    after += tells ? MARKED : 0;
+    boolean hasLongLabel =
+        numbered && EventLabels.inShort(timeline.event(last), timeline).length() > LONG_LABEL;
+    after += hasLongLabel ? MARKED : 0;
     double length = last < 0 ? 0 : middles[timeline.column(last)] + after;
     return new Axis(timeline, middles, length, Pause.among(kept, timeline, false));
   }

@@ -53,7 +53,7 @@ public final class Columns {
   private final Timeline run;
   private final BitSet kept;
   private final WhatIfLayout.@Nullable Choice choice;
-  private final boolean byHand;
+  private final boolean manual;
   private final boolean outcome;
 
   /** True if lanes have bands for terms, whose labels need room. */
@@ -88,14 +88,14 @@ public final class Columns {
     this.run = run;
     this.kept = kept;
     this.choice = choice;
-    this.byHand = choice != null && choice.byHand();
+    this.manual = choice != null && choice.manual();
     this.outcome = choice == null;
     this.hasBands = !Roles.of(run).time().isEmpty();
     List<Integer> signs = marked.stream().filter(i -> i < run.size()).toList();
     this.numbered = signs.stream().map(run::column).collect(Collectors.toSet());
     signs.forEach(i -> origins.add(run.column(origin(run.firstOfStep(i)))));
-    Predicate<Pause> tells = one -> !outcome || one.micros(run) >= WAIT;
-    this.pauses = Pause.among(kept, run, true).stream().filter(tells).toList();
+    Predicate<Pause> isMarkedPause = one -> !outcome || one.micros(run) >= WAIT;
+    this.pauses = Pause.among(kept, run, true).stream().filter(isMarkedPause).toList();
     this.middles = new double[run.columnCount()];
     int before = -1;
     for (int step = kept.nextSetBit(0);
@@ -104,7 +104,7 @@ public final class Columns {
       Arrow ends = run.arrows().ending(step).findFirst().orElse(null);
       double ahead = ahead(step, ends, before);
       // Events that aren't drawn may still start a term, or heal a partition.
-      double between = before < 0 ? 0 : ahead > 0 && !byHand ? end + ahead / 2 : at(before);
+      double between = before < 0 ? 0 : ahead > 0 && !manual ? end + ahead / 2 : at(before);
       Arrays.fill(middles, before < 0 ? 0 : run.column(before) + 1, run.column(step), between);
       // An outcome is visible as a whole, so a step may be placed left of an earlier one.
       floor = ahead > 0 || !outcome ? end + ahead : floor;
@@ -145,24 +145,24 @@ public final class Columns {
       return calls || hasBands ? 1 : NEXT;
     } else if (pauses.stream().anyMatch(pause -> pause.after() == step)) {
       return PAUSE;
-    } else if (byHand && calls && numbered.isEmpty()) {
+    } else if (manual && calls && numbered.isEmpty()) {
       return NEW_BALLOT;
     }
-    boolean later = run.time(step) - run.time(before) >= Milestone.AT_ONCE;
+    boolean later = run.time(step) - run.time(before) >= Milestone.SIMULTANEOUS_MICROS;
     boolean stops = run.event(step) instanceof TraceEvent.Kill || run.lane(step) < 0;
-    return later || calls || stops || (byHand && ends == null) ? 1 : 0;
+    return later || calls || stops || (manual && ends == null) ? 1 : 0;
   }
 
   private void place(int step, @Nullable Arrow ends) {
     double place = floor;
     if (joins(step, origin(step))) {
       place = at(origin(step));
-    } else if (ends == null || (byHand ? !ends.loopback() : !ends.isLost())) {
+    } else if (ends == null || (manual ? !ends.loopback() : !ends.isLost())) {
       // Except in a manual run, a loss gets no column, because it is drawn at the send.
       int lane = ends == null ? run.lane(step) : ends.to();
       // A rejection's label needs as much room as a numbered step's.
-      boolean refused = outcome && ends != null && ends.refusal(run).isPresent();
-      boolean number = refused || isNumbered(step) || origins.contains(run.column(step));
+      boolean rejected = outcome && ends != null && ends.refusal(run).isPresent();
+      boolean number = rejected || isNumbered(step) || origins.contains(run.column(step));
       place = Math.max(place, ends == null ? past(last, lane, NEXT) : arrival(ends));
       place = Math.max(place, number ? past(last, lane, 1) : past(lastNumber, lane, 0.8));
       boolean copy = outcome && ends != null && ends.copy();
@@ -170,7 +170,7 @@ public final class Columns {
         place += 2 * NEXT; // Else it would run through the same message at the next lane.
       }
       if (number) {
-        double apart = NUMBERED + (byHand ? NEXT : 0);
+        double apart = NUMBERED + (manual ? NEXT : 0);
         place = lastNumber.values().stream().map(at -> at + apart).reduce(place, Math::max);
         lastNumber.put(lane, place);
       }
@@ -180,8 +180,8 @@ public final class Columns {
     middles[run.column(step)] = place;
     // A cross needs room, and so does a numbered step's label.
     double cross = outcome && ends != null && ends.isLost() ? at(ends.start()) + 1 : 0;
-    boolean told = outcome && isNumbered(step) && (hasBands || run.isClient(run.lane(step)));
-    length = Math.max(length, told ? place + NUMBERED : 0);
+    boolean captioned = outcome && isNumbered(step) && (hasBands || run.isClient(run.lane(step)));
+    length = Math.max(length, captioned ? place + NUMBERED : 0);
     end = Math.max(end, Math.max(cross, place));
   }
 
@@ -193,7 +193,9 @@ public final class Columns {
     Arrow ends = run.arrows().ending(step).findFirst().orElse(null);
     int cause = ends == null ? Origins.trigger(run, step) : ends.loopback() ? ends.start() : -1;
     boolean own = cause >= 0 && run.lane(cause) == run.lane(step) && !run.isClient(run.lane(step));
-    return own && !byHand && run.time(step) - run.time(cause) < Milestone.AT_ONCE ? cause : step;
+    return own && !manual && run.time(step) - run.time(cause) < Milestone.SIMULTANEOUS_MICROS
+        ? cause
+        : step;
   }
 
   /**
@@ -223,7 +225,7 @@ public final class Columns {
     double free = past(last, message.to(), message.rejected() && hasBands ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));
-    return soonest - sent > PROMPT ? Math.max(soonest, end + (byHand ? NUMBERED : 1)) : soonest;
+    return soonest - sent > PROMPT ? Math.max(soonest, end + (manual ? NUMBERED : 1)) : soonest;
   }
 
   private static double past(Map<Integer, Double> places, int lane, double apart) {

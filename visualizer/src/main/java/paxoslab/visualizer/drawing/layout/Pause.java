@@ -26,7 +26,7 @@ public record Pause(int before, int after) {
   public static final long LEAST = 10_000;
 
   /** Maximum number of pauses; more would take the room from the events. */
-  private static final int MOST = 3;
+  private static final int MAX_PAUSES = 3;
 
   /** This many equally long pauses are the run's normal rhythm, such as its timeouts. */
   private static final int USUAL = 20;
@@ -39,11 +39,12 @@ public record Pause(int before, int after) {
    */
   static List<Pause> among(BitSet events, Timeline timeline, boolean any) {
     int[] steps = events.stream().filter(i -> timeline.lane(i) >= 0).toArray();
-    boolean vain = MissedDeadline.endsAt(timeline.size() - 1, timeline);
-    boolean told = Selection.of(timeline).areSteps(events);
+    boolean missesDeadline = MissedDeadline.endsAt(timeline.size() - 1, timeline);
+    boolean isProof = Selection.of(timeline).areSteps(events);
     boolean busy = Roles.of(timeline).begins(timeline).findAny().isPresent();
     boolean asked = IntStream.of(steps).anyMatch(i -> timeline.isClient(timeline.lane(i)));
-    if (ShardHistory.of(timeline).isPresent() || (busy && asked && !vain && !any && !told)) {
+    if (ShardHistory.of(timeline).isPresent()
+        || (busy && asked && !missesDeadline && !any && !isProof)) {
       return List.of();
     }
     List<Pause> all = new ArrayList<>();
@@ -55,7 +56,9 @@ public record Pause(int before, int after) {
     long[] times = all.stream().mapToLong(one -> one.micros(timeline)).sorted().toArray();
     if (times.length > 0) {
       long usual = times.length > 1 ? times[times.length / 4] : 0;
-      long longest = times[Math.max(0, times.length - (any ? MOST + 1 : busy && asked ? 1 : MOST))];
+      long longest =
+          times[
+              Math.max(0, times.length - (any ? MAX_PAUSES + 1 : busy && asked ? 1 : MAX_PAUSES))];
       long least = Math.max(LEAST, Math.max(LONG * usual, longest));
       all.removeIf(one -> one.micros(timeline) < least);
       if (all.size() >= USUAL) {

@@ -7,7 +7,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -60,16 +60,16 @@ public record ViewFilter(
   }
 
   /** The diagram of a whole lecture, with the events of one stop numbered. */
-  public ViewFilter lecture(Stops stops, @Nullable Note here, Timeline run) {
+  public ViewFilter lecture(LectureStops stops, @Nullable Note here, Timeline run) {
     Set<Integer> topic = Evidence.topic(stops, run);
     int last = run.lastOfStep(Collections.max(topic));
     BitSet events = Selection.of(run).lecture(topic, last, STEPS);
     // A stop without marks shows the proof of the violation there, if there is one.
-    if (here == null || (here.marks().isEmpty() && stops.breaks(here, run))) {
+    if (here == null || (here.marks().isEmpty() && stops.hasViolation(here, run))) {
       return new ViewFilter(lit, quiz, events, null, topic, true, strip, proof);
     }
     return new ViewFilter(
-        lit, quiz, events, Stops.marks(here, run), topic, here.names(), strip, proof);
+        lit, quiz, events, LectureStops.marks(here, run), topic, here.labelsMarks(), strip, proof);
   }
 
   /**
@@ -106,7 +106,7 @@ public record ViewFilter(
    * need labels.
    */
   public static ViewFilter ofStamp(Timeline run, boolean wordy) {
-    Stops stops = Stops.of(run);
+    LectureStops stops = LectureStops.of(run);
     Set<Integer> proof = Evidence.of(run).numbers().keySet();
     if (stops.notes().isEmpty()) {
       return ALL.forClass(run)
@@ -129,7 +129,7 @@ public record ViewFilter(
 
   /** True if the diagram shows how the run diverges from another. */
   public boolean parts() {
-    return strip != null && strip.parting() >= 0;
+    return strip != null && strip.divergence() >= 0;
   }
 
   /** The send index of the message whose fate is or was chosen; -1 for none. */
@@ -139,7 +139,7 @@ public record ViewFilter(
 
   /** True in a manual run, where the user decides the fate of every message. */
   public boolean isByHand() {
-    return strip != null && strip.choice() != null && strip.choice().byHand();
+    return strip != null && strip.choice() != null && strip.choice().manual();
   }
 
   /** True for one of two clusters that get the same messages. */

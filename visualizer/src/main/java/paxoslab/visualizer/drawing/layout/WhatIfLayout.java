@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  *     message would arrive
  * @param message the send index of the message whose fate is or was chosen; -1 for none
  * @param choice the open choice, in which case the future isn't drawn; else null
- * @param parting in a captioned comparison, the index of the first event that differs, or 0 if none
- *     does; else -1
+ * @param divergence in a captioned comparison, the index of the first event that differs, or 0 if
+ *     none does; else -1
  * @param steps the steps that the comparison captions
  */
 public record WhatIfLayout(
-    Axis axis, double middle, int message, @Nullable Choice choice, int parting, Steps steps) {
+    Axis axis, double middle, int message, @Nullable Choice choice, int divergence, Steps steps) {
   /**
    * The steps of a comparison, by event index: those that are part of a bug, labels that can't be
    * derived from the run, and labels of turning points, which need no symbol.
@@ -28,14 +28,15 @@ public record WhatIfLayout(
    */
   public record Steps(
       Set<Integer> wrong,
-      Map<Integer, String> words,
-      Map<Integer, String> turns,
+      Map<Integer, String> labels,
+      Map<Integer, String> turningPoints,
       int outcome,
       Fate fate) {
     static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of());
 
-    public Steps(Set<Integer> wrong, Map<Integer, String> words, Map<Integer, String> turns) {
-      this(wrong, words, turns, -1, Fate.LATE);
+    public Steps(
+        Set<Integer> wrong, Map<Integer, String> labels, Map<Integer, String> turningPoints) {
+      this(wrong, labels, turningPoints, -1, Fate.LATE);
     }
   }
 
@@ -55,10 +56,10 @@ public record WhatIfLayout(
    * The open choice in a run that can continue in several ways.
    *
    * @param asks true if the message's fate is still to be chosen
-   * @param byHand true in a manual run, where the user decides about every message
+   * @param manual true in a manual run, where the user decides about every message
    * @param late the send indexes of the messages that the user delayed, latest first
    */
-  public record Choice(boolean asks, boolean byHand, List<Integer> late) {}
+  public record Choice(boolean asks, boolean manual, List<Integer> late) {}
 
   /** A layout without comparison captions. */
   public WhatIfLayout(Axis axis, double middle, int message, @Nullable Choice choice) {

@@ -103,20 +103,20 @@ public final class Notes {
      * preferring the other note's.
      */
     public Note and(Note other) {
-      Note told = other.ask.isEmpty() && !equals(new Note(text)) ? this : other;
+      Note withQuestion = other.ask.isEmpty() && !equals(new Note(text)) ? this : other;
       String both = (text + " " + other.text).strip();
       return new Note(
           both,
-          told.ask,
-          told.choices,
-          told.right,
-          told.answer,
-          told.marks,
+          withQuestion.ask,
+          withQuestion.choices,
+          withQuestion.right,
+          withQuestion.answer,
+          withQuestion.marks,
           other.view == null ? view : other.view);
     }
 
     /** True if the note has no question and uses its choices as labels for its marks. */
-    public boolean names() {
+    public boolean labelsMarks() {
       return ask.isEmpty() && !choices.isEmpty();
     }
 
@@ -130,11 +130,11 @@ public final class Notes {
         note.wrong("right", why.formatted(right));
       }
       return new Note(
-          words(note, "text"),
-          words(note, "ask"),
+          stringField(note, "text"),
+          stringField(note, "ask"),
           choices,
           right,
-          words(note, "answer"),
+          stringField(note, "answer"),
           marks,
           note.value("view", "write cluster or diagram", View::named));
     }
@@ -167,7 +167,7 @@ public final class Notes {
   private boolean isLecture;
 
   /** A warning if the file's encoding isn't recognized. */
-  private String doubt = "";
+  private String encodingWarning = "";
 
   /** The read-only notes that ship with Paxos Lab, or null. */
   private @Nullable Notes lecture;
@@ -197,11 +197,12 @@ public final class Notes {
       return notes;
     }
     DecodedText text = DecodedText.of(Files.readAllBytes(file));
-    notes.doubt = text.doubt();
+    notes.encodingWarning = text.doubt();
     try {
       return JsonFile.read(file.toString(), text.text(), notes::read);
     } catch (IllegalArgumentException e) {
-      String encoding = notes.doubt.isEmpty() ? "" : "\n" + file + ": " + notes.doubt;
+      String encoding =
+          notes.encodingWarning.isEmpty() ? "" : "\n" + file + ": " + notes.encodingWarning;
       throw new IOException(e.getMessage() + encoding, e);
     }
   }
@@ -232,7 +233,7 @@ public final class Notes {
     }
   }
 
-  private static String words(Fields note, String field) {
+  private static String stringField(Fields note, String field) {
     return Objects.requireNonNullElse(note.value(field, TEXT, Optional::of), "");
   }
 
@@ -246,8 +247,8 @@ public final class Notes {
    */
   public List<String> doubts(Trace run) {
     List<String> doubts = new ArrayList<>(lecture == null ? List.of() : lecture.doubts(run));
-    if (!doubt.isEmpty()) {
-      doubts.add(file + ": " + doubt);
+    if (!encodingWarning.isEmpty()) {
+      doubts.add(file + ": " + encodingWarning);
     }
     Set<Integer> left = new TreeSet<>(lines.keySet());
     run.events().forEach(event -> left.remove(event.id()));

@@ -19,10 +19,10 @@ public final class SavedPage {
   private static final String END = "</template>";
 
   /** A longer run would make the page too large to be posted. */
-  private static final int MOST_EVENTS = 20_000;
+  private static final int MAX_EVENTS = 20_000;
 
   /** The same limit for a run with long values, in compressed bytes. */
-  private static final int MOST_BYTES = 2_000_000;
+  private static final int MAX_BYTES = 2_000_000;
 
   private SavedPage() {}
 
@@ -34,12 +34,12 @@ public final class SavedPage {
    */
   public static String element(Trace run, boolean own) throws IOException {
 
-    if (run.events().size() > MOST_EVENTS || !(own || run.header().solution() == null)) {
+    if (run.events().size() > MAX_EVENTS || !(own || run.header().solution() == null)) {
       return "";
     }
     Path file = Files.createTempFile("page", ".jsonl.gz");
     try {
-      if (!TraceWriter.writeWithin(file, run, MOST_BYTES)) {
+      if (!TraceWriter.writeWithin(file, run, MAX_BYTES)) {
         return "";
       }
       return BEGIN + Base64.getEncoder().encodeToString(Files.readAllBytes(file)) + END + "\n";

@@ -12,7 +12,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.state.FindingText;
@@ -23,9 +23,10 @@ import paxoslab.visualizer.playback.state.FindingText;
  *
  * @param numbers each event's number by event index; 0 if it has no caption
  * @param verdict a short statement of the violation
- * @param words the captions by step number; key 0 holds a reason that belongs to no step
+ * @param captions the captions by step number; key 0 holds a reason that belongs to no step
  */
-public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Integer, String> words) {
+public record Evidence(
+    Map<Integer, Integer> numbers, String verdict, Map<Integer, String> captions) {
   public static final Evidence NONE = new Evidence(Map.of(), "", Map.of());
 
   /** The evidence of the run's main violation, or {@link #NONE}. */
@@ -75,7 +76,7 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
   /** The evidence of a violation, as far as the trace contains it. */
   public static Evidence of(Finding finding, Timeline timeline) {
     // A lecturer may change the notes while the run is open.
-    Optional<Note> note = Stops.naming(finding, timeline);
+    Optional<Note> note = LectureStops.naming(finding, timeline);
     return timeline.cached(
         List.of(Evidence.class, finding, note),
         () -> compute(finding, note.orElse(null), timeline));
@@ -88,22 +89,24 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
     Map<Integer, String> words = new TreeMap<>();
     if (note != null) {
       // Number the note's marks. The violation's other events remain unnumbered evidence.
-      List<Integer> marks = Stops.marks(note, timeline);
+      List<Integer> marks = LectureStops.marks(note, timeline);
       var numbers =
           numbers(steps, step -> marks.stream().map(step::contains).toList().indexOf(true));
       note.choices().forEach(choice -> words.put(words.size() + 1, choice));
       return new Evidence(numbers, note.text().replaceFirst("(?<!\\.)\\.$", ""), words);
     }
-    Map<Integer, String> said = proof.words();
-    var told = steps.stream().filter(step -> step.stream().anyMatch(said::containsKey)).toList();
-    Map<Integer, Integer> numbers = numbers(steps, told::indexOf);
-    said.forEach((i, text) -> words.merge(numbers.getOrDefault(i, 0), text, "%s. %s"::formatted));
+    Map<Integer, String> stepCaptions = proof.captions();
+    var captioned =
+        steps.stream().filter(step -> step.stream().anyMatch(stepCaptions::containsKey)).toList();
+    Map<Integer, Integer> numbers = numbers(steps, captioned::indexOf);
+    stepCaptions.forEach(
+        (i, text) -> words.merge(numbers.getOrDefault(i, 0), text, "%s. %s"::formatted));
     return new Evidence(numbers, new FindingText(finding, timeline).verdict(), words);
   }
 
   /** A short verdict for narrow spaces; for a lecturer's note, its first sentence. */
   public static String brief(Finding finding, Timeline timeline) {
-    return Stops.naming(finding, timeline)
+    return LectureStops.naming(finding, timeline)
         .map(note -> note.text().split("\\.( |$)", 2)[0])
         .orElseGet(() -> new FindingText(finding, timeline).brief());
   }
@@ -129,10 +132,10 @@ public record Evidence(Map<Integer, Integer> numbers, String verdict, Map<Intege
   /**
    * The indexes of the events at the lecture's stops, and of the events that those stops number.
    */
-  public static Set<Integer> topic(Stops stops, Timeline run) {
+  public static Set<Integer> topic(LectureStops stops, Timeline run) {
     Map<Integer, Note> notes = stops.notes();
     Set<Integer> topic = new TreeSet<>(notes.keySet());
-    notes.values().forEach(note -> topic.addAll(Stops.marks(note, run)));
+    notes.values().forEach(note -> topic.addAll(LectureStops.marks(note, run)));
     for (Finding finding : run.trace().findings()) {
       Note note = notes.get(run.indexOf(finding));
       if (note != null && note.marks().isEmpty()) {

@@ -74,7 +74,7 @@ public record MessageLabel(
     DONE,
     /** A peer's acknowledgement of a decision or a done. */
     ACK,
-    REFUSAL,
+    REJECTION,
     /** The client should retry; its server may continue with the operation meanwhile. */
     RETRY,
     /** A client's request. */
@@ -150,7 +150,7 @@ public record MessageLabel(
     } else if (Phase.of(message) == Phase.STORE) {
       return store(message, words);
     } else if (!Replies.isOk(message)) {
-      return plain(Kind.REFUSAL, "rejected");
+      return plain(Kind.REJECTION, "rejected");
     } else if (message instanceof PrepareArgs p) {
       return paxos(Kind.PREPARE, "prepare " + p.n(), "", p.n());
     } else if (message instanceof AcceptArgs a) {
@@ -204,7 +204,7 @@ public record MessageLabel(
   private static MessageLabel own(Record message, FieldLabel label) {
     Kind kind = Kind.REQUEST;
     if (message instanceof LabReply reply) {
-      kind = reply.isRefusal() ? Kind.REFUSAL : Kind.REPLY;
+      kind = reply.isRefusal() ? Kind.REJECTION : Kind.REPLY;
     }
     String name = fit(label.name(), OTHER);
     return new MessageLabel(
@@ -228,15 +228,15 @@ public record MessageLabel(
   private static MessageLabel reply(LabReply reply) {
     Value.Struct body = reply.body();
     String text = fit(StoreText.outcome(reply), OTHER);
-    if (reply.isRefusal() && !Words.tellRefusal(body)) {
+    if (reply.isRefusal() && !Words.hasRejectionLabel(body)) {
       List<String> fields = body.fields().stream().map(Value.Field::name).toList();
-      return new MessageLabel(Kind.REFUSAL, text, "rejected", "rejected", "", -1, fields);
+      return new MessageLabel(Kind.REJECTION, text, "rejected", "rejected", "", -1, fields);
     }
     boolean values = body.fields().stream().anyMatch(field -> !field.name().equals("ok"));
     return Words.template(body)
         .map(
             template ->
-                declared(reply.isRefusal() ? Kind.REFUSAL : Kind.REPLY, text, template, body))
+                declared(reply.isRefusal() ? Kind.REJECTION : Kind.REPLY, text, template, body))
         .orElseGet(() -> plain(values ? Kind.VALUE : Kind.REPLY, text));
   }
 

@@ -16,7 +16,7 @@ import paxoslab.diagnose.Names;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.Forgetting;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -31,7 +31,7 @@ import paxoslab.wire.Value;
  * @param question identifies the milestone across runs, such as the value chosen in an instance
  * @param answer equal in two runs with the same outcome
  * @param value the value, entry or role as text
- * @param words the outcome as a sentence, such as {@code "a" is chosen}
+ * @param sentence the outcome as a sentence, such as {@code "a" is chosen}
  * @param step the same sentence, with how the outcome came about
  * @param never the sentence for a run that ends without reaching the milestone
  * @param index the index of its event
@@ -40,14 +40,14 @@ public record Milestone(
     Question question,
     Object answer,
     String value,
-    String words,
+    String sentence,
     String step,
     String never,
     int index) {
   private static final int VALUE = 20;
 
   /** Events of two runs count as simultaneous within this many virtual microseconds. */
-  public static final long AT_ONCE = 10_000;
+  public static final long SIMULTANEOUS_MICROS = 10_000;
 
   public enum Kind {
     CHOSEN,
@@ -70,8 +70,8 @@ public record Milestone(
   }
 
   private Milestone(
-      Question question, Object answer, String value, String words, String never, int index) {
-    this(question, answer, value, words, words, never, index);
+      Question question, Object answer, String value, String sentence, String never, int index) {
+    this(question, answer, value, sentence, sentence, never, index);
   }
 
   public Kind kind() {
@@ -179,7 +179,7 @@ public record Milestone(
           who + " learns " + value + where,
           who + " has learned nothing" + where,
           index);
-    } else if (Forgetting.isRise(result)) {
+    } else if (ForgettingTracker.isRise(result)) {
       int last = result.number() - 1;
       String gone = (last == 0 ? "instance " : "instances up to ") + last;
       return new Milestone(
@@ -199,7 +199,7 @@ public record Milestone(
 
   /** The last decision of a run, such as {@code "a" is chosen}. */
   public static Optional<String> chosen(Timeline run) {
-    return decisions(run, 0).stream().reduce((earlier, later) -> later).map(Milestone::words);
+    return decisions(run, 0).stream().reduce((earlier, later) -> later).map(Milestone::sentence);
   }
 
   /** True if a run ends with two values for one instance. */

@@ -11,9 +11,9 @@ import paxoslab.diagnose.Names;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TruncatedTrace;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Round;
-import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.state.ValueLabel;
@@ -26,21 +26,21 @@ import paxoslab.wire.Messages;
  * @param number the number in the diagram; 0 for a reason that isn't a step of the run
  * @param index the index of the step's last event
  */
-public record ProofPoint(int number, int index, String words) {
+public record ProofPoint(int number, int index, String caption) {
   private static final int VALUE = 24;
 
   /** The steps of a violation, in time order and therefore in number order. */
   public static List<ProofPoint> of(Finding finding, Timeline timeline) {
     Evidence proof = Evidence.of(finding, timeline);
-    Map<Integer, String> said = proof.words();
+    Map<Integer, String> given = proof.captions();
     List<ProofPoint> points = new ArrayList<>();
     for (Map.Entry<Integer, Integer> step : proof.steps().entrySet()) {
       int number = step.getKey();
-      String words = words(step.getValue(), said.get(number), finding, timeline);
+      String words = caption(step.getValue(), given.get(number), finding, timeline);
       points.add(new ProofPoint(number, step.getValue(), words));
     }
-    if (said.containsKey(0)) {
-      points.add(new ProofPoint(0, timeline.indexOf(finding), said.get(0)));
+    if (given.containsKey(0)) {
+      points.add(new ProofPoint(0, timeline.indexOf(finding), given.get(0)));
     }
     // Without this, a student takes the end of the diagram for the end of the run.
     if (timeline.cached(TruncatedTrace.class, () -> TruncatedTrace.isTruncated(timeline.trace()))) {
@@ -70,7 +70,7 @@ public record ProofPoint(int number, int index, String words) {
   public static Predicate<Integer> wrong(Finding finding, Timeline run) {
     List<ProofPoint> points = of(finding, run);
     ProofPoint cause = cause(points, finding, run);
-    boolean lecture = !Stops.of(run).notes().isEmpty();
+    boolean lecture = !LectureStops.of(run).notes().isEmpty();
     if (cause != null && !lecture && finding.blamed().isPresent()) {
       // A server may behave correctly between a known cause and its effect.
       int shows = run.firstOfStep(points.get(points.size() - 1).index);
@@ -82,9 +82,9 @@ public record ProofPoint(int number, int index, String words) {
   }
 
   /** The caption of a step. A step that chooses a value names the members of the majority. */
-  private static String words(int index, @Nullable String said, Finding finding, Timeline run) {
+  private static String caption(int index, @Nullable String given, Finding finding, Timeline run) {
     if (finding.rule().equals(Rules.ONE_CHOICE.id())
-        && Stops.naming(finding, run).isEmpty()
+        && LectureStops.naming(finding, run).isEmpty()
         && Messages.isYes(run.carries(index))
         && run.matter().asked(index) instanceof AcceptArgs accept) {
       return "%s accepted %s at ballot %d"
@@ -93,6 +93,6 @@ public record ProofPoint(int number, int index, String words) {
               ValueLabel.of(accept.v(), VALUE, run),
               accept.n());
     }
-    return said != null ? said : new Captions(run).at(index);
+    return given != null ? given : new Captions(run).at(index);
   }
 }

@@ -14,7 +14,7 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
@@ -25,10 +25,10 @@ record ProofSteps(Finding finding, Timeline timeline) {
   /**
    * Maximum number of unmarked evidence events to include; more numbers would crowd the diagram.
    */
-  private static final int MOST = 6;
+  private static final int MAX_UNMARKED = 6;
 
   /** Maximum number of uncaptioned marks that get a box. */
-  private static final int MARKS = 2;
+  private static final int MAX_BOXED_MARKS = 2;
 
   private static final int VALUE = 24;
 
@@ -36,7 +36,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
   List<List<Integer>> all() {
     TreeSet<Integer> events = new TreeSet<>();
     ids().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
-    Stops.naming(finding, timeline).ifPresent(note -> events.addAll(Stops.marks(note, timeline)));
+    LectureStops.naming(finding, timeline)
+        .ifPresent(note -> events.addAll(LectureStops.marks(note, timeline)));
     return List.copyOf(
         events.stream()
             .collect(Collectors.groupingBy(timeline::column, TreeMap::new, Collectors.toList()))
@@ -44,11 +45,12 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   /** The captions by event index. Key -1 holds a reason that belongs to no step. */
-  TreeMap<Integer, String> words() {
+  TreeMap<Integer, String> captions() {
     FindingText text = new FindingText(finding, timeline);
     TreeMap<Integer, String> words = new TreeMap<>();
     for (Finding.Step step : finding.steps()) {
-      words.merge(timeline.indexOf(step.event()), text.inPicture(step.text()), "%s. %s"::formatted);
+      words.merge(
+          timeline.indexOf(step.event()), text.forDiagram(step.text()), "%s. %s"::formatted);
     }
     text.clauses().forEach(words::putIfAbsent);
     return words.isEmpty() ? fromMarks(text.reason()) : words;
@@ -68,11 +70,12 @@ record ProofSteps(Finding finding, Timeline timeline) {
     int last = isAtOtherNode() ? timeline.indexOf(finding.at()) : shows;
     Predicate<List<Integer>> earlier = step -> !step.contains(last);
     var marked = all().stream().filter(counts.and(earlier)).toList();
-    for (List<Integer> step : marked.subList(Math.max(0, marked.size() - MARKS), marked.size())) {
+    for (List<Integer> step :
+        marked.subList(Math.max(0, marked.size() - MAX_BOXED_MARKS), marked.size())) {
       int index = step.get(missing ? 0 : step.size() - 1);
       words.put(index, caption(index));
     }
-    if (shows >= 0 && failsAfterAnswer(shows)) {
+    if (shows >= 0 && failsAfterResult(shows)) {
       words.put(shows, finding.text());
     } else if (shows >= 0 && (reason.isEmpty() || isDetectedAfter(shows))) {
       words.put(shows, caption(shows));
@@ -96,7 +99,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   /** A failing status, min or max call has no event, so the last event is another call's result. */
-  private boolean failsAfterAnswer(int index) {
+  private boolean failsAfterResult(int index) {
     return LineLabel.isOfTask(finding)
         && timeline.event(index) instanceof TraceEvent.Result result
         && !result.isStores();
@@ -133,7 +136,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     return asked
         .map(one -> timeline.laneName(one.client()) + " calls " + one.text(VALUE))
         .orElseGet(
-            () -> new FindingText(finding, timeline).inPicture(new Captions(timeline).at(index)));
+            () -> new FindingText(finding, timeline).forDiagram(new Captions(timeline).at(index)));
   }
 
   boolean isMarked(List<Integer> step) {
@@ -143,7 +146,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
 
   /** The evidence's event ids, plus the request of each reply and the event of the blamed line. */
   private Set<Integer> ids() {
-    boolean alike = finding.marks().isEmpty() && finding.evidence().size() <= MOST;
+    boolean alike = finding.marks().isEmpty() && finding.evidence().size() <= MAX_UNMARKED;
     Set<Integer> ids = new HashSet<>(alike ? finding.evidence() : finding.marks());
     if (!isOfProgress(finding)) {
       ids.add(finding.at());
@@ -155,7 +158,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
         .filter(event -> event.at() != null && event.at().equals(finding.where()))
         .reduce((earlier, later) -> later)
         .ifPresent(blamed -> ids.add(blamed.id()));
-    if (finding.rule().equals(LabRules.ONCE.id()) && finding.evidence().size() <= 2 * MOST) {
+    if (finding.rule().equals(LabRules.ONCE.id())
+        && finding.evidence().size() <= 2 * MAX_UNMARKED) {
       // Each reply shows the effect of its request.
       RunIndex.all(proof, TraceEvent.Reply.class).forEach(answer -> ids.add(answer.id()));
     }

@@ -11,12 +11,12 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ClientOperation;
-import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.ReportedValues;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ShardHistory.Effect;
 import paxoslab.visualizer.playback.state.ShardHistory.Move;
 import paxoslab.visualizer.playback.state.ShardHistory.Wait;
+import paxoslab.visualizer.playback.state.WrongValue;
 
 /** Captions the changes to the violation's object as its shard moves between groups. */
 public record ShardCaptions(Timeline timeline, ShardHistory parts) {
@@ -24,18 +24,21 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
   /**
    * A change to the object between client operations.
    *
-   * @param words the caption, without a full stop
+   * @param caption the caption, without a full stop
    * @param wrong what is wrong with the change; "" if nothing
    * @param sent the index of the send that causes the change; -1 for none
    */
-  public record Step(String words, String wrong, int sent) {}
+  public record Step(String caption, String wrong, int sent) {}
 
   /** The steps by the index of the event at which each is complete. */
   public TreeMap<Integer, Step> steps() {
     TreeMap<Integer, Step> steps = new TreeMap<>();
     parts.moves(parts.part(parts.object())).stream()
         .filter(move -> move.arrives() < timeline.size())
-        .forEach(move -> steps.put(move.arrives(), new Step(hands(move), lost(move), sent(move))));
+        .forEach(
+            move ->
+                steps.put(
+                    move.arrives(), new Step(describeHandover(move), lost(move), sent(move))));
     for (Effect effect : parts.effects()) {
       if (effect.object().equals(parts.object()) && effect.operation().objects().size() > 1) {
         String server = timeline.laneName(timeline.lane(effect.index()));
@@ -44,17 +47,17 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
       }
     }
     parts.waits().forEach(wait -> steps.put(wait.index(), new Step("", await(wait), wait.index())));
-    Difference its =
-        Difference.of(timeline, parts).filter(one -> !one.words().isEmpty()).orElse(null);
+    WrongValue its =
+        WrongValue.of(timeline, parts).filter(one -> !one.caption().isEmpty()).orElse(null);
     if (its != null) {
       Step alone = new Step("", "", its.late().map(this::sent).orElse(-1));
       Step step = steps.getOrDefault(its.index(), alone);
-      steps.put(its.index(), new Step(step.words(), its.words(), step.sent()));
+      steps.put(its.index(), new Step(step.caption(), its.caption(), step.sent()));
     }
     return steps;
   }
 
-  private String hands(Move move) {
+  private String describeHandover(Move move) {
     String object = parts.object();
     String value = move.values().get(object);
     String part = parts.declared().word() + " " + parts.part(object);
@@ -71,15 +74,17 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
   }
 
   private String who(Effect effect) {
-    return timeline.laneName(effect.operation().client()) + "'s " + effect.operation().words();
+    return timeline.laneName(effect.operation().client()) + "'s " + effect.operation().label();
   }
 
   private String name(int group) {
     return parts.groups().get(group).name();
   }
 
-  /** Such as {@code g1a receives configuration 1}, for one of {@link ShardHistory#news}. */
-  public String hears(int index) {
+  /**
+   * Such as {@code g1a receives configuration 1}, for one of {@link ShardHistory#evidenceReplies}.
+   */
+  public String describeReceived(int index) {
     Record answer = Objects.requireNonNull(timeline.carries(timeline.sent(index)));
     return timeline.laneName(timeline.lane(index)) + " receives " + StoreText.outcome(answer);
   }
@@ -96,9 +101,9 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
                     .noneMatch(
                         id ->
                             id.clientId().equals(e.id().clientId()) && id.opId() >= e.id().opId());
-    Stream<Effect> accused = parts.effects().stream().filter(e -> parts.isAccused(e.operation()));
+    Stream<Effect> blamed = parts.effects().stream().filter(e -> parts.isBlamed(e.operation()));
     String lost =
-        accused.filter(missing).map(this::who).distinct().collect(Collectors.joining(", "));
+        blamed.filter(missing).map(this::who).distinct().collect(Collectors.joining(", "));
     return lost.isEmpty() ? "" : "%s isn't told that %s is done".formatted(name(move.to()), lost);
   }
 
@@ -116,26 +121,26 @@ public record ShardCaptions(Timeline timeline, ShardHistory parts) {
    */
   public Optional<String> held(String object, int index, int lane, int length) {
     Optional<Move> move = parts.arrived(object, index);
-    if (move.map(Move::to).orElse(parts.first()) != parts.groupOf(lane) || refuses(lane)) {
+    if (move.map(Move::to).orElse(parts.first()) != parts.groupOf(lane) || rejects(lane)) {
       return Optional.empty();
     }
     int arrived = move.map(Move::arrives).orElse(0);
     int changed = parts.latest(object, index).map(Effect::index).orElse(0);
-    Optional<Difference> wrong =
-        Difference.of(timeline, parts)
+    Optional<WrongValue> wrong =
+        WrongValue.of(timeline, parts)
             .filter(its -> its.object().equals(object))
             .filter(its -> its.since() <= index && its.group() == parts.groupOf(lane));
-    String value = wrong.map(Difference::value).orElse(parts.value(object, index));
-    int since = Math.max(Math.max(arrived, changed), wrong.map(Difference::since).orElse(0));
+    String value = wrong.map(WrongValue::value).orElse(parts.value(object, index));
+    int since = Math.max(Math.max(arrived, changed), wrong.map(WrongValue::since).orElse(0));
     ReportedValues reported = ReportedValues.of(timeline, parts);
     boolean sure = reported.confirm(object, value, its -> its == lane, since, index + 1);
     return Optional.of(Wording.quotedEnd(value, length) + (sure ? "" : "?"));
   }
 
   /** True for a server that keeps rejecting a client, because it doesn't know about the shard. */
-  private boolean refuses(int lane) {
+  private boolean rejects(int lane) {
     return Findings.main(timeline.trace()).stream()
-        .flatMapToInt(parts::refusals)
+        .flatMapToInt(parts::rejections)
         .anyMatch(index -> timeline.lane(index) == lane);
   }
 }

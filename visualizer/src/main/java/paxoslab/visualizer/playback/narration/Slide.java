@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 
@@ -16,16 +16,16 @@ import paxoslab.visualizer.playback.file.Notes.Note;
  * The visualizer, lectures, exported images and pages all use it.
  *
  * @param sentence without a full stop, unless there are several sentences
- * @param broken the violation that the sentence describes; null for none
+ * @param violation the violation that the sentence describes; null for none
  * @param right the number of the correct choice once it is revealed; else 0
  */
 public record Slide(
-    String sentence, Kind kind, @Nullable Finding broken, List<ProofPoint> boxes, int right) {
+    String sentence, Kind kind, @Nullable Finding violation, List<ProofPoint> boxes, int right) {
   /** A slide makes a statement, asks a question, or answers it. */
   public enum Kind {
-    TELLS,
-    ASKS,
-    ANSWERS
+    STATEMENT,
+    QUESTION,
+    ANSWER
   }
 
   public Slide {
@@ -34,13 +34,16 @@ public record Slide(
 
   /** A slide without boxes. */
   public static Slide of(String sentence) {
-    return new Slide(sentence, Kind.TELLS, null, List.of(), 0);
+    return new Slide(sentence, Kind.STATEMENT, null, List.of(), 0);
   }
 
   /** The slide for a violation with its proof, or the event's caption if there is no violation. */
   public static Slide of(Timeline run, int index, Optional<Finding> broken) {
     return broken
-        .map(f -> new Slide(Evidence.of(f, run).verdict(), Kind.TELLS, f, ProofPoint.of(f, run), 0))
+        .map(
+            f ->
+                new Slide(
+                    Evidence.of(f, run).verdict(), Kind.STATEMENT, f, ProofPoint.of(f, run), 0))
         .orElseGet(() -> of(new Captions(run).at(index)));
   }
 
@@ -55,27 +58,31 @@ public record Slide(
     if (note == null) {
       return plain;
     }
-    List<Integer> marks = Stops.marks(note, run);
+    List<Integer> marks = LectureStops.marks(note, run);
     List<ProofPoint> choices = new ArrayList<>();
     for (String choice : note.choices()) {
       int marked = choices.size() < marks.size() ? marks.get(choices.size()) : index;
       choices.add(new ProofPoint(choices.size() + 1, marked, choice));
     }
     if (note.ask().isEmpty()) {
-      boolean breaks = plain.broken != null && run.indexOf(plain.broken) == index;
-      boolean proof = breaks && !note.names() && marks.isEmpty();
+      boolean breaks = plain.violation != null && run.indexOf(plain.violation) == index;
+      boolean proof = breaks && !note.labelsMarks() && marks.isEmpty();
       return new Slide(
-          note.text(), Kind.TELLS, breaks ? plain.broken : null, proof ? plain.boxes : choices, 0);
+          note.text(),
+          Kind.STATEMENT,
+          breaks ? plain.violation : null,
+          proof ? plain.boxes : choices,
+          0);
     }
     String answer = note.answer().isEmpty() ? note.text() : note.answer();
     return waits
-        ? new Slide(note.ask(), Kind.ASKS, null, choices, 0)
+        ? new Slide(note.ask(), Kind.QUESTION, null, choices, 0)
         : new Slide(
-            answer.isEmpty() ? plain.sentence : answer, Kind.ANSWERS, null, choices, note.right());
+            answer.isEmpty() ? plain.sentence : answer, Kind.ANSWER, null, choices, note.right());
   }
 
   /** The slides of all stops, before and after each answer. */
-  public static List<Slide> all(Stops stops, Timeline run) {
+  public static List<Slide> all(LectureStops stops, Timeline run) {
     Map<Integer, Note> notes = stops.notes();
     return notes.keySet().stream()
         .flatMap(i -> Stream.of(true, false).map(waits -> at(run, i, notes.get(i), waits)))

@@ -38,7 +38,7 @@ record ClientRequests(Timeline timeline) {
             .ifPresent(sent::set);
       }
     }
-    return timeline.arrows().withAnswers(a -> sent.get(a.start()) && a.end() >= 0 && !a.isLost());
+    return timeline.arrows().withReplies(a -> sent.get(a.start()) && a.end() >= 0 && !a.isLost());
   }
 
   /**

@@ -13,16 +13,16 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.EventWords;
+import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.state.Disks;
-import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
@@ -58,7 +58,7 @@ final class LabProtocol extends Protocol {
     String words = Roles.of(run).title(index, lane);
     for (int place = 1; place < table.heads().size() && words.isEmpty(); place++) {
       String cell = table.at(index, lane, place);
-      if (!cell.equals(Holdings.NOTHING) && !cell.equals(Holdings.UNKNOWN)) {
+      if (!cell.equals(StateTable.NOTHING) && !cell.equals(StateTable.UNKNOWN)) {
         words = table.heads().get(place) + " " + cell;
       }
     }
@@ -101,8 +101,8 @@ final class LabProtocol extends Protocol {
   private String words(ServerLog.Update update) {
     String command = command(update.entry());
     return command.equals(update.entry())
-        ? update.words()
-        : update.words().replace('"' + update.entry() + '"', command);
+        ? update.label()
+        : update.label().replace('"' + update.entry() + '"', command);
   }
 
   @Override
@@ -122,8 +122,8 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  public Holdings holdings(int instance, int present) {
-    return new Holdings.Declared(run, instance);
+  public StateTable holdings(int instance, int present) {
+    return new StateTable.Declared(run, instance);
   }
 
   @Override
@@ -145,7 +145,7 @@ final class LabProtocol extends Protocol {
     putCells(held, index, lane, instance, Roles.of(run).time());
     ServerLog log = ServerTable.of(run).log();
     if (!log.at(index, lane).isEmpty()) {
-      held.put(log.head(), log.inWords(index, lane));
+      held.put(log.head(), log.describe(index, lane));
     }
     return held;
   }
@@ -164,11 +164,11 @@ final class LabProtocol extends Protocol {
 
   @Override
   public List<String> saved(Disks.Entry file, boolean wide) {
-    if (file.safe() == null) {
+    if (file.durable() == null) {
       return List.of();
     }
-    String name = file.safe() instanceof Value.Scalar ? file.name() + " " : "";
-    return List.of((name + Brief.parts(file.safe())).split(wide ? "\n" : ", "));
+    String name = file.durable() instanceof Value.Scalar ? file.name() + " " : "";
+    return List.of((name + Brief.parts(file.durable())).split(wide ? "\n" : ", "));
   }
 
   @Override
@@ -213,7 +213,7 @@ final class LabProtocol extends Protocol {
 
   @Override
   public boolean crowdsPartition(int index) {
-    return !EventWords.inShort(run.event(index), run).isEmpty();
+    return !EventLabels.inShort(run.event(index), run).isEmpty();
   }
 
   @Override

@@ -13,10 +13,10 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.state.ClientOperation;
-import paxoslab.visualizer.playback.state.Difference;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.WrongValue;
 
 /** A lab's state is inferred from messages and disks, so its diagrams need more of them. */
 record LabRelevance(Timeline timeline) implements Relevance {
@@ -36,7 +36,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
 
   /** Draws every message of a short, correct run, because it demonstrates the protocol. */
   @Override
-  public boolean isTelling(Arrow arrow) {
+  public boolean isWorthDrawing(Arrow arrow) {
     return timeline.trace().findings().isEmpty() && timeline.arrows().size() <= READABLE;
   }
 
@@ -127,10 +127,10 @@ record LabRelevance(Timeline timeline) implements Relevance {
     }
     history.effects().forEach(effect -> shown.set(effect.index()));
     history.waits().forEach(wait -> shown.set(wait.index()));
-    Difference.of(timeline, history).stream()
+    WrongValue.of(timeline, history).stream()
         .flatMapToInt(wrong -> IntStream.of(wrong.index(), wrong.since()))
         .forEach(shown::set);
-    history.news().forEach(shown::set);
+    history.evidenceReplies().forEach(shown::set);
     for (ShardHistory.Move move : history.moves()) {
       shown.set(move.leaves());
       shown.set(Math.min(move.arrives(), timeline.size() - 1));
@@ -138,7 +138,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
     for (Finding finding : timeline.trace().findings()) {
       Map<Integer, Integer> numbers = Evidence.of(finding, timeline).numbers();
       numbers.forEach((index, number) -> shown.set(index, shown.get(index) || number > 0));
-      history.refusals(finding).forEach(shown::set);
+      history.rejections(finding).forEach(shown::set);
     }
     return shown;
   }

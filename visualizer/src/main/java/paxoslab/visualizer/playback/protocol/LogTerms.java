@@ -5,8 +5,9 @@ package paxoslab.visualizer.playback.protocol;
  *
  * @param position such as {@code slot}
  * @param first the number of the first position
- * @param held an entry that may still change, such as {@code accepted}
- * @param sure an entry that is final, such as {@code committed}
+ * @param tentativeLabel an entry that may still change, such as {@code accepted}
+ * @param finalLabel an entry that is final, such as {@code committed}
  * @param number what an entry's number counts, such as {@code ballot}
  */
-public record LogTerms(String position, int first, String held, String sure, String number) {}
+public record LogTerms(
+    String position, int first, String tentativeLabel, String finalLabel, String number) {}

@@ -16,7 +16,7 @@ public record NodeState(
    *
    * @param text empty for a hole
    * @param number its term or ballot; -1 if unknown
-   * @param sure true if the node knows it to be chosen or committed
+   * @param decided true if the node knows it to be chosen or committed
    */
-  public record Cell(String text, int number, boolean sure) {}
+  public record Cell(String text, int number, boolean decided) {}
 }

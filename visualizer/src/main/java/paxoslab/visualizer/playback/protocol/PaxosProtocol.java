@@ -25,7 +25,7 @@ import paxoslab.wire.Value;
 /** Single-decree Paxos, with one instance for each position of the log: alone, or below a store. */
 abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, StoreProtocol {
   /** A test may start an instance with any number; later ones get no cell. */
-  private static final int MOST_INSTANCES = 2_000;
+  private static final int MAX_INSTANCES = 2_000;
 
   private static final int DISK_VALUE = 36;
 
@@ -40,7 +40,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     Set<Integer> known = new HashSet<>();
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
-      if (isStart(event) && event instanceof TraceEvent.Call call && call.seq() < MOST_INSTANCES) {
+      if (isStart(event) && event instanceof TraceEvent.Call call && call.seq() < MAX_INSTANCES) {
         opened.put(i, Math.max(opened.lastEntry().getValue(), call.seq() + 1));
       } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
         decided.set(i, known.add(result.seq()));
@@ -105,12 +105,12 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   @Override
   public final List<String> saved(Disks.Entry file, boolean wide) {
-    return file.safe() == null ? List.of() : List.of(describe(file.name(), file.safe()));
+    return file.durable() == null ? List.of() : List.of(describe(file.name(), file.durable()));
   }
 
   @Override
   public final String unsynced(Disks.Entry file) {
-    Value written = file.open() == null ? null : file.open().value();
+    Value written = file.unsynced() == null ? null : file.unsynced().value();
     return written == null ? super.unsynced(file) : describe(file.name(), written);
   }
 

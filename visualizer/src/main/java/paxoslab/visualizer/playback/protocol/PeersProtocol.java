@@ -9,8 +9,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Forgetting;
-import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /** Paxos peers that a test calls directly, as in part A. */
@@ -27,10 +27,10 @@ final class PeersProtocol extends PaxosProtocol {
   }
 
   @Override
-  public Holdings holdings(int instance, int present) {
-    return Forgetting.of(run).isTopic(present)
-        ? new Holdings.DoneAndMin(run, instance)
-        : new Holdings.Votes(run, instance);
+  public StateTable holdings(int instance, int present) {
+    return ForgettingTracker.of(run).isTopic(present)
+        ? new StateTable.DoneAndMin(run, instance)
+        : new StateTable.Votes(run, instance);
   }
 
   @Override

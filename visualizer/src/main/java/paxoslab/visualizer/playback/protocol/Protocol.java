@@ -15,9 +15,9 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.Disks;
-import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.StateTable;
 
 /**
  * The protocol of a run: the one object from which the space-time diagram and the cluster view get
@@ -78,7 +78,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
    *
    * @param instance the Paxos instance of interest; -1 for none
    */
-  public abstract Holdings holdings(int instance, int present);
+  public abstract StateTable holdings(int instance, int present);
 
   /** The instance that a table shows before any event has named one; -1 for none. */
   public int firstInstance() {
@@ -95,13 +95,13 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
 
   /** Adds the server's known table cells to a map, except the column headed {@code except}. */
   final void putCells(Map<String, String> into, int index, int lane, int instance, String except) {
-    Holdings table = holdings(instance, index);
+    StateTable table = holdings(instance, index);
     for (int column = 0; column < table.heads().size(); column++) {
       String head = table.heads().get(column);
       String cell = table.at(index, lane, column);
       if (!head.isEmpty()
           && !head.equals(except)
-          && !Set.of("", Holdings.NOTHING, Holdings.UNKNOWN).contains(cell)) {
+          && !Set.of("", StateTable.NOTHING, StateTable.UNKNOWN).contains(cell)) {
         into.put(head, cell);
       }
     }
@@ -124,7 +124,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
 
   /** The line that describes a write which isn't synced yet. */
   public String unsynced(Disks.Entry file) {
-    return Disks.difference(file, file.safe());
+    return Disks.difference(file, file.durable());
   }
 
   /**

@@ -30,7 +30,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
   }
 
   /** True for a message that is worth drawing even if it changes no state. */
-  default boolean isTelling(Arrow arrow) {
+  default boolean isWorthDrawing(Arrow arrow) {
     return false;
   }
 
@@ -50,7 +50,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
   }
 
   /** Adjusts the set of causes. Folded events may stay only if they are in the second set. */
-  default void adjustCauses(BitSet causes, BitSet told) {}
+  default void adjustCauses(BitSet causes, BitSet captioned) {}
 
   /** Some events with the rest of their rounds of requests. */
   default BitSet withRounds(BitSet shown) {

@@ -10,9 +10,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.Holdings;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ServerStores;
+import paxoslab.visualizer.playback.state.StateTable;
 
 /**
  * A store on Paxos, as in part B. The client operations usually explain the run, so the servers'
@@ -47,12 +47,12 @@ final class StoreProtocol extends PaxosProtocol {
   }
 
   @Override
-  public Holdings holdings(int instance, int present) {
+  public StateTable holdings(int instance, int present) {
     if (!folded) {
-      return new Holdings.Votes(run, instance);
+      return new StateTable.Votes(run, instance);
     }
-    boolean proves = Findings.isOfAnswers(run.trace());
-    return new Holdings.Keys(run, proves ? List.of(ObjectHistory.of(run).name()) : List.of());
+    boolean proves = Findings.concernsResults(run.trace());
+    return new StateTable.Keys(run, proves ? List.of(ObjectHistory.of(run).name()) : List.of());
   }
 
   @Override

@@ -23,17 +23,17 @@ record StoreRelevance(Timeline timeline, boolean folded) implements Relevance {
 
   /** Draws a client's lost messages, because they explain why it waited. */
   @Override
-  public boolean isTelling(Arrow arrow) {
+  public boolean isWorthDrawing(Arrow arrow) {
     return arrow.isLost() && arrow.isOfClient(timeline);
   }
 
   @Override
-  public void adjustCauses(BitSet causes, BitSet told) {
+  public void adjustCauses(BitSet causes, BitSet captioned) {
     ClientRequests requests = new ClientRequests(timeline);
     causes.or(requests.lost(causes));
     if (folded) {
       causes.or(requests.behind(causes));
-      causes.stream().filter(i -> isInside(i) && !told.get(i)).forEach(causes::clear);
+      causes.stream().filter(i -> isInside(i) && !captioned.get(i)).forEach(causes::clear);
     }
   }
 

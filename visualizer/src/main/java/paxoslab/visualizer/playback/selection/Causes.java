@@ -27,16 +27,16 @@ final class Causes {
   /**
    * The given events and their causes.
    *
-   * @param told the only Paxos events to keep when a store's Paxos layer is folded
+   * @param captioned the only Paxos events to keep when a store's Paxos layer is folded
    */
-  BitSet of(BitSet events, BitSet told) {
+  BitSet of(BitSet events, BitSet captioned) {
     IntStream shown = IntStream.concat(events.stream(), proven.stream());
     BitSet led = Origins.of(timeline, shown.boxed().toList());
     // Keep the call, because a client's request starts from its operation's bar.
     List<Integer> ofClients =
         led.stream().filter(i -> timeline.isClient(timeline.lane(i))).boxed().toList();
     Operations.of(timeline).at(ofClients).forEach(one -> led.set(one.call()));
-    relevance.adjustCauses(led, told);
+    relevance.adjustCauses(led, captioned);
     // A reply to oneself arrives immediately, so its send event is enough.
     BitSet own = timeline.where(e -> e instanceof TraceEvent.DeliverReply r && r.from() == r.to());
     own.andNot(events);

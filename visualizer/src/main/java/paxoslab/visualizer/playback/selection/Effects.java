@@ -13,7 +13,7 @@ import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.Forgetting;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -25,10 +25,10 @@ record Effects(Timeline timeline) {
   BitSet all() {
     BitSet effects = timeline.where(Effects::isEffect);
     effects.or(Acceptors.of(timeline).changes());
-    effects.or(Forgetting.of(timeline).changes());
+    effects.or(ForgettingTracker.of(timeline).changes());
     effects.or(Roles.of(timeline).changes(timeline));
-    effects.or(refusals());
-    effects.or(timeline.arrows().events(Protocol.of(timeline).relevance()::isTelling));
+    effects.or(rejections());
+    effects.or(timeline.arrows().events(Protocol.of(timeline).relevance()::isWorthDrawing));
     effects.or(slots());
     return effects;
   }
@@ -46,7 +46,7 @@ record Effects(Timeline timeline) {
     Predicate<Arrow> elects =
         a -> a.isHeard() && roles.get(a.end()) && table.asksForVote(a.start());
     BitSet events =
-        timeline.arrows().withAnswers(asks.and(elects.or(a -> table.isOfPhase2(a.start()))));
+        timeline.arrows().withReplies(asks.and(elects.or(a -> table.isOfPhase2(a.start()))));
     events.or(timeline.arrows().events(asks.and(changes)));
     return events;
   }
@@ -55,17 +55,17 @@ record Effects(Timeline timeline) {
    * The first rejection of each round, and its arrival. It changes no acceptor, but explains why
    * the proposer retries.
    */
-  private BitSet refusals() {
+  private BitSet rejections() {
     BitSet refusals = new BitSet();
     Set<List<Object>> rounds = new HashSet<>();
-    EventMessages matter = timeline.matter();
+    EventMessages messages = timeline.matter();
     for (int i = 0; i < timeline.size(); i++) {
-      Record reply = matter.answer(i);
+      Record reply = messages.answer(i);
       if (reply != null
           && Replies.isOfAcceptor(reply)
           && !Replies.isOk(reply)
-          && matter.asked(i) != null) {
-        Object round = List.of(matter.instance(i), matter.ballot(i));
+          && messages.asked(i) != null) {
+        Object round = List.of(messages.instance(i), messages.ballot(i));
         refusals.set(i, rounds.add(List.of(timeline.event(i).getClass(), reply.getClass(), round)));
       }
     }
@@ -76,7 +76,7 @@ record Effects(Timeline timeline) {
   private static boolean isEffect(TraceEvent event) {
     return event instanceof TraceEvent.Call
         || (event instanceof TraceEvent.Result r
-            && (r.isStores() || r.isChosen() || Forgetting.isRise(r)))
+            && (r.isStores() || r.isChosen() || ForgettingTracker.isRise(r)))
         || Origins.isCrash(event)
         || event instanceof TraceEvent.Deaf
         || event instanceof TraceEvent.Partition

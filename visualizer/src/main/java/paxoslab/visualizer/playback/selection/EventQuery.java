@@ -132,7 +132,7 @@ public record EventQuery(Timeline timeline, BitSet found) {
     return switch (kind) {
       case "get", "put", "append" ->
           operation(o -> o.op().equals(kind))
-              .and(i -> !Operations.of(timeline).speaksOfInstance(i));
+              .and(i -> !Operations.of(timeline).concernsInstance(i));
       case "prepare" -> request(Phase.PREPARE);
       case "accept" -> request(Phase.ACCEPT);
       case "choose" -> request(Phase.DECIDE);

@@ -21,7 +21,7 @@ final class LastMessages {
   private static final int LAST = 6;
 
   /** A step that sends more requests than this is shown only in part. */
-  private static final int MOST_OF_A_STEP = 24;
+  private static final int MAX_PER_STEP = 24;
 
   private LastMessages() {}
 
@@ -58,7 +58,7 @@ final class LastMessages {
             .filter(a -> clients.isEmpty() || !run.isClient(a.from()) || clients.contains(a.from()))
             .toList();
     var last = Set.copyOf(last(requests, run));
-    events.or(run.arrows().withAnswers(last::contains).get(0, end + 1));
+    events.or(run.arrows().withReplies(last::contains).get(0, end + 1));
     // A reader takes a node's own vote for granted, unless its rejection is drawn.
     long since = last.stream().mapToLong(a -> run.time(a.start())).min().orElse(Long.MAX_VALUE);
     run.arrows().stream()
@@ -95,6 +95,6 @@ final class LastMessages {
       return whole;
     }
     List<Arrow> step = requests.stream().filter(a -> run.column(a.start()) == cut).toList();
-    return step.size() <= MOST_OF_A_STEP ? step : last;
+    return step.size() <= MAX_PER_STEP ? step : last;
   }
 }

@@ -43,8 +43,8 @@ final class ProofEvents {
     }
     int first = run.firstOfStep(steps.first());
     int last = run.lastOfStep(Math.max(steps.last(), run.indexOf(finding)));
-    var told = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
-    BitSet kept = around(told.map(Map.Entry::getKey).toList(), last, run);
+    var captioned = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
+    BitSet kept = around(captioned.map(Map.Entry::getKey).toList(), last, run);
     // For other evidence, such as the replies that a leader counts, the events are enough.
     proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
     kept.or(run.arrows().events(a -> a.end() >= first && proof.numbers().containsKey(a.end())));
@@ -75,8 +75,8 @@ final class ProofEvents {
     kept.andNot(run.where(event -> idle.contains(event.peer())));
     steps.forEach(kept::set);
     // A candidate's term begins with its timeout.
-    var stands = proof.numbers().keySet().stream().filter(ServerTable.of(run)::asksForVote);
-    stands.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
+    var candidacies = proof.numbers().keySet().stream().filter(ServerTable.of(run)::asksForVote);
+    candidacies.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
     // A client that has a lane would seem idle without the operation for which it is waiting.
     for (ClientOperation one : Operations.of(run).all()) {
       boolean open = one.call() < last && (one.isPending() || one.result() > last);

@@ -60,15 +60,15 @@ public final class Selection {
     this.effects = new Effects(timeline).all();
     this.decisions = relevance.decisions();
     effects.or(decisions);
-    BitSet told = (BitSet) decisions.clone();
+    BitSet captioned = (BitSet) decisions.clone();
     for (Finding finding : timeline.trace().findings()) {
-      Evidence.of(finding, timeline).numbers().keySet().forEach(told::set);
+      Evidence.of(finding, timeline).numbers().keySet().forEach(captioned::set);
     }
-    this.causes = new Causes(timeline, told);
+    this.causes = new Causes(timeline, captioned);
     BitSet shown = (BitSet) effects.clone();
-    shown.or(told);
+    shown.or(captioned);
     steps().ifPresent(shown::or);
-    this.all = fixed.orElseGet(() -> complete(relevance.withRounds(causes.of(shown, told))));
+    this.all = fixed.orElseGet(() -> complete(relevance.withRounds(causes.of(shown, captioned))));
   }
 
   /** The indexes of the events in a diagram of the whole run. */
@@ -91,9 +91,9 @@ public final class Selection {
 
   private List<BitSet> proof(Finding finding, Evidence evidence) {
     Set<Integer> proof = evidence.numbers().keySet();
-    Optional<BitSet> told = ProofEvents.of(finding, timeline);
-    if (told.isPresent() || relevance.isSelfContained(evidence)) {
-      return List.of(told.orElseGet(() -> alone(proof)));
+    Optional<BitSet> captioned = ProofEvents.of(finding, timeline);
+    if (captioned.isPresent() || relevance.isSelfContained(evidence)) {
+      return List.of(captioned.orElseGet(() -> alone(proof)));
     }
     // The logs show what clients wrote, so a bug among servers needs no client lanes.
     boolean amongServers =
@@ -187,13 +187,13 @@ public final class Selection {
     BitSet events = needed(topic);
     int last = events.length();
     events.or(relevance.background().get(0, last));
-    Replicated logs = new Replicated(timeline);
+    ReplicationEvents logs = new ReplicationEvents(timeline);
     if (!logs.isAbout(topic)) {
       // Show a leader change, because a waiting client should switch to the new leader.
       int first = topic.stream().mapToInt(i -> i).min().orElse(last);
       Roles.of(timeline).begins(timeline).filter(i -> i > first && i < last).forEach(events::set);
       BitSet shown = relevance.withRounds(causes.of(events, events));
-      shown.or(logs.asked(shown));
+      shown.or(logs.forwardedRequests(shown));
       shown.or(logs.effects(shown));
       return complete(shown);
     }
@@ -201,7 +201,7 @@ public final class Selection {
     events.or(logs.majorities(topic));
     BitSet shown = causes.of(events, events);
     shown.andNot(logs.idle(topic));
-    shown.or(logs.refused(topic));
+    shown.or(logs.rejections(topic));
     // Leader changes are relevant to any topic.
     int end = shown.length();
     Roles.of(timeline).begins(timeline).filter(i -> i < end).forEach(shown::set);
@@ -222,10 +222,10 @@ public final class Selection {
   }
 
   /** Removes the clients' events and messages from {@code kept}, except the captioned events. */
-  public BitSet withoutClients(BitSet kept, Collection<Integer> told) {
+  public BitSet withoutClients(BitSet kept, Collection<Integer> captioned) {
     BitSet theirs = timeline.arrows().events(a -> a.isOfClient(timeline));
     kept.stream().filter(i -> timeline.isClient(timeline.lane(i))).forEach(theirs::set);
-    told.forEach(theirs::clear);
+    captioned.forEach(theirs::clear);
     kept.andNot(theirs);
     return kept;
   }
@@ -290,22 +290,23 @@ public final class Selection {
       return all();
     }
     BitSet whole = effects.get(0, last + 1);
-    List<Integer> heard = topic.stream().flatMap(this::answers).filter(i -> i <= last).toList();
+    List<Integer> heard =
+        topic.stream().flatMap(this::replyArrivals).filter(i -> i <= last).toList();
     heard.forEach(whole::set);
-    BitSet told = (BitSet) decisions.clone();
-    topic.forEach(told::set);
-    topic.forEach(index -> rivals(index).filter(i -> i <= last).forEach(told::set));
-    whole.or(told);
-    BitSet shown = causes.of(whole, told);
+    BitSet captioned = (BitSet) decisions.clone();
+    topic.forEach(captioned::set);
+    topic.forEach(index -> rivals(index).filter(i -> i <= last).forEach(captioned::set));
+    whole.or(captioned);
+    BitSet shown = causes.of(whole, captioned);
     if (shown.stream().map(timeline::column).distinct().count() <= room) {
       shown = relevance.withRounds(shown);
-      shown.or(new Replicated(timeline).asked(shown));
+      shown.or(new ReplicationEvents(timeline).forwardedRequests(shown));
       shown.clear(last + 1, Math.max(last + 1, shown.length()));
       return complete(shown);
     }
-    if (new Replicated(timeline).isAbout(topic)) {
+    if (new ReplicationEvents(timeline).isAbout(topic)) {
       BitSet few = only(topic);
-      few.or(new Replicated(timeline).phases(few.length() - 1));
+      few.or(new ReplicationEvents(timeline).phases(few.length() - 1));
       return complete(few);
     }
     List<Integer> leads =
@@ -314,7 +315,7 @@ public final class Selection {
   }
 
   /** The events at which a client receives the reply that a server sends at an event. */
-  private Stream<Integer> answers(int index) {
+  private Stream<Integer> replyArrivals(int index) {
     Stream<Integer> ends = timeline.arrows().leaving(index).map(Arrow::end);
     return ends.filter(end -> end >= 0 && timeline.answersClient(index));
   }

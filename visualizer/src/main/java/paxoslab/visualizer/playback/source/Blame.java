@@ -29,7 +29,7 @@ public record Blame(
     Place first,
     int last) {
   /** Empty if the violation names no line. */
-  public static Optional<Blame> of(Finding finding, Timeline run, Code code) {
+  public static Optional<Blame> of(Finding finding, Timeline run, RunSources code) {
     return Place.of(finding.line()).map(named -> at(named, finding, run, code));
   }
 
@@ -38,7 +38,7 @@ public record Blame(
     return isCause ? "Cause:" : isRelated ? "Related code:" : "Detected at:";
   }
 
-  private static Blame at(Place line, Finding finding, Timeline run, Code code) {
+  private static Blame at(Place line, Finding finding, Timeline run, RunSources code) {
     String place = line.toString();
     String now = code.text(line).orElse("").strip();
     String recorded = finding.origin().source();
@@ -62,7 +62,7 @@ public record Blame(
     return cause || changed || exact ? single : single.widened(finding, run, code);
   }
 
-  private Blame widened(Finding finding, Timeline run, Code code) {
+  private Blame widened(Finding finding, Timeline run, RunSources code) {
     var blamed = finding.blamed().flatMap(step -> run.run().event(step.event()));
     if (blamed.orElse(null) instanceof TraceEvent.DeliverReply) {
       return lines(first.file(), first.line(), Snippet.end(code, first));

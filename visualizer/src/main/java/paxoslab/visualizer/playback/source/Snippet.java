@@ -57,7 +57,7 @@ public record Snippet(List<Row> rows) {
    * and assignments to the variables it uses, or else the nearest. Empty for a file without
    * statements.
    */
-  public static Snippet of(Code code, Place line) {
+  public static Snippet of(RunSources code, Place line) {
     List<Statement> all = statements(code, line.file());
     if (all.isEmpty()) {
       return new Snippet(List.of());
@@ -92,7 +92,7 @@ public record Snippet(List<Row> rows) {
   }
 
   /** The last line of a callback chained to a line's call; else the line's own number. */
-  static int end(Code code, Place line) {
+  static int end(RunSources code, Place line) {
     List<String> lines = code.files().getOrDefault(line.file(), List.of());
     int own = indent(code.text(line).orElse(""));
     var rest = lines.stream().skip(line.line()).takeWhile(next -> indent(next) > own).toList();
@@ -100,7 +100,7 @@ public record Snippet(List<Row> rows) {
   }
 
   /** The head of the method, if a line only returns a variable. */
-  static Optional<Statement> method(Code code, Place line) {
+  static Optional<Statement> method(RunSources code, Place line) {
     return statements(code, line.file()).stream()
         .filter(one -> one.isHead() && one.first() < line.line())
         .reduce((earlier, later) -> later)
@@ -111,7 +111,7 @@ public record Snippet(List<Row> rows) {
     return NAME.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
-  private static List<Statement> statements(Code code, String file) {
+  private static List<Statement> statements(RunSources code, String file) {
     List<String> lines = code.files().getOrDefault(file, List.of());
     List<Statement> all = new ArrayList<>();
     StringBuilder text = new StringBuilder();

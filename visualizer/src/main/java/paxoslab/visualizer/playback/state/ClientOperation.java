@@ -15,7 +15,7 @@ import paxoslab.wire.Brief;
  * @param read the value that a get returned; "" for other operations and while pending
  * @param call the event at which it was invoked
  * @param result the event at which it completed, or -1 if the run ended first
- * @param words the label of an operation in a lab other than Paxos, such as {@code add(5)}; else ""
+ * @param label the label of an operation in a lab other than Paxos, such as {@code add(5)}; else ""
  */
 public record ClientOperation(
     int client,
@@ -26,7 +26,7 @@ public record ClientOperation(
     String read,
     int call,
     int result,
-    String words) {
+    String label) {
   public boolean isPending() {
     return result < 0;
   }
@@ -35,7 +35,7 @@ public record ClientOperation(
   public boolean isWrong(Timeline run) {
     return !isPending()
         && run.trace().findings().stream()
-            .anyMatch(found -> Findings.accusesResult(found, result, run));
+            .anyMatch(found -> Findings.blamesResult(found, result, run));
   }
 
   public boolean isRead() {
@@ -44,7 +44,7 @@ public record ClientOperation(
 
   /** A copy with a different kind of write or a different written value. */
   ClientOperation writing(String kind, String text) {
-    return new ClientOperation(client, kind, key, objects, text, read, call, result, words);
+    return new ClientOperation(client, kind, key, objects, text, read, call, result, label);
   }
 
   /** The value that a put or an append leaves at its key. */
@@ -56,13 +56,13 @@ public record ClientOperation(
    * The lab's own name for the operation. For example, a deposit of nothing may be a {@code read}.
    */
   public String verb() {
-    return words.contains("(") ? words.substring(0, words.indexOf('(')) : op;
+    return label.contains("(") ? label.substring(0, label.indexOf('(')) : op;
   }
 
   /** A label such as {@code append(k, "a")}, with strings cut after {@code limit} characters. */
   public String text(int limit) {
-    return !words.isEmpty()
-        ? Brief.fit(words, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit))
+    return !label.isEmpty()
+        ? Brief.fit(label, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit))
         : Wording.operation(op, key, isRead() ? null : written, limit);
   }
 }

@@ -15,8 +15,8 @@ import paxoslab.wire.Value;
  * trace doesn't show what a restarted server reads, so after a crash the value is unknown.
  */
 final class ColumnCells {
-  private static final Cell EMPTY = new Cell(Holdings.NOTHING, Integer.MAX_VALUE);
-  private static final Cell UNKNOWN = new Cell(Holdings.UNKNOWN, Integer.MAX_VALUE);
+  private static final Cell EMPTY = new Cell(StateTable.NOTHING, Integer.MAX_VALUE);
+  private static final Cell UNKNOWN = new Cell(StateTable.UNKNOWN, Integer.MAX_VALUE);
 
   private final Roles roles;
   private final Disks disks;
@@ -25,7 +25,7 @@ final class ColumnCells {
   private final boolean isHidden;
 
   private final ChangingValues<Integer, Cell> cells = new ChangingValues<>(EMPTY);
-  private final Map<Integer, String> news = new HashMap<>();
+  private final Map<Integer, String> newValues = new HashMap<>();
 
   /**
    * A value in the column.
@@ -53,7 +53,7 @@ final class ColumnCells {
       Value written = field.flatMap(its -> its.writtenBy(event)).orElse(null);
       if (cell != null) {
         if (!cell.equals(lastSent.put(lane, cell)) && sent.containsKey(i)) {
-          news.put(i, cell.text());
+          newValues.put(i, cell.text());
         }
         // A message may have waited for the disk while its term ended, or its vote was replaced.
         boolean replaced =
@@ -83,11 +83,11 @@ final class ColumnCells {
     if (!cell.equals(EMPTY) && roles.at(index, lane).number() <= cell.until()) {
       return cell.text();
     }
-    return isHidden && !disks.at(index, lane).isEmpty() ? Holdings.UNKNOWN : Holdings.NOTHING;
+    return isHidden && !disks.at(index, lane).isEmpty() ? StateTable.UNKNOWN : StateTable.NOTHING;
   }
 
   /** The value in an event's message, unless the sender's previous message had the same value. */
-  Optional<String> news(int index) {
-    return Optional.ofNullable(news.get(index));
+  Optional<String> newValues(int index) {
+    return Optional.ofNullable(newValues.get(index));
   }
 }

@@ -29,7 +29,7 @@ public final class Disks {
   private static final int LAST_ITEMS = 3;
 
   private final List<TraceEvent> events;
-  private final Map<Integer, Shelf> shelves = new HashMap<>();
+  private final Map<Integer, PeerDiskState> disksByPeer = new HashMap<>();
   private final Set<Integer> lost;
 
   /** By peer, the index of the event at which it last sent a request or a reply. */
@@ -38,14 +38,14 @@ public final class Disks {
   /**
    * The state of one name on a disk.
    *
-   * @param safe the value that survives a crash, or null if there is none
-   * @param open the last unsynced write or deletion, which a crash may undo, or null
+   * @param durable the value that survives a crash, or null if there is none
+   * @param unsynced the last unsynced write or deletion, which a crash may undo, or null
    * @param changed the index of the event that last changed the entry
    */
-  public record Entry(String name, @Nullable Value safe, @Nullable Disk open, int changed) {
+  public record Entry(String name, @Nullable Value durable, @Nullable Disk unsynced, int changed) {
     /** The value that was written last, durable or not; null if there is none. */
     @Nullable Value latest() {
-      return open == null ? safe : open.value();
+      return unsynced == null ? durable : unsynced.value();
     }
 
     /** True if that value is, or contains, another one. */
@@ -56,7 +56,7 @@ public final class Disks {
   }
 
   /** One peer's disk. */
-  private static final class Shelf {
+  private static final class PeerDiskState {
     private final ChangingValues<String, Entry> entries = new ChangingValues<>(NOTHING);
     private final List<Disk> open = new ArrayList<>();
 
@@ -67,7 +67,7 @@ public final class Disks {
         close(index, write -> write.id() == disk.cause(), false);
       } else if (disk.name() != null) {
         open.add(disk);
-        change(index, disk.name(), entries.at(index, disk.name()).safe());
+        change(index, disk.name(), entries.at(index, disk.name()).durable());
       }
     }
 
@@ -77,7 +77,7 @@ public final class Disks {
       open.removeAll(closed);
       for (Disk write : closed) {
         String name = Objects.requireNonNull(write.name());
-        change(index, name, survive ? write.value() : entries.at(index, name).safe());
+        change(index, name, survive ? write.value() : entries.at(index, name).durable());
       }
     }
 
@@ -97,9 +97,9 @@ public final class Disks {
     lost = losses.map(Disk::cause).collect(Collectors.toSet());
     for (int i = 0; i < events.size(); i++) {
       if (events.get(i) instanceof Disk disk) {
-        shelves.computeIfAbsent(disk.peer(), peer -> new Shelf()).see(i, disk);
-      } else if (events.get(i) instanceof Kill kill && shelves.containsKey(kill.peer())) {
-        shelves.get(kill.peer()).close(i, write -> !lost.contains(write.id()), true);
+        disksByPeer.computeIfAbsent(disk.peer(), peer -> new PeerDiskState()).see(i, disk);
+      } else if (events.get(i) instanceof Kill kill && disksByPeer.containsKey(kill.peer())) {
+        disksByPeer.get(kill.peer()).close(i, write -> !lost.contains(write.id()), true);
       } else if (timeline.carries(i) != null) {
         lastSent.set(i, timeline.lane(i), i);
       }
@@ -108,7 +108,7 @@ public final class Disks {
 
   /** True if any peer writes to its disk. */
   public boolean areUsed() {
-    return !shelves.isEmpty();
+    return !disksByPeer.isEmpty();
   }
 
   /** The index of the last disk event that directly follows an event and is caused by it. */
@@ -123,14 +123,14 @@ public final class Disks {
   }
 
   boolean isUsed(int peer) {
-    return shelves.containsKey(peer);
+    return disksByPeer.containsKey(peer);
   }
 
   /** The records that a write or deletion replaces, and that are nowhere else on that disk. */
   Set<Value> removed(int index, Disk change) {
     Set<Value> gone = new HashSet<>();
     Entry old =
-        Objects.requireNonNull(shelves.get(change.peer()))
+        Objects.requireNonNull(disksByPeer.get(change.peer()))
             .entries
             .at(index - 1, Objects.requireNonNull(change.name()));
     Records.within(old.latest(), Value.Struct.class).forEach(gone::add);
@@ -154,7 +154,7 @@ public final class Disks {
             .filter(back -> back.peer() == kill.peer())
             .findFirst()
             .map(back -> !back.memory())
-            .orElse(shelves.containsKey(kill.peer()));
+            .orElse(disksByPeer.containsKey(kill.peer()));
   }
 
   /**
@@ -166,10 +166,11 @@ public final class Disks {
    */
   public String unreported(int index, int peer) {
     int sent = lastSent.at(index, peer);
-    ChangingValues<String, Entry> entries = shelves.getOrDefault(peer, new Shelf()).entries;
+    ChangingValues<String, Entry> entries =
+        disksByPeer.getOrDefault(peer, new PeerDiskState()).entries;
     return at(index, peer).stream()
         .filter(entry -> entry.latest() != null)
-        .map(entry -> difference(entry, entries.at(sent, entry.name()).safe()))
+        .map(entry -> difference(entry, entries.at(sent, entry.name()).durable()))
         .filter(words -> !words.isEmpty())
         .collect(Collectors.joining(", "));
   }
@@ -182,7 +183,7 @@ public final class Disks {
     }
     Stream<Value.Field> fields =
         now.equals(before) ? Stream.of() : changed(entry.name(), now, before);
-    return fields.map(Disks::inWords).collect(Collectors.joining(", "));
+    return fields.map(Disks::describeField).collect(Collectors.joining(", "));
   }
 
   private static Stream<Value.Field> changed(String name, Value now, @Nullable Value before) {
@@ -194,7 +195,7 @@ public final class Disks {
   }
 
   /** Describes a field. For a list, shows only the end, which is the part that changes. */
-  private static String inWords(Value.Field field) {
+  private static String describeField(Value.Field field) {
     if (field.value() instanceof Value.Sequence list && !list.items().isEmpty()) {
       int hidden = Math.max(0, list.items().size() - LAST_ITEMS);
       return list.items().stream()
@@ -209,10 +210,11 @@ public final class Disks {
 
   /** What a peer's disk holds right after the event at {@code index}, what changed last first. */
   public List<Entry> at(int index, int peer) {
-    ChangingValues<String, Entry> entries = shelves.getOrDefault(peer, new Shelf()).entries;
+    ChangingValues<String, Entry> entries =
+        disksByPeer.getOrDefault(peer, new PeerDiskState()).entries;
     return entries.keys().stream()
         .map(name -> entries.at(index, name))
-        .filter(entry -> entry.safe() != null || entry.open() != null)
+        .filter(entry -> entry.durable() != null || entry.unsynced() != null)
         .sorted(Comparator.comparingInt(Entry::changed).reversed().thenComparing(Entry::name))
         .toList();
   }

@@ -13,33 +13,33 @@ import paxoslab.visualizer.playback.Wording;
 public record FindingText(Finding finding, Timeline timeline) {
   /** The headline. */
   public String verdict() {
-    return inPicture(Verdict.inFull(finding, timeline.trace()));
+    return forDiagram(Verdict.inFull(finding, timeline.trace()));
   }
 
   /** The headline in a few words. */
   public String brief() {
-    return inPicture(Verdict.of(finding, timeline.trace()));
+    return forDiagram(Verdict.of(finding, timeline.trace()));
   }
 
   public String sentence() {
-    return inPicture(finding.text());
+    return forDiagram(finding.text());
   }
 
   /** The detail that the violation's text adds to the headline; "" if none. */
   public String reason() {
-    return inPicture(Verdict.detail(finding, timeline.trace()));
+    return forDiagram(Verdict.detail(finding, timeline.trace()));
   }
 
   /**
    * Adapts a text for a diagram: removes terminal-only asides, and labels operations like their
    * bars.
    */
-  public String inPicture(String words) {
+  public String forDiagram(String words) {
     String text = finding.summary().withoutAsides(words);
     for (ClientOperation one : Operations.of(timeline).all()) {
-      if (!one.words().isEmpty()) {
+      if (!one.label().isEmpty()) {
         String call = Pattern.quote(OperationText.call(SerialReplay.call(timeline, one)));
-        text = text.replaceAll("\\b" + call, Matcher.quoteReplacement(one.words()));
+        text = text.replaceAll("\\b" + call, Matcher.quoteReplacement(one.label()));
       }
     }
     return Wording.asHeadline(text.replaceFirst("(?<!\\.)\\.$", ""));
@@ -52,7 +52,7 @@ public record FindingText(Finding finding, Timeline timeline) {
         () -> {
           TreeMap<Integer, String> clauses = new TreeMap<>();
           for (Finding.Step caption : finding.summary().captions()) {
-            clauses.put(timeline.indexOf(caption.event()), inPicture(caption.text()));
+            clauses.put(timeline.indexOf(caption.event()), forDiagram(caption.text()));
           }
           clauses.remove(-1);
           return clauses;
@@ -61,12 +61,12 @@ public record FindingText(Finding finding, Timeline timeline) {
 
   /** The captions of all violations detected up to {@code present}, by event index. */
   public static TreeMap<Integer, String> told(Timeline timeline, int present) {
-    TreeMap<Integer, String> told = new TreeMap<>();
+    TreeMap<Integer, String> captions = new TreeMap<>();
     for (Finding finding : timeline.trace().findings()) {
       if (timeline.indexOf(finding) <= present) {
-        told.putAll(new FindingText(finding, timeline).clauses());
+        captions.putAll(new FindingText(finding, timeline).clauses());
       }
     }
-    return told;
+    return captions;
   }
 }

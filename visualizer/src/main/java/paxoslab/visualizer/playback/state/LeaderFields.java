@@ -33,18 +33,18 @@ final class LeaderFields {
    * The fields through which a record names the leader.
    *
    * @param who the field with the leader's name; "" if the sender is the leader
-   * @param words the title, such as {@code primary of view}
+   * @param title the title, such as {@code primary of view}
    * @param verb {@code "is "} if that precedes the title, else ""
    * @param time the name of the epoch: {@code view} or {@code term}
    * @param number the field with the epoch's number
    */
-  private record Sentence(String who, String words, String verb, String time, String number) {
+  private record Sentence(String who, String title, String verb, String time, String number) {
     @Nullable Value leader(Value.Struct record, String sender) {
       return who.isEmpty() ? new Value.Text(sender) : Records.part(record, who);
     }
 
     Role leader(int n) {
-      return new Role(words + " " + n, verb + words + " " + n, time, n);
+      return new Role(title + " " + n, verb + title + " " + n, time, n);
     }
   }
 
@@ -110,12 +110,12 @@ final class LeaderFields {
   Role after(Role before, String server, String sender, @Nullable Record message) {
     Role role = before;
     for (Value.Struct record : Records.within(Records.body(message), Value.Struct.class).toList()) {
-      role = news(role, server, sender, record).orElse(role);
+      role = roleUpdate(role, server, sender, record).orElse(role);
     }
     return role;
   }
 
-  private Optional<Role> news(Role known, String server, String sender, Value.Struct record) {
+  private Optional<Role> roleUpdate(Role known, String server, String sender, Value.Struct record) {
     String type = Records.simpleName(record);
     MatchResult candidacy = candidacies.get(type);
     if (candidacy != null) {
@@ -144,13 +144,13 @@ final class LeaderFields {
 
   private static Optional<Sentence> guess(String type, Value.Struct record) {
     String who = "";
-    String word = "";
+    String leaderTitle = "";
     String number = "";
     for (Value.Field field : record.fields()) {
       Matcher leader = WHO.matcher(field.name());
       if (leader.matches() && field.value() instanceof Value.Text) {
         who = field.name();
-        word = leader.group(1);
+        leaderTitle = leader.group(1);
       } else if (number.isEmpty() && WHEN.matcher(field.name()).matches()) {
         number = Records.number(record, field.name()).isPresent() ? field.name() : "";
       }
@@ -159,6 +159,6 @@ final class LeaderFields {
     String time = number.equals("number") ? type.toLowerCase(Locale.ROOT) : number;
     return who.isEmpty() || number.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Sentence(who, word + " of " + time, "is ", time, number));
+        : Optional.of(new Sentence(who, leaderTitle + " of " + time, "is ", time, number));
   }
 }

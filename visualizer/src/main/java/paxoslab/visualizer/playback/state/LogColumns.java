@@ -166,17 +166,17 @@ final class LogColumns {
 
   private void crash(int index, TraceEvent.Kill kill) {
     List<Disks.Entry> disk = Disks.of(timeline).at(index, kill.peer());
-    if (!isFromDisk(kill.peer()) && !timeline.run().comesBack(kill)) {
+    if (!isFromDisk(kill.peer()) && !timeline.run().restartsAfter(kill)) {
       return;
     }
-    IntStream counts = disk.stream().mapToInt(entry -> inSnapshot(entry.safe()).orElse(0));
+    IntStream counts = disk.stream().mapToInt(entry -> inSnapshot(entry.durable()).orElse(0));
     log.snapshot(index, kill.peer(), counts.max().orElse(0));
     if (saved == null) {
       log.crash(index, kill.peer(), disk);
     } else {
       String name = saved.name();
       var file = disk.stream().filter(entry -> entry.name().equals(name)).findFirst();
-      log.replace(index, kill.peer(), saved.entries(file.map(Disks.Entry::safe).orElse(null)));
+      log.replace(index, kill.peer(), saved.entries(file.map(Disks.Entry::durable).orElse(null)));
     }
   }
 
@@ -200,7 +200,7 @@ final class LogColumns {
     return Records.within(written, Value.Struct.class)
         .map(its -> Records.number(its, snapshots.getOrDefault(Value.shortType(its.type()), "")))
         .flatMap(Optional::stream)
-        .filter(count -> count <= Math.max(ServerLog.MOST, timeline.size()))
+        .filter(count -> count <= Math.max(ServerLog.MAX_ENTRIES, timeline.size()))
         .max(Integer::compare);
   }
 }

@@ -44,7 +44,7 @@ public record ObjectHistory(String name, List<Held> values) {
 
   private static ObjectHistory compute(Timeline timeline) {
     SerialReplay replay = new SerialReplay(timeline);
-    String key = AccusedObjects.of(timeline).main();
+    String key = ViolationObjects.of(timeline).main();
     Optional<Held> repetition = repetition(timeline);
     // If a repeated operation explains all results, the object really held those values.
     Predicate<ClientOperation> wrong = one -> repetition.isEmpty() && one.isWrong(timeline);
@@ -64,7 +64,7 @@ public record ObjectHistory(String name, List<Held> values) {
             .sorted(byLog.thenComparing(replay.order()))
             .toList();
     for (ClientOperation one : writes) {
-      String got = wrong.test(one) ? replay.rightAnswer(one) : answer(timeline, one);
+      String got = wrong.test(one) ? replay.expectedResult(one) : answer(timeline, one);
       if (!got.isEmpty()) {
         written = logged.getOrDefault(one, one).after(written);
         from = Math.max(from, replay.effect(one));
@@ -79,7 +79,7 @@ public record ObjectHistory(String name, List<Held> values) {
         values.add(effect);
       }
     }
-    boolean told = fromLog || writes.stream().allMatch(one -> returnsState(timeline, one));
+    boolean observed = fromLog || writes.stream().allMatch(one -> returnsState(timeline, one));
     // A write without a reply may have taken effect, and replies may leave in another order.
     boolean complete =
         fromLog
@@ -87,9 +87,9 @@ public record ObjectHistory(String name, List<Held> values) {
             || writes.stream().filter(wrong.negate()).allMatch(replay::confirms);
     boolean proves =
         complete
-            && Findings.isOfAnswers(timeline.trace())
+            && Findings.concernsResults(timeline.trace())
             && timeline.trace().findings().stream().allMatch(finding -> agrees(finding, timeline));
-    return new ObjectHistory(key, told && proves ? values : List.of());
+    return new ObjectHistory(key, observed && proves ? values : List.of());
   }
 
   /**
@@ -113,7 +113,7 @@ public record ObjectHistory(String name, List<Held> values) {
         .filter(wrong -> !wrong.isPending())
         .flatMap(
             wrong ->
-                AccusedObjects.accused(finding, timeline)
+                ViolationObjects.blamedOperation(finding, timeline)
                     .filter(twice -> !twice.equals(wrong))
                     .flatMap(twice -> new SerialReplay(timeline).repetition(twice, wrong)));
   }
@@ -128,7 +128,7 @@ public record ObjectHistory(String name, List<Held> values) {
     List<String> expected = finding.facts().expected();
     return Operations.of(timeline).all().stream()
         .filter(one -> !expected.isEmpty() && one.result() == timeline.indexOf(finding))
-        .map(new SerialReplay(timeline)::rightAnswer)
+        .map(new SerialReplay(timeline)::expectedResult)
         .allMatch(right -> right.isEmpty() || expected.contains(right));
   }
 
@@ -138,8 +138,8 @@ public record ObjectHistory(String name, List<Held> values) {
   }
 
   /** The operations that wrote and overwrote the value which the given operation returned. */
-  public List<ClientOperation> around(Timeline timeline, ClientOperation told) {
-    int place = source(timeline, told);
+  public List<ClientOperation> around(Timeline timeline, ClientOperation observed) {
+    int place = source(timeline, observed);
     List<Held> both =
         place < 0 ? List.of() : values.subList(place, Math.min(place + 2, values.size()));
     return both.stream().map(Held::by).filter(Objects::nonNull).toList();

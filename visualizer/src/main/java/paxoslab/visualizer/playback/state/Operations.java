@@ -39,10 +39,10 @@ import paxoslab.wire.Words;
 public final class Operations {
 
   /** Minimum number of requests for one operation at which the count is shown. */
-  private static final int OFTEN = 4;
+  private static final int MIN_RETRIES_SHOWN = 4;
 
   /** Maximum number of receivers named in an operation's bar. */
-  private static final int NAMED = 2;
+  private static final int MAX_NAMED_RECEIVERS = 2;
 
   private final Timeline timeline;
   private final List<ClientOperation> all = new ArrayList<>();
@@ -83,7 +83,7 @@ public final class Operations {
         byValue.put(proposed, resolve(proposed, i));
       }
       int index = i;
-      Learned fact = Learned.at(timeline, i).orElse(null);
+      LearnedDecision fact = LearnedDecision.at(timeline, i).orElse(null);
       if (fact != null) {
         for (RequestedOperation asked : ofValue(fact.value())) {
           chosen.computeIfAbsent(asked.operation(), any -> fact.since(timeline, index));
@@ -110,7 +110,7 @@ public final class Operations {
             result == null ? "" : text(result.value()),
             timeline.indexOf(call.id()),
             result == null ? -1 : timeline.indexOf(result.id()),
-            timeline.isPaxos() ? "" : words(call, named, objects));
+            timeline.isPaxos() ? "" : operationLabel(call, named, objects));
     all.add(operation);
     for (Send send : named) {
       RequestedOperation asked =
@@ -132,7 +132,7 @@ public final class Operations {
   }
 
   /** The label of an operation in another lab, with object names unquoted. */
-  private static String words(Call call, List<Send> requests, List<String> objects) {
+  private static String operationLabel(Call call, List<Send> requests, List<String> objects) {
     Object first = requests.isEmpty() ? null : requests.get(0).msg();
     Optional<String> own = first instanceof LabRequest r ? Words.of(r.body()) : Optional.empty();
     String words = own.orElseGet(() -> StoreText.call(call));
@@ -233,7 +233,7 @@ public final class Operations {
    * @param last the index of the last event that counts; ignored if the violation is that the
    *     operation never completes
    */
-  public String asked(ClientOperation operation, int last) {
+  public String retrySummary(ClientOperation operation, int last) {
     boolean stalls =
         Findings.main(timeline.trace()).filter(f -> f.kind() == Finding.Kind.PROGRESS).isPresent();
     boolean waits = operation.isPending() && stalls;
@@ -244,7 +244,7 @@ public final class Operations {
             .map(sent -> ((Send) timeline.event(sent)).to())
             .sorted()
             .toList();
-    if (asked.size() < OFTEN) {
+    if (asked.size() < MIN_RETRIES_SHOWN) {
       return "";
     }
     List<String> servers = asked.stream().map(timeline::laneName).distinct().toList();
@@ -253,7 +253,9 @@ public final class Operations {
     List<String> names = grouped ? groups.map(Group::name).distinct().toList() : servers;
     // The client may also have asked others, such as a view service, which aren't counted.
     String whom =
-        names.isEmpty() || names.size() > NAMED ? "" : " to " + String.join(" and ", names);
+        names.isEmpty() || names.size() > MAX_NAMED_RECEIVERS
+            ? ""
+            : " to " + String.join(" and ", names);
     return asked.size() + " requests" + whom + (waits ? ", not complete" : "");
   }
 
@@ -340,11 +342,11 @@ public final class Operations {
    * is no link.
    */
   public int counterpart(int index) {
-    return at(index).map(one -> speaksOfInstance(index) ? one.call() : chosenAt(one)).orElse(-1);
+    return at(index).map(one -> concernsInstance(index) ? one.call() : chosenAt(one)).orElse(-1);
   }
 
   /** True if the event is about an instance rather than about a client's request. */
-  public boolean speaksOfInstance(int index) {
+  public boolean concernsInstance(int index) {
     return timeline.matter().instance(index) >= 0;
   }
 }

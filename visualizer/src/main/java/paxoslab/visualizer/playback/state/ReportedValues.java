@@ -24,21 +24,21 @@ public final class ReportedValues {
   }
 
   private ReportedValues(Timeline run, ShardHistory parts) {
-    AccusedObjects topic = AccusedObjects.of(run);
+    ViolationObjects topic = ViolationObjects.of(run);
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
-      boolean tells =
+      boolean reportsValues =
           event instanceof TraceEvent.Reply reply
               ? Replies.isOk(reply.msg())
               : event instanceof TraceEvent.Send;
-      Value.Struct said = tells ? Records.body(run.carries(i)) : null;
-      if (said != null && run.matter().asked(i) instanceof LabRequest request) {
+      Value.Struct body = reportsValues ? Records.body(run.carries(i)) : null;
+      if (body != null && run.matter().asked(i) instanceof LabRequest request) {
         // A read names an object and nothing else, and its reply has one value.
         List<String> asked = Records.texts(request.body());
-        List<String> answer = Records.texts(said);
+        List<String> answer = Records.texts(body);
         Map<String, String> values = Map.of();
         if (Handover.of(request, parts.declared(), any -> 0).isPresent()) {
-          values = topic.valuesIn(said, parts::part);
+          values = topic.valuesIn(body, parts::part);
         } else if (event instanceof TraceEvent.Reply && asked.size() == 1 && answer.size() == 1) {
           values = Map.of(asked.get(0), answer.get(0));
         }

@@ -33,7 +33,7 @@ public record RequestedOperation(Id id, ClientOperation operation) {
   ClientOperation asProposedIn(@Nullable Object value) {
     if (!(value instanceof Value.Struct record)
         || operation.isRead()
-        || !operation.words().isEmpty()) {
+        || !operation.label().isEmpty()) {
       return operation;
     }
     List<String> texts = new ArrayList<>(Records.texts(record));

@@ -26,7 +26,7 @@ import paxoslab.wire.Value;
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
   private final ChangingValues<Integer, Post> posts = new ChangingValues<>(Post.NONE);
-  private final LeaderFields charge;
+  private final LeaderFields leaderFields;
   private final String time;
   private final @Nullable SavedField saved;
 
@@ -77,7 +77,7 @@ public final class Roles {
   private Roles(Timeline timeline) {
     // The leaders of a replicated service are those of its base.
 
-    charge =
+    leaderFields =
         new LeaderFields(
             timeline.lab().filter(lab -> !lab.leaders().isEmpty()).or(timeline::baseLab));
     SortedMap<Integer, Value> sent = new TreeMap<>();
@@ -89,7 +89,7 @@ public final class Roles {
         continue;
       }
       String name = timeline.laneName(timeline.lane(i));
-      Role role = charge.after(Role.NONE, name, name, message);
+      Role role = leaderFields.after(Role.NONE, name, name, message);
       if (role.number() >= 0) {
         lastLed.putIfAbsent(List.of(name, role), i);
         sent.put(i, new Value.Scalar(role.number()));
@@ -149,21 +149,23 @@ public final class Roles {
     String name = timeline.laneName(lane);
     Record message = timeline.carries(sent);
     Role known = at(index, lane);
-    Role next = charge.after(known, name, sender, message);
-    int view = charge.after(Role.NONE, name, sender, message).number();
-    charge.post(name, message).ifPresent(title -> posts.set(index, lane, new Post(title, view)));
+    Role next = leaderFields.after(known, name, sender, message);
+    int view = leaderFields.after(Role.NONE, name, sender, message).number();
+    leaderFields
+        .post(name, message)
+        .ifPresent(title -> posts.set(index, lane, new Post(title, view)));
     if (sent == own) {
-      Role said = charge.after(Role.NONE, name, sender, message);
-      roles.set(index, lane, falls(timeline, index, said) ? said : next);
+      Role claimed = leaderFields.after(Role.NONE, name, sender, message);
+      roles.set(index, lane, falls(timeline, index, claimed) ? claimed : next);
       return;
     }
     // Ending a leadership that continues later would draw a second election.
-    boolean goesOn = known.leads() && lastLed.getOrDefault(List.of(name, known), -1) > index;
+    boolean keepsLeading = known.leads() && lastLed.getOrDefault(List.of(name, known), -1) > index;
     if (adopts(timeline, index, next.number())) {
-      roles.set(index, lane, goesOn && next.number() == known.number() ? known : next);
+      roles.set(index, lane, keepsLeading && next.number() == known.number() ? known : next);
     } else if (scripted.contains(name)
         && known.leads()
-        && !goesOn
+        && !keepsLeading
         && next.number() > known.number()) {
       // A scripted server has no disk and may not reply, so nothing else would depose it.
       roles.set(index, lane, Role.follower(known.time(), known.number()));
@@ -180,7 +182,7 @@ public final class Roles {
     if (own != null || saved != null) {
       return own != null && own.contains(number);
     }
-    return charge.namesLeader(timeline.carries(timeline.sent(arrival)))
+    return leaderFields.namesLeader(timeline.carries(timeline.sent(arrival)))
         ? !Replies.isRejected(arrival, timeline)
         : timeline.answer(arrival).filter(reply -> Replies.isPlainYes(reply.msg())).isPresent();
   }
@@ -205,11 +207,11 @@ public final class Roles {
    * violation shows this, because a correct server may retransmit an old request. A deposed leader
    * that does so hasn't become leader again.
    */
-  private boolean falls(Timeline timeline, int index, Role said) {
+  private boolean falls(Timeline timeline, int index, Role claimed) {
     int lane = timeline.lane(index);
-    int number = said.number();
+    int number = claimed.number();
     return number >= 0
-        && !said.leads()
+        && !claimed.leads()
         && number < at(index, lane).number()
         && number < at(Origins.trigger(timeline, index), lane).number()
         && (timeline.event(index) instanceof TraceEvent.Reply
@@ -250,11 +252,11 @@ public final class Roles {
 
   /** True if the lab declares a request with which a server asks to lead. */
   boolean hasCandidates() {
-    return charge.hasCandidates();
+    return leaderFields.hasCandidates();
   }
 
   boolean asksToLead(@Nullable Record message) {
-    return charge.asksToLead(message);
+    return leaderFields.asksToLead(message);
   }
 
   /** The role that a server believes it has right after an event. */
@@ -278,7 +280,7 @@ public final class Roles {
    * have reached a later one while the message waited for the disk.
    */
   public int numberOf(int sent, Timeline timeline) {
-    int own = charge.after(Role.NONE, "", "", timeline.carries(sent)).number();
+    int own = leaderFields.after(Role.NONE, "", "", timeline.carries(sent)).number();
     return own >= 0 ? own : at(sent, timeline.lane(sent)).number();
   }
 
@@ -292,9 +294,9 @@ public final class Roles {
    * or fault on; earlier ones are set-up. Without either, the run is about elections and all count.
    */
   public BitSet changes(Timeline timeline) {
-    BitSet told = roles.changes();
-    told.clear(0, Math.max(0, timeline.where(Roles::isBeginning).nextSetBit(0)));
-    return told;
+    BitSet changed = roles.changes();
+    changed.clear(0, Math.max(0, timeline.where(Roles::isBeginning).nextSetBit(0)));
+    return changed;
   }
 
   private static boolean isBeginning(TraceEvent event) {

@@ -41,17 +41,17 @@ record SerialReplay(Timeline timeline) {
         !operation.isRead()
             && operations.on(operation.key()).stream()
                 .anyMatch(one -> operations.chosenAt(one) >= 0);
-    return proposed || chosen >= 0 ? chosen : answered(operation);
+    return proposed || chosen >= 0 ? chosen : replyIndex(operation);
   }
 
   /** The result that the sequential model gives an operation; "" if the model has none. */
-  String rightAnswer(ClientOperation operation) {
+  String expectedResult(ClientOperation operation) {
     return answer(between(0, effect(operation)), operation);
   }
 
   /** False if the sequential model's result differs from the one that the client got. */
   boolean confirms(ClientOperation operation) {
-    String right = rightAnswer(operation);
+    String right = expectedResult(operation);
     return right.isEmpty() || right.equals(result(timeline, operation));
   }
 
@@ -120,7 +120,7 @@ record SerialReplay(Timeline timeline) {
    * The index of the reply that the client used. A write took effect when that server first replied
    * to it, even if the reply was lost.
    */
-  private int answered(ClientOperation operation) {
+  private int replyIndex(ClientOperation operation) {
     int heard = operation.isPending() ? -1 : timeline.cause(operation.result());
     if (heard >= 0 && timeline.event(heard) instanceof TraceEvent.Timeout) {
       // The client gave up. In a store on Paxos, only an instance would show an effect.

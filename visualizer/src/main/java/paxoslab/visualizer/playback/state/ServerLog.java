@@ -17,7 +17,7 @@ import paxoslab.wire.Value;
 /** The log of each server of a lab, as far as its messages or its disk show it. */
 public sealed class ServerLog permits SlotLog {
   /** A buggy server may name any index; this many entries always fit into memory. */
-  static final int MOST = 10_000;
+  static final int MAX_ENTRIES = 10_000;
 
   private final String head;
   private final String time;
@@ -89,7 +89,7 @@ public sealed class ServerLog permits SlotLog {
   }
 
   /** A server's log as text, such as {@code x (term 2)}. One item stands for the whole snapshot. */
-  public String inWords(int index, int lane) {
+  public String describe(int index, int lane) {
     List<String> words = new ArrayList<>();
     int dropped = inSnapshot(index, lane);
     List<Entry> entries = at(index, lane).stream().skip(Math.max(0, dropped - 1)).toList();
@@ -198,7 +198,7 @@ public sealed class ServerLog permits SlotLog {
   /** After a crash a server has only the entries that are on its disk. */
   void crash(int index, int lane, List<Disks.Entry> disk) {
     Set<Value> kept = new HashSet<>();
-    disk.forEach(entry -> Records.within(entry.safe(), Value.class).forEach(kept::add));
+    disk.forEach(entry -> Records.within(entry.durable(), Value.class).forEach(kept::add));
     int dropped = inSnapshot(index, lane);
     Stream<Entry> rest = at(index, lane).stream().skip(dropped);
     cut(index, lane, dropped + (int) rest.takeWhile(entry -> mayHold(kept, entry)).count());
@@ -271,9 +271,9 @@ public sealed class ServerLog permits SlotLog {
    * The change to a server's log at an event.
    *
    * @param entry the text of the first entry concerned; "" for none
-   * @param words a label such as {@code adds "a"}; "" if nothing changes
+   * @param label a label such as {@code adds "a"}; "" if nothing changes
    */
-  public record Update(Action action, String entry, String words) {
+  public record Update(Action action, String entry, String label) {
     static final Update NONE = new Update(Action.NONE, "", "");
 
     static Update snapshot(int count) {

@@ -50,7 +50,7 @@ public final class ServerStores {
     Set<List<Integer>> known = new HashSet<>();
     int end = Operations.of(timeline).all().isEmpty() ? 0 : timeline.size();
     for (int i = 0; i < end; i++) {
-      Learned fact = Learned.at(timeline, i).orElse(null);
+      LearnedDecision fact = LearnedDecision.at(timeline, i).orElse(null);
       if (fact != null && known.add(List.of(fact.lane(), fact.instance()))) {
         List<RequestedOperation> operations = Operations.of(timeline).ofValue(fact.value());
         learned.add(
@@ -68,10 +68,11 @@ public final class ServerStores {
       changes.set(known.at());
       // A peer that reports a decision may have learned it from a message.
       int cause = timeline.cause(known.at());
-      int told = cause >= 0 && Learned.at(timeline, cause).isPresent() ? cause : known.at();
-      int sent = timeline.sent(told);
-      changes.set(told);
-      changes.set(sent < 0 ? told : sent);
+      int shown =
+          cause >= 0 && LearnedDecision.at(timeline, cause).isPresent() ? cause : known.at();
+      int sent = timeline.sent(shown);
+      changes.set(shown);
+      changes.set(sent < 0 ? shown : sent);
     }
     return changes;
   }
@@ -92,7 +93,7 @@ public final class ServerStores {
   }
 
   /** Abbreviates a long value to the text that was written twice, with an ellipsis for the rest. */
-  public String telling(String value) {
+  public String abbreviate(String value) {
     return repeated.stream()
         .map(ClientOperation::written)
         .filter(text -> !text.isEmpty() && value.contains(text))
@@ -105,8 +106,8 @@ public final class ServerStores {
 
   /** A server's value in quotes. A long one is cut to its end, or to the text written twice. */
   public String quoted(String value, int limit) {
-    String told = value.length() > limit ? telling(value) : value;
-    return Wording.quotedEnd(told, told.equals(value) ? limit : told.length());
+    String shown = value.length() > limit ? abbreviate(value) : value;
+    return Wording.quotedEnd(shown, shown.equals(value) ? limit : shown.length());
   }
 
   /** The clients' operations in the order of their first instances, each as it was proposed. */

@@ -161,8 +161,8 @@ public final class ServerTable {
     Value.Struct record = Records.body(message);
     for (Column column : columns(message)) {
       if (record != null && column.place() == place) {
-        Value told = Records.part(record, column.part());
-        String text = told instanceof Value.Text name ? name.text() : String.valueOf(told);
+        Value value = Records.part(record, column.part());
+        String text = value instanceof Value.Text name ? name.text() : String.valueOf(value);
         return Optional.of(
             new Cell(text, Records.number(record, column.term()).orElse(Integer.MAX_VALUE)));
       }
@@ -185,7 +185,7 @@ public final class ServerTable {
    * A label for a server's action at an event, such as {@code voted for s2}; "" if no column shows
    * one.
    */
-  public String told(int index) {
+  public String actionLabel(int index) {
     // Cached, because every frame of a page or an animation calls this.
     return timeline.cached(List.of(this, index), () -> describe(index));
   }
@@ -193,10 +193,16 @@ public final class ServerTable {
   private String describe(int index) {
     int lane = timeline.lane(index);
     return cells.entrySet().stream()
-        .flatMap(its -> its.getValue().news(index).map(v -> told(index, its.getKey(), v)).stream())
+        .flatMap(
+            its ->
+                its
+                    .getValue()
+                    .newValues(index)
+                    .map(v -> actionLabel(index, its.getKey(), v))
+                    .stream())
         .findFirst()
-        .or(() -> Optional.of(logged(index, lane)).filter(words -> !words.isEmpty()))
-        .or(() -> Optional.of(answered(index)).filter(words -> !words.isEmpty()))
+        .or(() -> Optional.of(logLabel(index, lane)).filter(words -> !words.isEmpty()))
+        .or(() -> Optional.of(replyLabel(index)).filter(words -> !words.isEmpty()))
         .orElseGet(() -> Operations.of(timeline).told(index));
   }
 
@@ -204,7 +210,7 @@ public final class ServerTable {
    * A message doesn't show whether or when a server stored an entry. If it is the first sign of one
    * of an earlier term, its sender had that before.
    */
-  private String logged(int index, int lane) {
+  private String logLabel(int index, int lane) {
     ServerLog.Update update = log.update(index, lane);
     boolean stores =
         update.action() == ServerLog.Action.ADDS || update.action() == ServerLog.Action.REPLACES;
@@ -218,10 +224,10 @@ public final class ServerTable {
             && timeline.event(index) instanceof TraceEvent.Send
             && log.at(index, lane).get(log.at(index - 1, lane).size()).number()
                 < Roles.of(timeline).at(index, lane).number();
-    return earlier ? "sends \"" + update.entry() + '"' : update.words();
+    return earlier ? "sends \"" + update.entry() + '"' : update.label();
   }
 
-  private String told(int index, int place, String held) {
+  private String actionLabel(int index, int place, String held) {
     if (!held.equals(timeline.laneName(timeline.lane(index)))) {
       return heads.get(place) + " " + held;
     }
@@ -249,13 +255,13 @@ public final class ServerTable {
   }
 
   /** The label for a server's reply to a client, such as {@code replies 5}. */
-  private String answered(int index) {
+  private String replyLabel(int index) {
     if (!timeline.answersClient(index) || !(timeline.carries(index) instanceof LabReply reply)) {
       return "";
     }
     // A group's servers share one lane, and its shards already show the objects' values.
     boolean grouped = ShardHistory.of(timeline).isPresent();
-    if (StoreText.isRefusal(reply)) {
+    if (StoreText.isRejection(reply)) {
       return grouped ? timeline.laneName(timeline.lane(index)) + " rejects" : "rejects";
     }
     return grouped ? "" : "replies " + StoreText.outcome(reply);
@@ -360,6 +366,6 @@ public final class ServerTable {
       return String.valueOf(now);
     }
     boolean crashed = timeline.last(alive, lane, Origins::isCrash).isPresent();
-    return crashed ? Holdings.UNKNOWN : Holdings.NOTHING;
+    return crashed ? StateTable.UNKNOWN : StateTable.NOTHING;
   }
 }

@@ -37,11 +37,11 @@ public final class ShardHistory {
   private final List<Group> groups;
   private final int[] owners;
   private final List<Move> moves = new ArrayList<>();
-  private final List<Move> copies = new ArrayList<>();
+  private final List<Move> duplicateMoves = new ArrayList<>();
   private final List<Wait> waits = new ArrayList<>();
   private final List<Effect> effects = new ArrayList<>();
   private final BitSet rejecting = new BitSet();
-  private final AccusedObjects topic;
+  private final ViolationObjects topic;
 
   /** The topic's objects, and others whose values an operation on two objects may bring there. */
   private final Set<String> followed = new HashSet<>();
@@ -56,7 +56,7 @@ public final class ShardHistory {
   private final Set<List<Object>> arrived = new HashSet<>();
 
   /** A message that hands over parts, and the request that describes the move. */
-  private record Offer(int index, @Nullable Value told, LabRequest request) {}
+  private record Offer(int index, @Nullable Value payload, LabRequest request) {}
 
   /**
    * A transfer of parts to another group, or from a group to itself.
@@ -66,7 +66,7 @@ public final class ShardHistory {
    * @param leaves the index of the event at which the parts are sent
    * @param arrives the index at which the next owner has them; the number of events if it never
    *     does
-   * @param words a caption such as {@code g1 hands shard 8 to g2}
+   * @param caption a caption such as {@code g1 hands shard 8 to g2}
    * @param finished the executed operations that the next owner learns about
    * @param values the object values that the next owner gets, as far as a message shows them
    */
@@ -76,7 +76,7 @@ public final class ShardHistory {
       int to,
       int leaves,
       int arrives,
-      String words,
+      String caption,
       Set<RequestedOperation.Id> finished,
       Map<String, String> values) {}
 
@@ -109,7 +109,7 @@ public final class ShardHistory {
     this.groups = timeline.trace().header().groups();
     this.owners = new int[parts.count()];
     Arrays.fill(owners, first());
-    this.topic = AccusedObjects.of(timeline);
+    this.topic = ViolationObjects.of(timeline);
     followed.addAll(objects());
     Operations.of(timeline).all().stream()
         .map(ClientOperation::objects)
@@ -138,7 +138,7 @@ public final class ShardHistory {
     // At the end of the run, parts may have been sent but not have arrived.
     new LinkedHashMap<>(offers).forEach((target, offer) -> move(target, offer, timeline.size()));
     timeline.trace().findings().stream()
-        .flatMapToInt(this::refusals)
+        .flatMapToInt(this::rejections)
         .forEach(index -> rejecting.set(groupOf(timeline.lane(index))));
   }
 
@@ -151,8 +151,8 @@ public final class ShardHistory {
     boolean grouped = !timeline.isUnfolded() && !timeline.trace().header().groups().isEmpty();
     Optional<Parts> declared = timeline.lab().flatMap(lab -> lab.parts());
     return declared
-        .filter(any -> grouped && AccusedObjects.areKnown(timeline))
-        .filter(any -> AccusedObjects.isKey(AccusedObjects.of(timeline).main(), timeline))
+        .filter(any -> grouped && ViolationObjects.areKnown(timeline))
+        .filter(any -> ViolationObjects.isKey(ViolationObjects.of(timeline).main(), timeline))
         .map(parts -> new ShardHistory(timeline, parts));
   }
 
@@ -193,14 +193,15 @@ public final class ShardHistory {
     Predicate<Integer> isNew = part -> arrived.add(List.of(part, target.numbers()));
     List<Integer> moved = target.parts().stream().filter(goes.and(isNew)).toList();
     Set<RequestedOperation.Id> finished = new HashSet<>();
-    Records.within(offer.told(), Value.Struct.class)
+    Records.within(offer.payload(), Value.Struct.class)
         .forEach(its -> RequestedOperation.id(its).ifPresent(finished::add));
     String words = Words.of(offer.request().body()).orElse("");
-    Map<String, String> carried = topic.valuesIn(offer.told(), this::part);
+    Map<String, String> carried = topic.valuesIn(offer.payload(), this::part);
     if (moved.isEmpty()) {
       // The next owner has or had the parts already, so this is a duplicate.
       int sent = offer.index();
-      copies.add(new Move(target.parts(), from, to, sent, arrives, words, finished, carried));
+      duplicateMoves.add(
+          new Move(target.parts(), from, to, sent, arrives, words, finished, carried));
       return;
     }
     int since =
@@ -233,7 +234,9 @@ public final class ShardHistory {
     boolean again = effects.stream().anyMatch(e -> e.id().equals(id));
     boolean known = effects.stream().anyMatch(e -> e.id().equals(id) && e.group() == group);
     // A retry gets another reply, but has no second effect unless a violation says so.
-    if (operation != null && !known && (!again || AccusedObjects.isRepeated(operation, timeline))) {
+    if (operation != null
+        && !known
+        && (!again || ViolationObjects.isRepeated(operation, timeline))) {
       String before = values.getOrDefault(its, "");
       boolean appends = new SerialReplay(timeline).accumulates(operation);
       if (!last.equals(its) && operation.objects().contains(last)) {
@@ -328,8 +331,8 @@ public final class ShardHistory {
   }
 
   /** Duplicate handovers to a group that already had the parts. */
-  List<Move> copies() {
-    return copies;
+  List<Move> duplicateMoves() {
+    return duplicateMoves;
   }
 
   public List<Effect> effects() {
@@ -359,11 +362,11 @@ public final class ShardHistory {
   public List<ClientOperation> operations() {
     Set<ClientOperation> busy = new HashSet<>(topic.operations());
     effects.forEach(effect -> busy.add(effect.operation()));
-    Set<Integer> told = FindingText.told(timeline, timeline.size()).keySet();
-    told.forEach(index -> Operations.of(timeline).at(index).ifPresent(busy::add));
+    Set<Integer> captioned = FindingText.told(timeline, timeline.size()).keySet();
+    captioned.forEach(index -> Operations.of(timeline).at(index).ifPresent(busy::add));
     return Operations.of(timeline).all().stream()
         .filter(one -> !Collections.disjoint(one.objects(), objects()))
-        .filter(one -> told.isEmpty() || busy.contains(one))
+        .filter(one -> captioned.isEmpty() || busy.contains(one))
         .toList();
   }
 
@@ -376,12 +379,12 @@ public final class ShardHistory {
    * True if a violation blames the operation: it took effect twice, or the next owner doesn't know
    * of it.
    */
-  public boolean isAccused(ClientOperation operation) {
+  public boolean isBlamed(ClientOperation operation) {
     return topic.operations().contains(operation);
   }
 
   /** The indexes at which a group's server receives a reply that is evidence for the violation. */
-  public IntStream news() {
+  public IntStream evidenceReplies() {
     return Findings.main(timeline.trace()).stream()
         .flatMap(finding -> finding.evidence().stream())
         .mapToInt(timeline::indexOf)
@@ -395,7 +398,7 @@ public final class ShardHistory {
   }
 
   /** The indexes of the groups' rejections that keep a client from making progress. */
-  public IntStream refusals(Finding finding) {
+  public IntStream rejections(Finding finding) {
     boolean inVain = finding.severity() == Severity.BOUND && waits.isEmpty();
     return finding.evidence().stream()
         .mapToInt(timeline::indexOf)

@@ -106,9 +106,9 @@ final class SlotColumns {
       }
     } else if (event instanceof TraceEvent.Kill kill && Disks.of(timeline).forgets(index)) {
       List<Slot> kept =
-          Disks.of(timeline).at(index, lane).stream().flatMap(its -> saved(its.safe())).toList();
+          Disks.of(timeline).at(index, lane).stream().flatMap(its -> saved(its.durable())).toList();
       // The disk may hold a lost proposal's value in another slot, or from an earlier ballot.
-      if (!kept.isEmpty() && timeline.run().comesBack(kill)) {
+      if (!kept.isEmpty() && timeline.run().restartsAfter(kill)) {
         log.remove(
             index, lane, (n, its) -> !kept.contains(new Slot(n, its.value(), its.number(), false)));
       }
@@ -259,7 +259,7 @@ final class SlotColumns {
     for (int i = 0; i < values.size() && (consecutive ? 0 : i) < numbers.size(); i++) {
       int number = consecutive ? numbers.get(0) + i : numbers.get(i);
       int ballot = ballots.isEmpty() ? -1 : ballots.get(Math.min(i, ballots.size() - 1));
-      if (number >= 1 && number <= Math.max(ServerLog.MOST, timeline.size())) {
+      if (number >= 1 && number <= Math.max(ServerLog.MAX_ENTRIES, timeline.size())) {
         slots.add(new Slot(number, values.get(i), ballot, form.group(6) != null));
       }
     }

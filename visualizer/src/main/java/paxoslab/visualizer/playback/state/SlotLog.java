@@ -115,7 +115,7 @@ final class SlotLog extends ServerLog {
   void crash(int index, int lane, List<Disks.Entry> disk) {
     Set<Value> kept =
         disk.stream()
-            .flatMap(entry -> Records.within(entry.safe(), Value.class))
+            .flatMap(entry -> Records.within(entry.durable(), Value.class))
             .collect(Collectors.toSet());
     List<Entry> log = new ArrayList<>(at(index, lane));
     int dropped = inSnapshot(index, lane);

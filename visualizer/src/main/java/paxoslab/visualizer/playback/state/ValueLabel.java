@@ -21,15 +21,15 @@ public final class ValueLabel {
     List<RequestedOperation> asked = Operations.of(timeline).ofValue(value);
     if (asked.isEmpty()) {
       return value instanceof Value.Text text && text.text().length() > limit
-          ? Wording.quoted(ServerStores.of(timeline).telling(text.text()), limit)
+          ? Wording.quoted(ServerStores.of(timeline).abbreviate(text.text()), limit)
           : Wording.value(value, limit);
     }
     ClientOperation first = asked.get(0).asProposedIn(value);
     String client = timeline.laneName(first.client());
     String more = asked.size() == 1 ? "" : " +" + (asked.size() - 1);
-    if (limit < 20 || !first.words().isEmpty()) {
+    if (limit < 20 || !first.label().isEmpty()) {
       String brief = first.isRead() ? "get" : '"' + Brief.fit(first.written(), 8) + '"';
-      return client + " " + (first.words().isEmpty() ? brief : first.words()) + more;
+      return client + " " + (first.label().isEmpty() ? brief : first.label()) + more;
     }
     String text = first.text(Math.max(8, limit - 20));
     boolean own = first.equals(asked.get(0).operation());

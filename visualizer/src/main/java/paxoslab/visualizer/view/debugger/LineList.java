@@ -33,7 +33,7 @@ final class LineList extends RowList {
   private static final double NOTES = 0.6;
 
   /** The number of latest changes shown for a line that ran often. A click lists all. */
-  private static final int MOST_CHANGES = 3;
+  private static final int MAX_CHANGES = 3;
 
   /**
    * The list's content.
@@ -178,7 +178,7 @@ final class LineList extends RowList {
         }
       }
     }
-    int hidden = Math.max(0, changes.size() - MOST_CHANGES);
+    int hidden = Math.max(0, changes.size() - MAX_CHANGES);
     if (hidden > 0) {
       notes.add(new Span(hidden + " earlier changes", "quiet"));
     }

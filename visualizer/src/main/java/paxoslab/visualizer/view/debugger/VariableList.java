@@ -28,7 +28,7 @@ final class VariableList extends RowList {
   /** The number of changes that a history shows on either side of the current step's. */
   private static final int NEAR = 2;
 
-  private static final int MOST_OF_STEP = 20;
+  private static final int MAX_PER_STEP = 20;
 
   private final Consumer<Position> goTo;
   private final Consumer<String> follow;
@@ -189,7 +189,7 @@ final class VariableList extends RowList {
         };
     return Row.around(
         of.changes(),
-        Math.max(before, past - MOST_OF_STEP) - NEAR,
+        Math.max(before, past - MAX_PER_STEP) - NEAR,
         past + NEAR,
         depth,
         change ->

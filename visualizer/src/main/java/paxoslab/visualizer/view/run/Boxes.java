@@ -12,8 +12,8 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.RunSummary;
+import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.Blame;
@@ -65,43 +65,47 @@ public final class Boxes extends VBox {
     return Styles.clickable(box, text, action, state);
   }
 
-  private static VBox words(HBox box) {
+  private static VBox textPane(HBox box) {
     return (VBox) box.getChildren().filtered(VBox.class::isInstance).get(0);
   }
 
-  public static HBox signed(HBox box, Icon sign) {
-    ((Label) words(box).getChildren().get(0)).setGraphic(sign.node());
+  public static HBox withIcon(HBox box, Icon sign) {
+    ((Label) textPane(box).getChildren().get(0)).setGraphic(sign.node());
     return box;
   }
 
   /** A run's verdict with an icon. A hidden bug gets no tick, which would suggest correct code. */
-  public static Label verdict(RunSummary tale, String words) {
+  public static Label verdict(RunSummary summary, String words) {
     Label verdict = Styles.text(Styles.unbroken(words), "verdict");
-    verdict.setGraphic((tale.broken() || tale.isHidden() ? Icon.WRONG : Icon.RIGHT).node());
+    verdict.setGraphic(
+        (summary.hasViolation() || summary.isHidden() ? Icon.WRONG : Icon.RIGHT).node());
     return verdict;
   }
 
   /** Adds to an option's box how the run ends with the choice, or without it. */
-  public static Node tried(HBox answer, Consequence came, boolean without, boolean shown) {
-    RunSummary tale = came.tale(without);
-    Label verdict = verdict(tale, came.inShort(without));
-    words(answer).getChildren().add(verdict);
+  public static Node tried(HBox answer, WhatIfOutcome outcome, boolean without, boolean shown) {
+    RunSummary summary = outcome.summary(without);
+    Label verdict = verdict(summary, outcome.shortVerdict(without));
+    textPane(answer).getChildren().add(verdict);
     answer.setAccessibleText(answer.getAccessibleText() + ": " + verdict.getText());
-    answer.getStyleClass().add(tale.broken() ? "fails" : tale.isHidden() ? "hides" : "holds");
+    answer
+        .getStyleClass()
+        .add(summary.hasViolation() ? "fails" : summary.isHidden() ? "hides" : "holds");
     Styles.toggle(answer, "shown", shown);
     return answer;
   }
 
   /** The boxes for the steps of a what-if's run. */
-  public static List<Node> of(RunSummary tale) {
+  public static List<Node> of(RunSummary summary) {
     List<Node> boxes = new ArrayList<>();
-    for (ProofPoint step : tale.steps()) {
-      VBox words = new VBox(Styles.text(Styles.unbroken(step.words())));
+    for (ProofPoint step : summary.steps()) {
+      VBox words = new VBox(Styles.text(Styles.unbroken(step.caption())));
       HBox box = box(Styles.disc("" + step.number()), words);
-      box.setStyle("-fx-pref-width: " + (4 + 0.25 * step.words().length()) + "em;");
-      Styles.toggle(box, "few", tale.steps().size() <= 3);
-      String right = step.index() >= 0 && step.index() == tale.outcome() ? "good" : "kept";
-      boxes.add(Styles.styled(box, "mark", tale.wrong().contains(step.index()) ? "wrong" : right));
+      box.setStyle("-fx-pref-width: " + (4 + 0.25 * step.caption().length()) + "em;");
+      Styles.toggle(box, "few", summary.steps().size() <= 3);
+      String right = step.index() >= 0 && step.index() == summary.outcome() ? "good" : "kept";
+      boxes.add(
+          Styles.styled(box, "mark", summary.wrong().contains(step.index()) ? "wrong" : right));
     }
     return boxes;
   }
@@ -115,30 +119,33 @@ public final class Boxes extends VBox {
    */
   public static List<Node> of(
       Slide slide, RunScreen run, boolean withLine, IntConsumer goTo, IntConsumer choose) {
-    Finding broken = slide.broken();
-    Predicate<Integer> red = broken == null ? i -> false : ProofPoint.wrong(broken, run.timeline());
-    Finding own = run.code().staffs() ? null : broken;
+    Finding violation = slide.violation();
+    Predicate<Integer> red =
+        violation == null ? i -> false : ProofPoint.wrong(violation, run.timeline());
+    Finding own = run.code().isReference() ? null : violation;
     ProofPoint cause = own == null ? null : ProofPoint.cause(slide.boxes(), own, run.timeline());
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint point : slide.boxes()) {
       int number = point.number();
-      if (slide.kind() != Slide.Kind.TELLS) {
+      if (slide.kind() != Slide.Kind.STATEMENT) {
         String state =
-            slide.kind() == Slide.Kind.ASKS ? "open" : slide.right() == number ? "right" : "other";
+            slide.kind() == Slide.Kind.QUESTION
+                ? "open"
+                : slide.right() == number ? "right" : "other";
         String key = state.equals("right") ? "✓" : String.valueOf(number);
-        boxes.add(choice(key, point.words(), () -> choose.accept(number), state));
+        boxes.add(choice(key, point.caption(), () -> choose.accept(number), state));
         continue;
       }
       Region sign = number > 0 ? Styles.disc("" + number) : new Region();
       HBox box =
-          Styles.styled(box(sign, new VBox(Styles.text(Styles.unbroken(point.words())))), "mark");
+          Styles.styled(box(sign, new VBox(Styles.text(Styles.unbroken(point.caption())))), "mark");
       Runnable goThere = () -> goTo.accept(point.index());
-      Styles.clickable(box, point.words(), goThere, red.test(point.index()) ? "wrong" : "kept");
+      Styles.clickable(box, point.caption(), goThere, red.test(point.index()) ? "wrong" : "kept");
       box.setUserData(point);
       widen(box, point, 0, 0, slide);
-      if (point == cause && broken != null && run.namesLine()) {
+      if (point == cause && violation != null && run.namesLine()) {
         box.getStyleClass().add("cause");
-        Blame.of(broken, run.timeline(), run.code())
+        Blame.of(violation, run.timeline(), run.code())
             .ifPresent(
                 line ->
                     widen(
@@ -163,10 +170,10 @@ public final class Boxes extends VBox {
     // A long line that isn't the cause would take the room of the captions.
     boolean twice = apart && line.isCause();
     List<String> rows = twice ? List.of(line.place(), text) : List.of(apart ? line.place() : code);
-    rows.forEach(row -> words(box).getChildren().add(Styles.text(row, "source")));
+    rows.forEach(row -> textPane(box).getChildren().add(Styles.text(row, "source")));
     Label tag = Styles.label(line.tag(), "tag");
     tag.setMinWidth(USE_PREF_SIZE);
-    ((Label) words(box).getChildren().get(1)).setGraphic(tag);
+    ((Label) textPane(box).getChildren().get(1)).setGraphic(tag);
     Styles.toggle(box, "long", rows.size() > 1);
     // Captions wrap to two or three rows, but code should stay on one.
     int widest =
@@ -180,9 +187,9 @@ public final class Boxes extends VBox {
 
   /** Sizes a box by its text length, but never so narrow that it breaks a word. */
   private static void widen(HBox box, ProofPoint point, int source, int place, Slide slide) {
-    int letters = Math.max(point.words().length(), source);
+    int letters = Math.max(point.caption().length(), source);
     int cards = Math.min(ROW, slide.boxes().size());
-    int longest = Math.max(place, longestWord(Styles.unbroken(point.words())));
+    int longest = Math.max(place, longestWord(Styles.unbroken(point.caption())));
     int forWord = Math.min((int) Math.ceil(FRAME + LETTER * longest), NARROWEST_ROW / cards);
     int least = Math.max(forWord, Math.min(12 + Math.min(letters, 60) / 12, 54 / cards));
     box.setStyle("-fx-min-width: " + least + "em; -fx-pref-width: " + (6 + letters / 4) + "em;");

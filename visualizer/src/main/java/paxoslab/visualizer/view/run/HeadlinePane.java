@@ -76,8 +76,10 @@ public final class HeadlinePane extends VBox {
     words.setText(slide.sentence().replaceAll("(?<=\\d) (?=m?s\\b)", "\u00a0"));
     int letters = slide.sentence().length();
     String length = letters > LONG ? "long" : letters > WIDE ? "wide" : "short";
-    sentence.getStyleClass().setAll("headline", slide.broken() == null ? "calm" : "wrong", length);
-    Styles.shown(sign, slide.broken() != null);
+    sentence
+        .getStyleClass()
+        .setAll("headline", slide.violation() == null ? "calm" : "wrong", length);
+    Styles.shown(sign, slide.violation() != null);
     condition.setText("");
     getStyleClass().removeAll("hides", "good", "turn");
     sentence.getParent().toBack();

@@ -10,9 +10,9 @@ import paxoslab.visualizer.drawing.Overview;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
-import paxoslab.visualizer.playback.source.Code;
 import paxoslab.visualizer.playback.source.CourseHints;
 import paxoslab.visualizer.playback.source.EventLines;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 
 /**
@@ -27,7 +27,7 @@ public record RunScreen(
     Playhead playhead,
     Diagram diagram,
     Overview overview,
-    Code code,
+    RunSources code,
     boolean namesLine) {
   private static final Header NO_HEADER = new Header("", "", 0, Map.of(), List.of(), null, null, 0);
 
@@ -37,7 +37,7 @@ public record RunScreen(
 
   public static RunScreen of(Timeline timeline) {
     // Find the code first, because that loads the run's lab, whose labels the rest uses.
-    return of(timeline, Code.find(timeline.trace().header()), true);
+    return of(timeline, RunSources.find(timeline.trace().header()), true);
   }
 
   /**
@@ -49,7 +49,7 @@ public record RunScreen(
     return same ? of(next, code, true) : of(next);
   }
 
-  private static RunScreen of(Timeline timeline, Code code, boolean namesLine) {
+  private static RunScreen of(Timeline timeline, RunSources code, boolean namesLine) {
     Diagram diagram = new Diagram(timeline, CanvasPainter.measure());
     return new RunScreen(
         timeline, new Playhead(timeline), diagram, new Overview(timeline), code, namesLine);
@@ -63,8 +63,8 @@ public record RunScreen(
   }
 
   /** The code that a headline or an exported page may quote. */
-  public Code quotable() {
-    return namesLine ? code : Code.NONE;
+  public RunSources quotable() {
+    return namesLine ? code : RunSources.NONE;
   }
 
   public int index() {

@@ -37,8 +37,9 @@ public final class Chapters {
    * The title of the user's current lab: that of the lecture opened last, else that of their first
    * failed test, else the first lab.
    */
-  static String current(Map<String, List<Path>> labs, List<Path> recent, List<Mistake> mistakes) {
-    Optional<String> failed = mistakes.stream().findFirst().map(one -> lab(one.trace()));
+  static String current(
+      Map<String, List<Path>> labs, List<Path> recent, List<FailedTest> failures) {
+    Optional<String> failed = failures.stream().findFirst().map(one -> lab(one.trace()));
     List<Path> last = recent.stream().limit(1).toList();
     Predicate<List<Path>> opened = runs -> runs.stream().anyMatch(r -> last.contains(normal(r)));
     return Stream.of(opened, runs -> failed.equals(Optional.of(lab(runs.get(0)))), runs -> true)

@@ -14,7 +14,7 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.drawing.Diagram;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -42,11 +42,11 @@ record RunCards(Consumer<Path> open, Executor background) {
     for (Path trace : runs) {
       String title = Styles.capital(RunTitles.of(trace));
       CanvasView picture = new CanvasView("A diagram of " + title);
-      Label moral = Styles.text("Drawing the run …", "second");
-      VBox words = new VBox(Styles.text(title, "name"), moral);
+      Label summary = Styles.text("Drawing the run …", "second");
+      VBox words = new VBox(Styles.text(title, "name"), summary);
       Pane card = runs.size() > Cards.FEW ? tile(picture, words) : banner(picture, words);
       cards.add(Styles.clickable(card, "Open " + title, () -> open.accept(trace), "card"));
-      readings.add(() -> read(trace, picture, moral, true));
+      readings.add(() -> read(trace, picture, summary, true));
     }
     background.execute(() -> readings.forEach(Runnable::run));
     return cards;
@@ -68,18 +68,18 @@ record RunCards(Consumer<Path> open, Executor background) {
     return card;
   }
 
-  Node of(Mistake mistake) {
-    CanvasView picture = new CanvasView("A diagram of " + mistake.lesson());
-    Label verdict = Styles.text(mistake.text(), "verdict");
-    String test = "In the test \"" + mistake.title() + '"';
+  Node of(FailedTest failure) {
+    CanvasView picture = new CanvasView("A diagram of " + failure.testName());
+    Label verdict = Styles.text(failure.text(), "verdict");
+    String test = "In the test \"" + failure.title() + '"';
     VBox words = new VBox(verdict, Styles.text(test, "second"));
     words.setMaxHeight(Region.USE_PREF_SIZE);
     Label go = Styles.label("See why ▸", "primary");
     go.setMinWidth(Region.USE_PREF_SIZE);
     HBox card = Styles.growing(new HBox(picture, Styles.growing(words), go));
-    background.execute(() -> read(mistake.trace(), picture, verdict, false));
-    String name = "See what went wrong in " + mistake.lesson();
-    return Styles.clickable(card, name, () -> open.accept(mistake.trace()), "card", "mistake");
+    background.execute(() -> read(failure.trace(), picture, verdict, false));
+    String name = "See what went wrong in " + failure.testName();
+    return Styles.clickable(card, name, () -> open.accept(failure.trace()), "card", "mistake");
   }
 
   /**
@@ -90,7 +90,7 @@ record RunCards(Consumer<Path> open, Executor background) {
       Timeline run = new Timeline(TraceFile.open(trace).trace(), lecture ? Notes.of(trace) : null);
       Diagram diagram = RunScreen.of(run).diagram();
       Selection.of(run); // This is slow, so compute it off the UI thread.
-      List<Slide> slides = Slide.all(Stops.of(run), run);
+      List<Slide> slides = Slide.all(LectureStops.of(run), run);
       String words = slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence();
       String faulty = run.trace().failure().isPresent() ? "Buggy code. " : "";
       Platform.runLater(

@@ -28,7 +28,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
-import paxoslab.visualizer.branch.WithoutRule;
+import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.whatif.Branches;
@@ -40,8 +40,8 @@ import paxoslab.visualizer.view.widgets.Styles;
  * labs in order, beside the selected lab's runs.
  */
 public final class StartView extends BorderPane {
-  private static final int MOST_MISTAKES = 2;
-  private static final int MOST_RECENT = 3;
+  private static final int MAX_FAILURES = 2;
+  private static final int MAX_RECENT = 3;
 
   /** The window's width in em, so that the font grows with a large window. */
   private static final int LETTERS = 85;
@@ -72,25 +72,25 @@ public final class StartView extends BorderPane {
       Consumer<LiveSession.Setup> cluster,
       Executor background) {
     cards = new RunCards(open, background);
-    List<Mistake> mistakes = Mistake.in(results);
-    mistakes(mistakes);
-    List<Path> failed = mistakes.stream().map(Mistake::trace).map(Chapters::normal).toList();
+    List<FailedTest> failures = FailedTest.in(results);
+    addFailures(failures);
+    List<Path> failed = failures.stream().map(FailedTest::trace).map(Chapters::normal).toList();
     Predicate<Path> elsewhere = run -> Chapters.holds(run, gallery) || failed.contains(run);
-    recent(recent.stream().filter(elsewhere.negate()).limit(MOST_RECENT).toList());
-    if (!mistakes.isEmpty()) {
+    recent(recent.stream().filter(elsewhere.negate()).limit(MAX_RECENT).toList());
+    if (!failures.isEmpty()) {
       setTop(own);
     } else if (!own.getChildren().isEmpty()) {
       putBelow();
     }
 
     Map<String, List<Path>> labs = Chapters.in(gallery);
-    labs(labs, Chapters.current(labs, recent, mistakes));
+    labs(labs, Chapters.current(labs, recent, failures));
     menu.getChildren().add(Styles.label("Try it yourself", "group"));
     clusters =
         entry(
             Icon.CLUSTER.node(), "Run a live cluster", new ClusterPage(cluster, background)::build);
     if (Chapters.teachPaxos()) {
-      byHand(live);
+      addManualEntries(live);
     }
     ScrollPane side = new ScrollPane(menu);
     side.setFitToHeight(true);
@@ -131,8 +131,8 @@ public final class StartView extends BorderPane {
   /** Focuses the card that most users will want first. */
   @Override
   public void requestFocus() {
-    Node mistake = lookup(".mistake");
-    Node first = mistake != null ? mistake : page.getContent().lookup(".card");
+    Node failure = lookup(".mistake");
+    Node first = failure != null ? failure : page.getContent().lookup(".card");
     (first != null ? first : page).requestFocus();
   }
 
@@ -189,12 +189,12 @@ public final class StartView extends BorderPane {
 
   // ---- the user's own runs ----
 
-  private void mistakes(List<Mistake> all) {
+  private void addFailures(List<FailedTest> all) {
     if (all.isEmpty()) {
       return;
     }
     HBox row = Styles.styled(new HBox(), "mistakes");
-    all.stream().limit(MOST_MISTAKES).map(cards::of).forEach(row.getChildren()::add);
+    all.stream().limit(MAX_FAILURES).map(cards::of).forEach(row.getChildren()::add);
     String count = all.size() == 1 ? "1 bug" : all.size() + " problems";
     VBox found = new VBox(6, Styles.label("Your last grading found " + count, "heading"), row);
     own.getChildren().add(Styles.growing(found));
@@ -238,9 +238,9 @@ public final class StartView extends BorderPane {
     return Cards.page(title, words, new Cards(cards.of(runs)));
   }
 
-  private void byHand(Branches live) {
+  private void addManualEntries(Branches live) {
     entry(Icon.PLAY.node(), "Play by hand", () -> newPeers(live));
-    List<WithoutRule> rules = WithoutRule.all(ProjectRoot.ofProcess());
+    List<DisabledRule> rules = DisabledRule.all(ProjectRoot.ofProcess());
     if (!rules.isEmpty()) {
       entry(Icon.BRANCH.node(), "Switch off a rule", () -> without(rules, live));
     }
@@ -307,7 +307,7 @@ public final class StartView extends BorderPane {
   }
 
   /** The page that starts two clusters, one of which lacks a rule. */
-  private static Node without(List<WithoutRule> rules, Branches live) {
+  private static Node without(List<DisabledRule> rules, Branches live) {
     return Cards.page(
         "Switch off a rule",
         "Two clusters get the same messages, but one lacks the rule that you choose here."
@@ -315,7 +315,7 @@ public final class StartView extends BorderPane {
         new Cards(rules.stream().map(rule -> card(rule, live)).toList()));
   }
 
-  private static Node card(WithoutRule without, Branches live) {
+  private static Node card(DisabledRule without, Branches live) {
     RuleEntry rule = Rules.find(without.rule()).orElseThrow();
     VBox words =
         new VBox(Styles.text(rule.title(), "name"), Styles.text(rule.sentence(), "second"));

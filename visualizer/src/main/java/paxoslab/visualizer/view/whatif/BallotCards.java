@@ -32,17 +32,17 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
   /** The cards, with shortcut digits from {@code firstKey} on. */
   List<Node> all(int firstKey) {
     List<Node> cards = new ArrayList<>();
-    List<Integer> idle = HandTools.living(shown).limit(3).toList(); // No more fit.
+    List<Integer> idle = WhatIfToolbar.living(shown).limit(3).toList(); // No more fit.
     for (int peer : shown.timeline().peerLanes()) {
       String key = "" + (firstKey + cards.size());
       Ballot ballot = Ballot.last(shown.timeline(), peer).orElse(null);
       if (ballot != null) {
         cards.add(card(ballot, key));
       } else if (isFree() && idle.contains(peer)) {
-        String value = HandTools.nextValue(shown);
+        String value = WhatIfToolbar.nextValue(shown);
         String words = "Let %s propose \"%s\"".formatted(shown.timeline().laneName(peer), value);
-        Runnable starts = () -> branches.play(LiveStep.start(peer, 0, value));
-        cards.add(Boxes.signed(branches.asking.offer(key, words, starts), Icon.ADD));
+        Runnable starts = () -> branches.advance(LiveStep.start(peer, 0, value));
+        cards.add(Boxes.withIcon(branches.prompt.offer(key, words, starts), Icon.ADD));
       }
     }
     cards.sort(Comparator.comparing(HBox.class::isInstance)); // Keep rival ballots side by side.
@@ -57,32 +57,33 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
 
   private Node card(Ballot ballot, String key) {
     String fate = ballot.isChosen() ? "chosen" : ballot.isOutbid() ? "outbid" : "";
-    HBox title = new HBox(Styles.text(ballot.words(), "name"), Styles.label(fate, "fate", fate));
+    HBox title =
+        new HBox(Styles.text(ballot.description(), "name"), Styles.label(fate, "fate", fate));
     Node promised = votes(ballot, Phase.PREPARE, "promises heard");
     VBox card = new VBox(title, new FlowPane(promised, votes(ballot, Phase.ACCEPT, "accepted")));
     Predicate<InFlight> own = one -> ballot.has(shown.timeline().indexOf(one.message()));
-    Stream<InFlight> all = branches.asking.moment.waiting().stream();
-    List<InFlight> waiting = all.filter(own.and(one -> !one.isPolite())).toList();
+    Stream<InFlight> all = branches.prompt.moment.waiting().stream();
+    List<InFlight> waiting = all.filter(own.and(one -> !one.isIrrelevantReply())).toList();
     InFlight next = waiting.stream().max(Comparator.comparing(InFlight::isUrgent)).orElse(null);
     if (asked != null && own.test(asked)) {
       card.getStyleClass().add("here");
     } else if (next != null && isFree() && !(ballot.isChosen() && asked == null)) {
-      Runnable turns = () -> branches.asking.about(next);
-      branches.asking.offered.put(key, turns);
+      Runnable turns = () -> branches.prompt.about(next);
+      branches.prompt.offered.put(key, turns);
       String words =
           "Let " + shown.timeline().laneName(ballot.proposer()) + " continue: key " + key;
       title.getChildren().addAll(Styles.space(), Styles.label(words, "key"));
-      Styles.clickable(card, ballot.words(), turns, "waits");
+      Styles.clickable(card, ballot.description(), turns, "waits");
     }
     Styles.toggle(card, "won", ballot.isChosen() && shown.trace().findings().isEmpty());
     return Styles.growing(Styles.styled(card, "ballot"));
   }
 
   /** A symbol for each peer, filled if its vote counts and struck out if it has rejected. */
-  private HBox votes(Ballot ballot, Phase phase, String deed) {
+  private HBox votes(Ballot ballot, Phase phase, String heading) {
     HBox row =
         Styles.styled(
-            new HBox(Styles.label(deed)), phase == Phase.PREPARE ? "promises" : "accepted");
+            new HBox(Styles.label(heading)), phase == Phase.PREPARE ? "promises" : "accepted");
     Styles.toggle(row, "many", shown.timeline().peerLanes().size() > 7);
     Map<Integer, String> votes = new HashMap<>();
     // An acceptance counts even if the proposer never receives it, but a promise must arrive.

@@ -16,7 +16,7 @@ import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.common.FileTrouble;
+import paxoslab.cli.common.FileErrors;
 import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
@@ -27,10 +27,10 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
+import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
-import paxoslab.visualizer.branch.WithoutRule;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.KeyEvents;
@@ -47,16 +47,16 @@ public final class Branches {
 
   private final Opener opener;
   final WhatIfHost window;
-  final HandTools tools = new HandTools(this);
+  final WhatIfToolbar tools = new WhatIfToolbar(this);
   final CompareView view = new CompareView(tools);
-  final MessageFatePrompt asking = new MessageFatePrompt(this, view);
-  final BackgroundRunner playing;
+  final MessageFatePrompt prompt = new MessageFatePrompt(this, view);
+  final BackgroundRunner runner;
 
   /** The open run's session; null until the user starts a what-if. */
-  private @Nullable Session session;
+  private @Nullable WhatIfSession session;
 
   /** The last manual session, which is kept while the user looks at something else. */
-  private @Nullable Session byHand;
+  private @Nullable WhatIfSession manualSession;
 
   /** The index at which the user left the recorded run, and will return to it. */
   private int left;
@@ -79,7 +79,7 @@ public final class Branches {
   public Branches(Opener opener, WhatIfHost window) {
     this.opener = opener;
     this.window = window;
-    this.playing = new BackgroundRunner("branches", window::progress, window::say);
+    this.runner = new BackgroundRunner("branches", window::progress, window::say);
   }
 
   /** The screen of what-ifs, manual runs and comparisons. */
@@ -111,16 +111,16 @@ public final class Branches {
   }
 
   public boolean isByHand() {
-    return session != null && session.isByHand();
+    return session != null && session.isManual();
   }
 
   /** True once the shown run differs from the recording. */
   public boolean hasChosen() {
-    return session != null && (session.isByHand() || session.shown().number() > 0);
+    return session != null && (session.isManual() || session.shown().number() > 0);
   }
 
   /** The current session, which must exist. */
-  Session now() {
+  WhatIfSession now() {
     return Objects.requireNonNull(session);
   }
 
@@ -139,14 +139,14 @@ public final class Branches {
   /** Discards the branches when another trace is opened. The manual session is kept. */
   public void opened() {
     session = null;
-    playing.forget();
+    runner.forget();
   }
 
   /**
    * True if a run can be branched. A lab's gallery runs name no solution, so they need the
    * reference.
    */
-  public static boolean canPlay(Header header) {
+  public static boolean canBranch(Header header) {
     return header.lab().isEmpty()
         || header.solution() != null
         || SolutionFinder.hasDurable(ProjectRoot.ofProcess());
@@ -154,16 +154,16 @@ public final class Branches {
 
   /** Starts a what-if at the current event, or leaves it. */
   public void toggle() {
-    if (session != null && isOn() && !session.isByHand()) {
-      Session original = session.showing(session.tree().original());
+    if (session != null && isOn() && !session.isManual()) {
+      WhatIfSession original = session.showing(session.tree().original());
       switchTo(original, left);
       window.back();
     } else if (isOn()) {
       window.back();
     } else if (session != null) {
       left = window.run().index();
-      show(session, session.shown(), session.isByHand() ? left : lastChoice(session));
-    } else if (window.watches() && playing.work.isDone()) {
+      show(session, session.shown(), session.isManual() ? left : lastChoice(session));
+    } else if (window.watches() && runner.work.isDone()) {
       open();
     }
   }
@@ -171,7 +171,7 @@ public final class Branches {
   private void open() {
     Trace trace = window.recorded().timeline().trace();
     left = window.run().index();
-    playing.play(
+    runner.submit(
         "What if: replaying the run …", () -> opener.open(trace), tree -> ready(tree, null));
   }
 
@@ -180,26 +180,26 @@ public final class Branches {
    */
   private void ready(WhatIf tree, @Nullable TwoClusters two) {
     Branch first = tree.original();
-    Session begun = new Session(tree, two, first);
-    show(begun, first, first.isByHand() ? first.lastStep() : lastChoice(begun));
+    WhatIfSession begun = new WhatIfSession(tree, two, first);
+    show(begun, first, first.isManual() ? first.lastStep() : lastChoice(begun));
     window.say("");
   }
 
-  private int lastChoice(Session in) {
+  private int lastChoice(WhatIfSession in) {
     return in.lastChoice(window.run().index(), window.isAtStop());
   }
 
   public void begin(String solution, int peers) {
     String wait = "Creating " + peers + " peers of " + solution + " …";
-    playing.play(wait, () -> opener.begin(solution, peers), live -> ready(live, null));
+    runner.submit(wait, () -> opener.begin(solution, peers), live -> ready(live, null));
   }
 
   /** Creates two clusters that get the same schedule: one lacks a rule, the other keeps it. */
   public void without(String rule) {
     Path root = ProjectRoot.ofProcess();
-    playing.play(
+    runner.submit(
         "Creating two clusters, one without " + rule + " …",
-        () -> new TwoClusters(WithoutRule.find(rule, root), root),
+        () -> new TwoClusters(DisabledRule.find(rule, root), root),
         two -> ready(two.live(), two));
   }
 
@@ -210,8 +210,8 @@ public final class Branches {
       if (!isOn()) {
         toggle();
       }
-    } else if (byHand != null) {
-      show(byHand, byHand.shown(), byHand.shown().lastStep());
+    } else if (manualSession != null) {
+      show(manualSession, manualSession.shown(), manualSession.shown().lastStep());
     } else {
       return false;
     }
@@ -220,42 +220,44 @@ public final class Branches {
 
   /** Saves the last manual run; false if it has no unsaved steps. */
   public boolean keep(Path file) throws IOException {
-    if (byHand == null || byHand.shown().number() == 0 || byHand.shown() == saved) {
+    if (manualSession == null
+        || manualSession.shown().number() == 0
+        || manualSession.shown() == saved) {
       return false;
     }
-    TraceWriter.write(file, byHand.shown().trace());
+    TraceWriter.write(file, manualSession.shown().trace());
     return true;
   }
 
-  private void show(Session of, Branch run, int at) {
-    Session now = of.showing(run);
-    byHand = now.isByHand() ? now : byHand;
+  private void show(WhatIfSession of, Branch run, int at) {
+    WhatIfSession now = of.showing(run);
+    manualSession = now.isManual() ? now : manualSession;
     switchTo(now, at);
     view.show(window.run(), now.above(window.recorded().timeline()), false);
     window.put(view);
   }
 
   /** Opens a session's run on the same screen, because JavaFX would restyle all of a new one. */
-  private void switchTo(Session next, int at) {
+  private void switchTo(WhatIfSession next, int at) {
     session = null; // Suppress prompts during the switch.
-    window.show(next.shown(), at, next.isByHand());
+    window.show(next.shown(), at, next.isManual());
     session = next;
   }
 
   /** Shows the choices at the current event. */
   public void moved() {
     if (session != null && isOn()) {
-      asking.at(session, window.run());
+      prompt.at(session, window.run());
     }
   }
 
   /** Queues a key's action after the running job; false if the key has none here. */
   public boolean press(KeyEvent key) {
     // A user who knows the question may answer before it is shown.
-    Runnable early = KeyEvents.digit(key) > 0 && !playing.work.isDone() ? () -> press(key) : null;
-    Runnable action = isOn() ? asking.press(key) : early;
+    Runnable early = KeyEvents.digit(key) > 0 && !runner.work.isDone() ? () -> press(key) : null;
+    Runnable action = isOn() ? prompt.press(key) : early;
     if (action != null) {
-      playing.inTurn(action);
+      runner.whenIdle(action);
     }
     return action != null;
   }
@@ -263,29 +265,29 @@ public final class Branches {
   // ---- steps ----
 
   /** Continues the shown run with a move, in the background. */
-  private void play(Function<Session, Optional<Branch>> move) {
-    Session from = now();
+  private void advance(Function<WhatIfSession, Optional<Branch>> move) {
+    WhatIfSession from = now();
     Runnable idle =
         () -> window.say("Nothing is due: no timer runs, and nobody waits for a reply.");
-    Consumer<Branch> played = next -> show(from, next, next.lastStep());
-    playing.play("", () -> move.apply(from), run -> run.ifPresentOrElse(played, idle));
+    Consumer<Branch> showNext = next -> show(from, next, next.lastStep());
+    runner.submit("", () -> move.apply(from), run -> run.ifPresentOrElse(showNext, idle));
   }
 
-  void play(Change change) {
-    play(from -> Optional.of(from.tree().play(from.shown(), change)));
+  void advance(Change change) {
+    advance(from -> Optional.of(from.tree().branchFrom(from.shown(), change)));
   }
 
   /** Replaces the last choice with another. */
   void instead(Change change) {
-    play(from -> from.shown().parent().map(before -> from.tree().play(before, change)));
+    advance(from -> from.shown().parent().map(before -> from.tree().branchFrom(before, change)));
   }
 
-  void play(LiveStep step) {
-    play(from -> Optional.of(from.tree().play(from.shown(), step)));
+  void advance(LiveStep step) {
+    advance(from -> Optional.of(from.tree().branchFrom(from.shown(), step)));
   }
 
   void passToNextTimeout() {
-    play(from -> from.tree().passToNext(from.shown()));
+    advance(from -> from.tree().passToNext(from.shown()));
   }
 
   /** Executes the next prepared step, or undoes the last one; false if none is prepared. */
@@ -293,21 +295,21 @@ public final class Branches {
     TwoClusters two = session == null ? null : session.two();
     if (isOn() && !isByHand()) {
       // A presenter's remote leads back to the lecture, or to the question.
-      playing.inTurn(forwards ? this::toggle : this::undo);
+      runner.whenIdle(forwards ? this::toggle : this::undo);
       return true;
     } else if (two == null || !isOn()) {
       return false;
     }
-    playing.inTurn(() -> walk(two, forwards));
+    runner.whenIdle(() -> walk(two, forwards));
     return true;
   }
 
   private void walk(TwoClusters two, boolean forwards) {
     boolean ends = now().upcoming().isEmpty() || now().shown().trace().failure().isPresent();
-    if (forwards ? ends : asking.compares) {
-      asking.compare(forwards);
+    if (forwards ? ends : prompt.compares) {
+      prompt.compare(forwards);
     } else if (forwards) {
-      play(from -> two.next(from.shown()));
+      advance(from -> two.next(from.shown()));
     } else {
       undo();
     }
@@ -324,14 +326,14 @@ public final class Branches {
 
   /** The menu of further commands, and of the runs so far. */
   List<MenuItem> offered() {
-    Session now = now();
+    WhatIfSession now = now();
     List<MenuItem> items = new ArrayList<>();
-    if (now.isByHand()) {
+    if (now.isManual()) {
       items.add(Styles.item("Start any value or instance (S)", tools::ask));
       items.add(Styles.item("Let time pass (J)", this::passToNextTimeout));
-      items.addAll(tools.network(now.shown(), asking.asked()));
-    } else if (now.shown().number() > 0 && !asking.compares) {
-      items.add(Styles.item("Keep this choice, and make another (Tab)", asking::further));
+      items.addAll(tools.network(now.shown(), prompt.asked()));
+    } else if (now.shown().number() > 0 && !prompt.compares) {
+      items.add(Styles.item("Keep this choice, and make another (Tab)", prompt::further));
     }
     if (now.shown().number() > 0) {
       items.add(Styles.item("Save this run (Ctrl+S)", this::save));
@@ -363,7 +365,7 @@ public final class Branches {
       saved = now().shown();
       window.say("saved " + file + "; " + Shell.ofProcess().launcher() + " replay reruns it");
     } catch (IOException e) {
-      window.say("can't save " + file + ": " + FileTrouble.inWords(e));
+      window.say("can't save " + file + ": " + FileErrors.inWords(e));
     }
   }
 }

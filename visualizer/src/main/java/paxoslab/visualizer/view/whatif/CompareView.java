@@ -14,16 +14,16 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.branch.Change;
-import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.RunSummary;
+import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Round;
-import paxoslab.visualizer.playback.Stops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.FirstDifference;
@@ -59,30 +59,30 @@ final class CompareView extends BorderPane {
   final HeadlinePane headline = new HeadlinePane();
   private final RunSummaryView above = new RunSummaryView();
   private final RunSummaryView below = new RunSummaryView();
-  private final VBox tales = new VBox(above, below);
+  private final VBox summaries = new VBox(above, below);
   final LanesView upper = new LanesView();
   final LanesView lower = new LanesView();
   final Boxes steps = Styles.styled(new Boxes(), "steps");
   private final VBox runs = new VBox(upper, lower, steps);
 
   /** True if the headline reports a violation. */
-  private boolean broken;
+  private boolean showsViolation;
 
-  Words said = new Words("", "");
+  Texts texts = new Texts("", "");
 
   /** The run that is open, and the one above it; null unless the two differ. */
   private RunScreen run = RunScreen.NONE;
 
   private @Nullable RunScreen other;
 
-  private FirstDifference parting = new FirstDifference(0, "", "");
+  private FirstDifference divergence = new FirstDifference(0, "", "");
 
   /** True if both runs were recorded, and step together. */
   private boolean together;
 
   /** The headline, and a summary of each run. The upper run is hidden if it has no summary. */
-  record Words(String heading, String detail, RunSummary upper, RunSummary lower) {
-    Words(String heading, String detail) {
+  record Texts(String heading, String detail, RunSummary upper, RunSummary lower) {
+    Texts(String heading, String detail) {
       this(heading, detail, RunSummary.NONE, RunSummary.NONE);
     }
   }
@@ -91,11 +91,11 @@ final class CompareView extends BorderPane {
   CompareView(Node tools) {
     getStyleClass().add("compare");
     setTop(headline);
-    setLeft(tales);
+    setLeft(summaries);
     setCenter(runs);
     setBottom(tools);
     steps.styleProperty().bind(headline.styleProperty());
-    tales.prefWidthProperty().bind(widthProperty().multiply(WORDS));
+    summaries.prefWidthProperty().bind(widthProperty().multiply(WORDS));
     for (Region half : List.of(above, below, upper, lower)) {
       half.setMinSize(0, 0);
       half.setPrefHeight(0);
@@ -111,16 +111,16 @@ final class CompareView extends BorderPane {
 
   /** Gives the summaries the largest font that fits. */
   private void fit() {
-    if (!tales.isVisible()) {
+    if (!summaries.isVisible()) {
       return;
     }
     double high = runs.getHeight() / (above.isVisible() ? 2 : 1);
     double wide = WORDS * getWidth();
     int size = SMALLEST + (int) (getWidth() * LARGER);
     do {
-      tales.setStyle("-fx-font-size: " + size + "px;");
-      tales.applyCss();
-    } while (--size >= SMALLEST && Math.max(above.needs(wide), below.needs(wide)) > high);
+      summaries.setStyle("-fx-font-size: " + size + "px;");
+      summaries.applyCss();
+    } while (--size >= SMALLEST && Math.max(above.heightFor(wide), below.heightFor(wide)) > high);
   }
 
   /** The run above the open one, or the open run itself if they are the same. */
@@ -131,19 +131,23 @@ final class CompareView extends BorderPane {
   /** Shows the open run below another recorded one, from where they diverge. */
   void compare(RunScreen open, RunScreen recorded) {
     show(open, recorded, true);
-    Words words = new Words("Both runs are the same from beginning to end", "");
+    Texts words = new Texts("Both runs are the same from beginning to end", "");
     if (other != null) {
-      run.playhead().seek(parting.index());
-      boolean ends = parting.index() >= run.timeline().size();
+      run.playhead().seek(divergence.index());
+      boolean ends = divergence.index() >= run.timeline().size();
       String where =
-          ends ? "the end of the lower one" : "event " + run.timeline().event(parting.index()).id();
-      RunSummary theirs = tale(recorded, parting.left());
-      words = new Words("The runs diverge at " + where, "", theirs, tale(open, parting.right()));
+          ends
+              ? "the end of the lower one"
+              : "event " + run.timeline().event(divergence.index()).id();
+      RunSummary theirs = summaryOf(recorded, divergence.left());
+      words =
+          new Texts(
+              "The runs diverge at " + where, "", theirs, summaryOf(open, divergence.right()));
     }
-    tell(words, null, List.of());
+    showTexts(words, null, List.of());
   }
 
-  private static RunSummary tale(RunScreen of, String there) {
+  private static RunSummary summaryOf(RunScreen of, String there) {
     Header header = of.timeline().trace().header();
     return RunSummary.of(RunTitles.withId(header) + ", seed " + header.seed(), there);
   }
@@ -152,25 +156,26 @@ final class CompareView extends BorderPane {
   void show(RunScreen open, @Nullable RunScreen compared, boolean recorded) {
     run = open;
     together = recorded;
-    parting = FirstDifference.of((compared == null ? open : compared).timeline(), open.timeline());
-    other = parting.same() ? null : compared;
+    divergence =
+        FirstDifference.of((compared == null ? open : compared).timeline(), open.timeline());
+    other = divergence.same() ? null : compared;
     Styles.shown(getBottom(), !recorded);
   }
 
   /** Shows the headline and summaries, with boxes for the choices or the proof steps. */
-  void tell(Words words, @Nullable Finding broken, List<Node> boxes) {
-    said = words;
-    this.broken = broken != null;
+  void showTexts(Texts words, @Nullable Finding broken, List<Node> boxes) {
+    texts = words;
+    this.showsViolation = broken != null;
     headline.say(
-        new Slide(words.heading(), Slide.Kind.TELLS, broken, List.of(), 0), words.detail());
+        new Slide(words.heading(), Slide.Kind.STATEMENT, broken, List.of(), 0), words.detail());
     headline.boxes.show(boxes);
     steps.show(List.of());
     Styles.toggle(this, "result", false);
-    above.tell(words.upper());
-    below.tell(words.lower());
-    Styles.shown(tales, !words.lower().equals(RunSummary.NONE));
+    above.show(words.upper());
+    below.show(words.lower());
+    Styles.shown(summaries, !words.lower().equals(RunSummary.NONE));
     Styles.shown(above, other != null && !words.upper().equals(RunSummary.NONE));
-    Styles.toggle(runs, "two", tales.isVisible());
+    Styles.toggle(runs, "two", summaries.isVisible());
     Styles.shown(upper, above.isVisible());
     fit();
   }
@@ -183,8 +188,8 @@ final class CompareView extends BorderPane {
     BitSet kept = Selection.of(run.timeline()).all();
     BitSet others = Selection.of(compared().timeline()).all();
     // Until they diverge, both runs show the same events.
-    kept.or(others.get(0, parting.index()));
-    others.or(kept.get(0, parting.index()));
+    kept.or(others.get(0, divergence.index()));
+    others.or(kept.get(0, divergence.index()));
     Axis own = Axis.of(run.timeline(), kept, Set.of());
     Axis its = Axis.of(compared().timeline(), others, Set.of());
     double length = Math.max(own.length(), its.length());
@@ -204,14 +209,14 @@ final class CompareView extends BorderPane {
    * @param message the send index of the message whose fate is or was chosen
    */
   void draw(int message, WhatIfLayout.Choice choice) {
-    boolean byHand = choice.byHand();
+    boolean byHand = choice.manual();
     Timeline timeline = run.timeline();
-    Excerpt excerpt = new Excerpt(timeline, message, timeline.size(), RunSummary.NONE);
+    WhatIfEvents excerpt = new WhatIfEvents(timeline, message, timeline.size(), RunSummary.NONE);
     Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
     // Keep the steps of a student's violation visible during the question.
-    boolean own = !byHand && Stops.of(timeline).notes().isEmpty();
+    boolean own = !byHand && LectureStops.of(timeline).notes().isEmpty();
     List<Integer> past = proof.stream().sorted().filter(i -> own && i <= run.index()).toList();
-    BitSet all = byHand ? played(timeline) : excerpt.before(run.index(), past);
+    BitSet all = byHand ? manualRunEvents(timeline) : excerpt.before(run.index(), past);
     BitSet kept = all.get(0, run.index() + 1);
     int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
     Columns columns = new Columns(timeline, kept, proof, choice);
@@ -224,21 +229,22 @@ final class CompareView extends BorderPane {
       double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
       ahead += byHand && axis.at(message) + 2 < place ? 1 : 0; // It overtakes those just sent.
       // After a violation, an older message waits until it has passed the violation's symbol.
-      boolean waits = broken && axis.at(message) < place;
+      boolean waits = showsViolation && axis.at(message) < place;
       place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));
       free = Math.max(place + (byHand ? 1 : 0.5), free + 1.5 + 1.5 * least);
     }
     double length = Math.max(byHand ? BALLOT : axis.length(), free);
 
     // Numbers in the diagram need captions that explain them.
-    boolean proves = broken || (timeline.trace().failure().isPresent() && !choice.asks());
+    boolean proves = showsViolation || (timeline.trace().failure().isPresent() && !choice.asks());
     ViewFilter look = (proves ? ViewFilter.ALL : ViewFilter.ALL.marking(past)).keeping(kept);
     Map<Integer, String> words = own ? FindingText.told(timeline, timeline.size()) : Map.of();
-    Map<Integer, String> turns = ManualRunCaptions.turns(timeline);
+    Map<Integer, String> turns = ManualRunCaptions.turningPoints(timeline);
     var red = Findings.main(timeline.trace()).map(f -> ProofPoint.wrong(f, timeline));
     Set<Integer> wrong = Set.copyOf(past.stream().filter(red.orElse(i -> true)).toList());
-    var told = new WhatIfLayout.Steps(wrong, words, turns);
-    WhatIfLayout strip = new WhatIfLayout(axis.until(length), place, message, choice, -1, told);
+    var stepHints = new WhatIfLayout.Steps(wrong, words, turns);
+    WhatIfLayout strip =
+        new WhatIfLayout(axis.until(length), place, message, choice, -1, stepHints);
     lower.strip(run, run.index(), look.in(strip));
   }
 
@@ -246,27 +252,28 @@ final class CompareView extends BorderPane {
    * The events drawn in a manual run: all messages, except that a vote after the majority is a
    * stub.
    */
-  private static BitSet played(Timeline timeline) {
+  private static BitSet manualRunEvents(Timeline timeline) {
     BitSet all = Selection.of(timeline).all();
     all.or(timeline.arrows().events(arrow -> !arrow.loopback()));
     var heard = timeline.arrows().stream().filter(reply -> reply.isHeard() && !reply.rejected());
-    heard.filter(yes -> Round.isSpare(timeline, yes)).forEach(yes -> all.clear(yes.end()));
+    heard.filter(yes -> Round.isSurplusReply(timeline, yes)).forEach(yes -> all.clear(yes.end()));
     return all;
   }
 
   /** Draws two clusters that get the same messages, each with its captioned steps. */
   void drawClusters(WhatIfLayout.Choice choice) {
-    Axis own = axis(run.timeline(), said.lower(), said.upper(), choice);
-    Axis its = axis(compared().timeline(), said.upper(), said.lower(), choice);
+    Axis own = axis(run.timeline(), texts.lower(), texts.upper(), choice);
+    Axis its = axis(compared().timeline(), texts.upper(), texts.lower(), choice);
     double length = Math.max(own.length(), its.length());
-    drawCluster(lower, run, said.lower(), own.until(length), choice);
-    drawCluster(upper, compared(), said.upper(), its.until(length), choice);
+    drawCluster(lower, run, texts.lower(), own.until(length), choice);
+    drawCluster(upper, compared(), texts.upper(), its.until(length), choice);
   }
 
   private void drawCluster(
-      LanesView in, RunScreen of, RunSummary tale, Axis axis, WhatIfLayout.Choice choice) {
-    WhatIfLayout.Steps steps = new WhatIfLayout.Steps(tale.wrong(), Map.of(), Map.of());
-    ViewFilter look = ViewFilter.ALL.marking(tale.events()).keeping(played(of.timeline()));
+      LanesView in, RunScreen of, RunSummary summary, Axis axis, WhatIfLayout.Choice choice) {
+    WhatIfLayout.Steps steps = new WhatIfLayout.Steps(summary.wrong(), Map.of(), Map.of());
+    ViewFilter look =
+        ViewFilter.ALL.marking(summary.events()).keeping(manualRunEvents(of.timeline()));
     in.strip(
         of,
         of.timeline().size() - 1,
@@ -278,39 +285,40 @@ final class CompareView extends BorderPane {
    *
    * @param message the send index of the chosen message; else -1
    */
-  void drawOutcome(int message, Change.Kind choice, Consequence came, boolean before) {
-    int first = parting.index();
-    Excerpt own = new Excerpt(run.timeline(), message, first, came.after());
-    Excerpt their =
-        new Excerpt(compared().timeline(), message < first ? message : -1, first, came.before());
-    Excerpt shown = before ? their : own;
+  void drawOutcome(int message, Change.Kind choice, WhatIfOutcome outcome, boolean before) {
+    int first = divergence.index();
+    WhatIfEvents own = new WhatIfEvents(run.timeline(), message, first, outcome.after());
+    WhatIfEvents their =
+        new WhatIfEvents(
+            compared().timeline(), message < first ? message : -1, first, outcome.before());
+    WhatIfEvents shown = before ? their : own;
     boolean clients = own.needsClients() || their.needsClients();
     BitSet events = shown.around(clients);
     // Both runs begin with the same events, unless an invariant's proof selects them.
     int shared = Selection.of(shown.run()).steps().isPresent() ? 0 : first;
     events.or((before ? own : their).around(clients).get(0, shared));
-    Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.told()), null).axis();
-    WhatIfLayout.Steps told = shown.steps(their.run(), before ? Change.Kind.DELIVER : choice);
-    axis = axis.until(axis.length() + (told.fate() == WhatIfLayout.Fate.LAST ? 1 : 0));
-    WhatIfLayout strip = new WhatIfLayout(axis, 0, shown.message(), null, fork(), told);
-    ViewFilter look = ViewFilter.ALL.marking(shown.told()).keeping(events).in(strip);
+    Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.numberedEvents()), null).axis();
+    WhatIfLayout.Steps stepHints = shown.steps(their.run(), before ? Change.Kind.DELIVER : choice);
+    axis = axis.until(axis.length() + (stepHints.fate() == WhatIfLayout.Fate.LAST ? 1 : 0));
+    WhatIfLayout strip = new WhatIfLayout(axis, 0, shown.message(), null, fork(), stepHints);
+    ViewFilter look = ViewFilter.ALL.marking(shown.numberedEvents()).keeping(events).in(strip);
     lower.strip(before ? compared() : run, shown.last(events), look);
-    steps.show(Boxes.of(shown.tale()));
+    steps.show(Boxes.of(shown.summary()));
     Styles.toggle(this, "result", true);
   }
 
   /** The index of the first event of the step in which the two runs diverge. */
   private int fork() {
-    return run.timeline().firstOfStep(Math.min(parting.index(), run.timeline().size() - 1));
+    return run.timeline().firstOfStep(Math.min(divergence.index(), run.timeline().size() - 1));
   }
 
   /**
    * A cluster's axis, with room for its own numbers and, before the divergence, for the other's.
    */
-  private Axis axis(Timeline of, RunSummary tale, RunSummary other, WhatIfLayout.Choice choice) {
-    Set<Integer> marked = new HashSet<>(tale.events());
-    other.events().stream().filter(index -> index < parting.index()).forEach(marked::add);
-    return new Columns(of, played(of), marked, choice).axis();
+  private Axis axis(Timeline of, RunSummary summary, RunSummary other, WhatIfLayout.Choice choice) {
+    Set<Integer> marked = new HashSet<>(summary.events());
+    other.events().stream().filter(index -> index < divergence.index()).forEach(marked::add);
+    return new Columns(of, manualRunEvents(of), marked, choice).axis();
   }
 
   /** Zooms both runs, so that they keep the same columns. */

@@ -22,18 +22,18 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.TwoClusters;
-import paxoslab.visualizer.branch.WithoutRule;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.view.run.Boxes;
 import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.whatif.CompareView.Words;
+import paxoslab.visualizer.view.whatif.CompareView.Texts;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 
@@ -49,7 +49,7 @@ final class MessageFatePrompt {
   private static final int CARDS = 5;
 
   private final Branches branches;
-  private final Outcome outcome;
+  private final OutcomeScreen outcome;
   private final CompareView view;
 
   /** The actions of the boxes, by their keys. */
@@ -77,14 +77,14 @@ final class MessageFatePrompt {
   MessageFatePrompt(Branches branches, CompareView view) {
     this.branches = branches;
     this.view = view;
-    this.outcome = new Outcome(this, branches, new WeakHashMap<>());
+    this.outcome = new OutcomeScreen(this, branches, new WeakHashMap<>());
   }
 
   /** Shows the choices at the run's current event. */
-  void at(Session now, RunScreen run) {
+  void at(WhatIfSession now, RunScreen run) {
     Branch shown = now.shown();
     boolean end = run.index() >= shown.lastStep();
-    moment = now.isByHand() && !end ? Moment.NOTHING : shown.at(run.index());
+    moment = now.isManual() && !end ? Moment.NOTHING : shown.at(run.index());
     if (!moment.waiting().isEmpty() && (of != shown || asked().isEmpty())) {
       asked = now.first(moment.waiting()).message();
     }
@@ -93,7 +93,7 @@ final class MessageFatePrompt {
     unchanged &= of == shown;
     of = shown;
     offered.clear();
-    outcomeOf = end && !now.isByHand() ? shown.change() : null;
+    outcomeOf = end && !now.isManual() ? shown.change() : null;
     if (outcomeOf != null) {
       outcome.show(shown, outcomeOf, compares);
       branches.tools.show(shown, moment, null);
@@ -101,18 +101,18 @@ final class MessageFatePrompt {
       return;
     }
 
-    Finding broken = end ? shown.trace().failure().orElse(null) : null;
-    String next = decides || broken != null ? "" : now.upcoming();
+    Finding violation = end ? shown.trace().failure().orElse(null) : null;
+    String next = decides || violation != null ? "" : now.upcoming();
     // In a manual run, don't ask about a reply that changes nothing, or about a delayed message.
-    boolean over = now.isByHand() && ManualRunCaptions.isOver(run.timeline());
-    Predicate<InFlight> due = one -> decides || !now.isByHand() || (one.isUrgent() && !over);
+    boolean over = now.isManual() && ManualRunCaptions.isOver(run.timeline());
+    Predicate<InFlight> due = one -> decides || !now.isManual() || (one.isUrgent() && !over);
     InFlight message = next.isEmpty() ? asked().filter(due).orElse(null) : null;
-    Words words = words(now, run, message, broken);
+    Texts words = texts(now, run, message, violation);
     boolean both = !words.lower().equals(RunSummary.NONE);
     BallotCards cards = new BallotCards(branches, shown, message);
     List<Node> boxes = new ArrayList<>();
     if (message != null) {
-      for (Change change : message.ends()) {
+      for (Change change : message.fates()) {
         boxes.add(answer(shown, change, () -> choose(change)));
       }
     } else if (!next.isEmpty()) {
@@ -121,32 +121,32 @@ final class MessageFatePrompt {
     } else if (now.two() != null && both && !compares) {
       String step = "Next: the same messages, for peers that keep the rule (Page Down)";
       boxes.add(Boxes.choice("▸", step, () -> branches.walk(true), "open"));
-    } else if (broken != null && !both) {
-      Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(broken));
+    } else if (violation != null && !both) {
+      Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(violation));
       boxes.addAll(Boxes.of(slide, run, false, branches.window::goTo, answer -> {}));
-    } else if (end && broken == null && now.isByHand()) {
+    } else if (end && violation == null && now.isManual()) {
       // Use letter keys, so that repeatedly pressing the deliver digit stops here.
       Node idle =
           over
               ? offer("R", "Start again", branches::restart)
               : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
       boxes.addAll(shown.number() == 0 ? cards.all(1) : List.of(idle));
-      Stream<WithoutRule> rules =
-          over ? WithoutRule.all(ProjectRoot.ofProcess()).stream() : Stream.empty();
+      Stream<DisabledRule> rules =
+          over ? DisabledRule.all(ProjectRoot.ofProcess()).stream() : Stream.empty();
       String two = "Two values need a violated rule: switch one off";
       rules.limit(1).forEach(one -> boxes.add(offer("B", two, () -> branches.without(one.rule()))));
     }
     // A violation in only one of two clusters doesn't end the run.
-    boolean shows = words.lower().broken() || (message == null && breaks(now));
-    Finding wrong = shows ? shown.trace().findings().get(0) : broken;
-    view.tell(words, wrong, boxes);
-    if (now.isByHand() && shown.number() > 0) {
+    boolean shows = words.lower().hasViolation() || (message == null && isFirstViolation(now));
+    Finding wrong = shows ? shown.trace().findings().get(0) : violation;
+    view.showTexts(words, wrong, boxes);
+    if (now.isManual() && shown.number() > 0) {
       view.headline.leadWithDetail(
-          now.two() == null && ManualRunCaptions.turn(shown).isPresent(),
+          now.two() == null && ManualRunCaptions.turningPoint(shown).isPresent(),
           ManualRunCaptions.chooses(shown));
       view.steps.show(both ? List.of() : cards.all(CARDS));
     }
-    if (over && end && broken == null && now.two() == null && message == null) {
+    if (over && end && violation == null && now.two() == null && message == null) {
       view.headline.stress("", true);
     }
     branches.tools.show(shown, moment, message);
@@ -163,14 +163,14 @@ final class MessageFatePrompt {
   }
 
   /** True if the last step is the first violation of the cluster without the rule. */
-  private static boolean breaks(Session now) {
+  private static boolean isFirstViolation(WhatIfSession now) {
     Predicate<Branch> kept = run -> run.trace().findings().isEmpty();
     boolean first = now.shown().parent().filter(kept).isPresent();
     return now.two() != null && first && !kept.test(now.shown());
   }
 
   private void draw(Branch shown, int sent, boolean ahead, boolean both) {
-    WhatIfLayout.Choice choice = new WhatIfLayout.Choice(ahead, shown.isByHand(), shown.delayed());
+    WhatIfLayout.Choice choice = new WhatIfLayout.Choice(ahead, shown.isManual(), shown.delayed());
     if (both) {
       view.drawClusters(choice);
     } else {
@@ -180,10 +180,10 @@ final class MessageFatePrompt {
   }
 
   private void choose(Change change) {
-    if (change.asItRan()) {
+    if (change.isUnchanged()) {
       asked().ifPresent(this::showUnchanged);
     } else {
-      branches.play(change);
+      branches.advance(change);
     }
   }
 
@@ -193,8 +193,8 @@ final class MessageFatePrompt {
    */
   private void showUnchanged(InFlight message) {
     unchanged = true;
-    Stream<Change> others = message.ends().stream().filter(end -> !end.asItRan());
-    others.max(Comparator.comparing(end -> end.kind() == Kind.DROP)).ifPresent(branches::play);
+    Stream<Change> others = message.fates().stream().filter(end -> !end.isUnchanged());
+    others.max(Comparator.comparing(end -> end.kind() == Kind.DROP)).ifPresent(branches::advance);
   }
 
   /** A box that runs an action on a click or on its key. */
@@ -208,7 +208,8 @@ final class MessageFatePrompt {
   /** The box for one fate of a message, with the symbol that the diagram uses for it. */
   HBox answer(Branch run, Change end, Runnable action) {
     List<Icon> signs = List.of(Icon.ARRIVES, Icon.CLOSE, Icon.LATE, Icon.TWICE, Icon.SOONER);
-    return Boxes.signed(offer(end.key(), run.answer(end), action), signs.get(end.kind().ordinal()));
+    return Boxes.withIcon(
+        offer(end.key(), run.answer(end), action), signs.get(end.kind().ordinal()));
   }
 
   /** The message that the user is being asked about. */
@@ -218,40 +219,43 @@ final class MessageFatePrompt {
 
   // ---- text ----
 
-  private Words words(
-      Session now, RunScreen run, @Nullable InFlight message, @Nullable Finding broken) {
+  private Texts texts(
+      WhatIfSession now, RunScreen run, @Nullable InFlight message, @Nullable Finding violation) {
     Branch shown = now.shown();
     TwoClusters two = now.two();
     boolean end = run.index() >= shown.lastStep();
     String late = message != null && message.due() > 0 ? ", which is late" : "";
     String question = message == null ? "" : "What happens to " + message.spoken() + late + "?";
-    String verdict = broken == null ? "" : Evidence.of(broken, run.timeline()).verdict();
-    boolean over = broken != null || now.upcoming().isEmpty();
-    if (two != null && two.part(shown) && message == null && (over || breaks(now))) {
+    String verdict = violation == null ? "" : Evidence.of(violation, run.timeline()).verdict();
+    boolean over = violation != null || now.upcoming().isEmpty();
+    if (two != null
+        && two.haveDiverged(shown)
+        && message == null
+        && (over || isFirstViolation(now))) {
       RunSummary without = two.without(shown);
       String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
       heading = compares ? without.verdict() + ", but only without the rule" : heading;
-      heading = without.broken() ? heading : "The clusters do different things";
+      heading = without.hasViolation() ? heading : "The clusters do different things";
       // Until the prepared steps are over, a class follows one diagram.
       return over
-          ? new Words(heading, two.rule(), compares ? two.with(shown) : RunSummary.NONE, without)
-          : new Words(heading, two.rule());
+          ? new Texts(heading, two.rule(), compares ? two.with(shown) : RunSummary.NONE, without)
+          : new Texts(heading, two.rule());
     } else if (two != null && shown.number() == 0) {
-      return new Words(two.rule().replaceFirst("\\.$", ""), OPENING);
+      return new Texts(two.rule().replaceFirst("\\.$", ""), OPENING);
     } else if (two != null) {
-      String told = ManualRunCaptions.news(shown);
-      return new Words(message == null ? told : question, two.rule());
-    } else if (now.isByHand()) {
+      String captions = ManualRunCaptions.lastStepResult(shown);
+      return new Texts(message == null ? captions : question, two.rule());
+    } else if (now.isManual()) {
       String detail = String.join(" ", moment.fixed());
-      ManualRunCaptions told = ManualRunCaptions.of(shown, question);
-      String heading = broken != null ? verdict : end ? told.heading() : run.caption();
-      return new Words(heading, (told.detail() + " " + detail).strip());
+      ManualRunCaptions captions = ManualRunCaptions.of(shown, question);
+      String heading = violation != null ? verdict : end ? captions.heading() : run.caption();
+      return new Texts(heading, (captions.detail() + " " + detail).strip());
     }
     if (message == null) {
-      return new Words(broken == null ? run.caption() : "As it ran: " + verdict, NO_CHOICE);
+      return new Texts(violation == null ? run.caption() : "As it ran: " + verdict, NO_CHOICE);
     }
     String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
-    return new Words(question, shown.number() > 0 ? stays : CHOOSE);
+    return new Texts(question, shown.number() > 0 ? stays : CHOOSE);
   }
 
   // ---- keys ----
@@ -285,8 +289,8 @@ final class MessageFatePrompt {
     Branch run = branches.now().shown();
     Predicate<InFlight> own = one -> asked().orElseThrow().ballot() == one.ballot();
     List<InFlight> due = moment.waiting().stream().filter(own.and(one -> one.due() == 0)).toList();
-    if (run.isByHand() && !due.isEmpty()) {
-      branches.play(Change.together(run, due));
+    if (run.isManual() && !due.isEmpty()) {
+      branches.advance(Change.together(run, due));
     }
   }
 

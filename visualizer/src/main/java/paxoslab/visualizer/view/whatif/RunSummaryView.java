@@ -11,21 +11,21 @@ import paxoslab.visualizer.view.widgets.Styles;
 /** Shows one compared run's steps and verdict beside its diagram. */
 final class RunSummaryView extends VBox {
   /** The height that the text needs at the given width. */
-  double needs(double width) {
+  double heightFor(double width) {
     return computePrefHeight(width);
   }
 
-  void tell(RunSummary tale) {
-    getStyleClass().setAll("tale", "above", tale.broken() ? "wrong" : "kept");
-    Label given = Styles.text(tale.given(), "second");
-    Styles.shown(given, !tale.given().isEmpty());
-    getChildren().setAll(Styles.text(tale.title(), "heading"));
-    if (!tale.verdict().isEmpty()) {
-      getChildren().add(Boxes.verdict(tale, tale.verdict()));
+  void show(RunSummary summary) {
+    getStyleClass().setAll("tale", "above", summary.hasViolation() ? "wrong" : "kept");
+    Label given = Styles.text(summary.remark(), "second");
+    Styles.shown(given, !summary.remark().isEmpty());
+    getChildren().setAll(Styles.text(summary.title(), "heading"));
+    if (!summary.verdict().isEmpty()) {
+      getChildren().add(Boxes.verdict(summary, summary.verdict()));
     }
-    for (ProofPoint step : tale.steps()) {
-      HBox line = Styles.step("" + step.number(), step.words());
-      Styles.toggle(line, "proves", tale.wrong().contains(step.index()));
+    for (ProofPoint step : summary.steps()) {
+      HBox line = Styles.step("" + step.number(), step.caption());
+      Styles.toggle(line, "proves", summary.wrong().contains(step.index()));
       getChildren().add(line);
     }
     getChildren().add(given);

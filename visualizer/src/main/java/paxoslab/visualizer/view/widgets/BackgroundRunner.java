@@ -33,19 +33,19 @@ public final class BackgroundRunner {
   }
 
   /** Runs an action as soon as no job is running, so that no key press is lost. */
-  public void inTurn(Runnable action) {
+  public void whenIdle(Runnable action) {
     waiting.add(action);
     if (waiting.size() == 1) {
-      goOn();
+      runQueued();
     }
   }
 
-  private void goOn() {
+  private void runQueued() {
     while (work.isDone() && !waiting.isEmpty()) {
       waiting.remove().run();
     }
     if (!waiting.isEmpty()) {
-      work.thenRunAsync(this::goOn, Platform::runLater);
+      work.thenRunAsync(this::runQueued, Platform::runLater);
     }
   }
 
@@ -62,9 +62,9 @@ public final class BackgroundRunner {
    * @param saying the progress text; nothing is shown if it is empty
    * @param then receives the job's result
    */
-  public <T> void play(String saying, Callable<T> job, Consumer<T> then) {
+  public <T> void submit(String saying, Callable<T> job, Consumer<T> then) {
     if (!work.isDone()) {
-      inTurn(() -> play(saying, job, then));
+      whenIdle(() -> submit(saying, job, then));
       return;
     }
     if (!saying.isEmpty()) {
@@ -76,9 +76,9 @@ public final class BackgroundRunner {
             .thenRunAsync(() -> handOver(task, then), Platform::runLater);
   }
 
-  private <T> void handOver(Future<T> played, Consumer<T> then) {
+  private <T> void handOver(Future<T> finished, Consumer<T> then) {
     try {
-      then.accept(played.get());
+      then.accept(finished.get());
     } catch (ExecutionException | InterruptedException | RuntimeException | Error e) {
       say.accept(reason(e));
     }

@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
-import paxoslab.visualizer.cluster.News;
+import paxoslab.visualizer.cluster.ClusterHeadlines;
 import paxoslab.visualizer.playback.Timeline;
 
 /** A live cluster without a window. Its background work runs only when a test says so. */
@@ -83,9 +83,9 @@ final class Classroom implements ClusterPlayer.Host {
 
   /** The headlines so far. */
   List<String> news() {
-    return News.of(timeline()).stream()
+    return ClusterHeadlines.of(timeline()).stream()
         .filter(item -> item.index() <= player.now().index())
-        .map(News.Item::text)
+        .map(ClusterHeadlines.Item::text)
         .toList();
   }
 

@@ -43,7 +43,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 
 @Tag("slow")
 class LiveClusterTest {
@@ -247,8 +247,8 @@ class LiveClusterTest {
     assertThat(texts(room)).anyMatch(text -> text.contains(failure.rule()));
 
     String line = failure.origin().source();
-    Code own = new Code(Map.of("RaftServer.java", List.of()), false, false);
-    Code staffs = new Code(own.files(), false, true);
+    RunSources own = new RunSources(Map.of("RaftServer.java", List.of()), false, false);
+    RunSources staffs = new RunSources(own.files(), false, true);
     assertThat(shown(room, own, Hints.RULE)).contains(failure.rule(), "RaftServer", line);
     assertThat(shown(room, staffs, Hints.FULL)).doesNotContain(line);
     assertThat(shown(room, own, Hints.NONE)).doesNotContain("Rule", "RaftServer", line);
@@ -262,7 +262,7 @@ class LiveClusterTest {
     assertThat(LiveSession.resume(trace, "reference", ROOT).run(3_000_000).failure()).isEmpty();
   }
 
-  private static String shown(Classroom room, Code code, Hints hints) {
+  private static String shown(Classroom room, RunSources code, Hints hints) {
     return ViolationText.of(room.timeline(), code, hints).orElseThrow().toString();
   }
 }

@@ -202,7 +202,7 @@ class LabelsTest {
   void ofAFloodOfLabelsOnlyTheMostImportantAreTried() {
     Point outside = new Point(-SIDE, -SIDE);
     labels.near(List.of(new Point(100, 50)), "last", FONT, 1, 0);
-    for (int i = 0; i < LabelSearch.MOST_LABELS; i++) {
+    for (int i = 0; i < LabelSearch.MAX_LABELS; i++) {
       labels.near(List.of(outside), "no room", FONT, 1, 1);
     }
     labels.near(List.of(new Point(100, 150)), "first", FONT, 1, 2);

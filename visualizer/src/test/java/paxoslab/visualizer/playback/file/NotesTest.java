@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.trace.Trace;
-import paxoslab.visualizer.playback.Stops;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.sample.Samples;
@@ -54,7 +54,7 @@ class NotesTest {
     notes.put(run.event(4).id(), new Note("b"));
     notes.put(
         run.event(6).id(), new Note("c", "", List.of(), 0, "", List.of(), Notes.View.DIAGRAM));
-    Stops stops = Stops.of(Notes.of(trace()), run);
+    LectureStops stops = LectureStops.of(Notes.of(trace()), run);
 
     assertThat(Stream.of(0, 2, 4, 6, 7).map(stops::view))
         .containsExactly(
@@ -63,7 +63,7 @@ class NotesTest {
             Notes.View.CLUSTER,
             Notes.View.DIAGRAM,
             Notes.View.DIAGRAM);
-    assertThat(Stops.NONE.view(0)).isEqualTo(Notes.View.DIAGRAM);
+    assertThat(LectureStops.NONE.view(0)).isEqualTo(Notes.View.DIAGRAM);
   }
 
   @Test

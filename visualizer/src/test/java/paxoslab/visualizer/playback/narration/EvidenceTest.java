@@ -26,8 +26,8 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.state.FindingText;
-import paxoslab.visualizer.playback.state.Forgetting;
-import paxoslab.visualizer.playback.state.Holdings;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
@@ -112,8 +112,8 @@ class EvidenceTest {
     List<Integer> both = List.of(asked, answered);
     Finding finding = new Finding("progress", Severity.BOUND, answered, 9, text, both, null);
     Evidence proof = Evidence.of(finding, new Timeline(trace));
-    assertThat(proof.words().get(1)).isEqualTo("c0 calls swap(a, b)");
-    assertThat(proof.words().get(0)).endsWith("they may wait for each other");
+    assertThat(proof.captions().get(1)).isEqualTo("c0 calls swap(a, b)");
+    assertThat(proof.captions().get(0)).endsWith("they may wait for each other");
     assertThat(proof.numbers().values()).containsExactlyInAnyOrder(0, 1);
   }
 
@@ -135,7 +135,7 @@ class EvidenceTest {
     Evidence proof = Evidence.of(run.trace().findings().get(0), run);
     assertThat(proof.verdict()).isEqualTo("c0's swap came between two requests of c1's swap(b, a)");
     assertThat(ProofPoint.of(run.trace().findings().get(0), run))
-        .extracting(ProofPoint::words)
+        .extracting(ProofPoint::caption)
         .containsExactly(
             "c1 read a = \"1\"",
             "c1 read b = \"2\"",
@@ -148,18 +148,18 @@ class EvidenceTest {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/09-forgetting.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     int waits = run.where(TraceEvent.Note.class::isInstance).length() - 1;
-    assertThat(Forgetting.of(run).at(waits, 0)).isEqualTo("no done from p2");
+    assertThat(ForgettingTracker.of(run).at(waits, 0)).isEqualTo("no done from p2");
     assertThat(run.arrows())
         .as("a done that is about to arrive isn't missing")
         .filteredOn(arrow -> arrow.isHeard() && run.carries(arrow.start()) instanceof SeqArgs)
         .isNotEmpty()
         .noneMatch(
             arrow ->
-                Forgetting.of(run)
+                ForgettingTracker.of(run)
                     .at(arrow.end() - 1, arrow.to())
                     .contains(run.laneName(arrow.from())));
 
-    Holdings columns = Protocol.of(run).holdings(0, waits);
+    StateTable columns = Protocol.of(run).holdings(0, waits);
     assertThat(columns.heads()).containsExactly("done", "min");
     assertThat(run.peerLanes())
         .map(lane -> columns.at(waits, lane, 0) + columns.at(waits, lane, 1))

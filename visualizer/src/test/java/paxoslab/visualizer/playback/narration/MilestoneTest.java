@@ -46,7 +46,7 @@ class MilestoneTest {
 
     assertThat(entries(unwritten))
         .hasSize(3)
-        .noneMatch(one -> one.words().contains("log") || one.never().contains("added"));
+        .noneMatch(one -> one.sentence().contains("log") || one.never().contains("added"));
   }
 
   /** Otherwise a server is said to lack an entry that came in a batch, or replaced another. */

@@ -34,7 +34,7 @@ class ProofPointTest {
     Timeline run = run(text, marks);
     Finding finding = run.trace().findings().get(0).marking(List.of(marks)).saying(text, steps);
     return ProofPoint.of(finding, run).stream()
-        .map(point -> point.number() + " " + point.words())
+        .map(point -> point.number() + " " + point.caption())
         .toList();
   }
 

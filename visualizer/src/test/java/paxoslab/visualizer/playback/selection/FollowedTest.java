@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
-import paxoslab.visualizer.playback.selection.Followed.By;
+import paxoslab.visualizer.playback.selection.FollowedEvents.By;
 import paxoslab.visualizer.sample.Samples;
 
 class FollowedTest {
@@ -22,14 +22,15 @@ class FollowedTest {
         .orElseThrow();
   }
 
-  private List<String> said(Followed thread) {
+  private List<String> said(FollowedEvents thread) {
     return thread.events().stream().mapToObj(captions::at).toList();
   }
 
   @Test
   void aBallotIsFollowedFromItsPrepareToItsAnswers() {
-    Followed ballot = Followed.from(run, first(TraceEvent.Send.class), By.BALLOT).orElseThrow();
-    assertThat(ballot.words()).isEqualTo("ballot 3 of instance 0");
+    FollowedEvents ballot =
+        FollowedEvents.from(run, first(TraceEvent.Send.class), By.BALLOT).orElseThrow();
+    assertThat(ballot.description()).isEqualTo("ballot 3 of instance 0");
     assertThat(said(ballot))
         .anyMatch(text -> text.contains("promises ballot 3"))
         .anyMatch(text -> text.contains("gets p1's reply"))
@@ -38,8 +39,9 @@ class FollowedTest {
 
   @Test
   void aValueIsFollowedFromItsStart() {
-    Followed value = Followed.from(run, first(TraceEvent.Call.class), By.VALUE).orElseThrow();
-    assertThat(value.words()).isEqualTo("value \"a\"");
+    FollowedEvents value =
+        FollowedEvents.from(run, first(TraceEvent.Call.class), By.VALUE).orElseThrow();
+    assertThat(value.description()).isEqualTo("value \"a\"");
     assertThat(said(value))
         .anyMatch(text -> text.contains("start(0, "))
         .anyMatch(text -> text.contains("accepts ballot 3 with \"a\""))
@@ -48,16 +50,17 @@ class FollowedTest {
 
   @Test
   void anInstanceIsAllThatSpeaksOfIt() {
-    Followed instance = Followed.from(run, first(TraceEvent.Send.class), By.INSTANCE).orElseThrow();
-    assertThat(instance.words()).isEqualTo("instance 0");
+    FollowedEvents instance =
+        FollowedEvents.from(run, first(TraceEvent.Send.class), By.INSTANCE).orElseThrow();
+    assertThat(instance.description()).isEqualTo("instance 0");
     assertThat(instance.events().cardinality()).isGreaterThan(20);
     assertThat(instance.events().get(first(TraceEvent.Note.class))).isFalse();
   }
 
   @Test
   void whatIsAboutNoBallotFollowsNone() {
-    assertThat(Followed.from(run, first(TraceEvent.Note.class), By.BALLOT)).isEmpty();
-    assertThat(Followed.from(run, first(TraceEvent.Note.class), By.VALUE)).isEmpty();
-    assertThat(Followed.from(run, first(TraceEvent.Note.class), By.INSTANCE)).isEmpty();
+    assertThat(FollowedEvents.from(run, first(TraceEvent.Note.class), By.BALLOT)).isEmpty();
+    assertThat(FollowedEvents.from(run, first(TraceEvent.Note.class), By.VALUE)).isEmpty();
+    assertThat(FollowedEvents.from(run, first(TraceEvent.Note.class), By.INSTANCE)).isEmpty();
   }
 }

@@ -268,7 +268,7 @@ class SelectionTest {
     assertThat(selection(run).only(List.of(broken)).stream())
         .filteredOn(i -> run.event(i) instanceof TraceEvent.Deliver)
         .filteredOn(
-            i -> ServerTable.of(run).log().update(i, run.lane(i)).words().equals("adds \"old\""))
+            i -> ServerTable.of(run).log().update(i, run.lane(i)).label().equals("adds \"old\""))
         .extracting(run::laneName)
         .hasSize(4);
   }

@@ -19,14 +19,14 @@ class BlameTest {
       new Finding(
           "quorum-before-accept", Severity.HARD, 0, 0, "Too few.", List.of(), "Group.java:2");
 
-  private static Code code(String line, boolean changed) {
-    return new Code(
+  private static RunSources code(String line, boolean changed) {
+    return new RunSources(
         Map.of("Group.java", List.of("public void done(int seq) {", "  " + line, "}")),
         changed,
         false);
   }
 
-  private static Blame blame(Finding finding, Code code) {
+  private static Blame blame(Finding finding, RunSources code) {
     return Blame.of(finding, new Timeline(new TraceBuilder("T", "test", 2).build()), code)
         .orElseThrow();
   }
@@ -58,7 +58,7 @@ class BlameTest {
     assertThat(edited.isCause()).isFalse();
     assertThat(edited.text()).isEmpty();
     assertThat(blame(DETECTED.proved(), code(WRONG, false)).isCause()).isTrue();
-    assertThat(blame(DETECTED.proved(), Code.NONE).isCause()).isFalse();
+    assertThat(blame(DETECTED.proved(), RunSources.NONE).isCause()).isFalse();
   }
 
   @Test
@@ -68,6 +68,6 @@ class BlameTest {
     Header header =
         new Header("J06", "", 1, Map.of("lab", "kv", "on", "raft"), nodes, solution, null, 1);
 
-    assertThat(Code.find(header).files()).containsKey("StoreClient.java");
+    assertThat(RunSources.find(header).files()).containsKey("StoreClient.java");
   }
 }

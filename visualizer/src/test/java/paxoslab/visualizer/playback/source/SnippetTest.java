@@ -13,7 +13,7 @@ class SnippetTest {
     List<String> lines =
         List.of(
             "Reply vote(Args args) {", "  Reply reply = new Reply(true);", "  return reply;", "}");
-    Code code = new Code(Map.of("Server.java", lines), false, false);
+    RunSources code = new RunSources(Map.of("Server.java", lines), false, false);
     assertThat(Snippet.method(code, new Place("Server.java", 3)))
         .map(head -> head.name() + " " + head.first())
         .hasValue("vote 1");
@@ -24,7 +24,7 @@ class SnippetTest {
   void aMethodOfOneStatementIsShownWholeSoThatWhatIsMissingIsSeen() {
     List<String> lines =
         List.of("int seen;", "void forget(int min) {", "  var old = all.headMap(min);", "", "}");
-    Code code = new Code(Map.of("P.java", lines), false, false);
+    RunSources code = new RunSources(Map.of("P.java", lines), false, false);
     assertThat(Snippet.of(code, new Place("P.java", 3)).rows())
         .extracting(Snippet.Row::text)
         .containsExactly("void forget(int min) {", "var old = all.headMap(min);", "}");
@@ -39,7 +39,7 @@ class SnippetTest {
             "      .thenAccept(",
             "          this::count);",
             "}");
-    Code code = new Code(Map.of("P.java", lines), false, false);
+    RunSources code = new RunSources(Map.of("P.java", lines), false, false);
 
     assertThat(Snippet.end(code, new Place("P.java", 2))).isEqualTo(4);
     assertThat(Snippet.end(code, new Place("P.java", 1))).isEqualTo(1);
@@ -47,7 +47,8 @@ class SnippetTest {
 
   @Test
   void aFileThatIsCommentedOutShowsNothing() {
-    Code code = new Code(Map.of("P.java", List.of("// class P {", "// }")), true, false);
+    RunSources code =
+        new RunSources(Map.of("P.java", List.of("// class P {", "// }")), true, false);
     assertThat(Snippet.of(code, new Place("P.java", 1)).rows()).isEmpty();
   }
 }

@@ -15,7 +15,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.EventWords;
+import paxoslab.visualizer.playback.narration.EventLabels;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
@@ -133,7 +133,7 @@ class AcceptorsTest {
   void aValueThatIsReportedWithoutItsBallotIsShown() {
     int promise = answer(new PrepareArgs(0, 5), new PrepareReply(true, 5, -1, X));
 
-    assertThat(new Holdings.Votes(new Timeline(builder.build()), 0).at(promise, 1, 1))
+    assertThat(new StateTable.Votes(new Timeline(builder.build()), 0).at(promise, 1, 1))
         .contains("-1");
   }
 
@@ -187,7 +187,7 @@ class AcceptorsTest {
 
     assertThat(Acceptors.of(new Timeline(run)).at(promise, 0, 1).va()).isEqualTo(X);
     assertThat(Acceptors.of(new Timeline(forgets)).at(promise, 0, 1).va()).isNull();
-    assertThat(EventWords.inShort(run.events().get(promise), new Timeline(run)))
+    assertThat(EventLabels.inShort(run.events().get(promise), new Timeline(run)))
         .isEqualTo("promises 8, reports nothing");
   }
 

@@ -54,8 +54,8 @@ class ClausesTest {
     String call = OperationText.call(SerialReplay.call(run, one));
     FindingText text = new FindingText(run.trace().findings().get(0), run);
 
-    assertThat(one.words()).isNotEqualTo(call);
-    assertThat(text.inPicture("c1's " + call + ", un" + call))
-        .isEqualTo("c1's " + one.words() + ", un" + call);
+    assertThat(one.label()).isNotEqualTo(call);
+    assertThat(text.forDiagram("c1's " + call + ", un" + call))
+        .isEqualTo("c1's " + one.label() + ", un" + call);
   }
 }

@@ -28,7 +28,12 @@ class DisksTest {
   /** What would be left of a name after a crash, and what a crash may undo. */
   private static List<String> held(Disks disks, int index) {
     return disks.at(index, 0).stream()
-        .map(e -> e.name() + " " + e.safe() + (e.open() == null ? "" : " " + e.open().value()))
+        .map(
+            e ->
+                e.name()
+                    + " "
+                    + e.durable()
+                    + (e.unsynced() == null ? "" : " " + e.unsynced().value()))
         .toList();
   }
 

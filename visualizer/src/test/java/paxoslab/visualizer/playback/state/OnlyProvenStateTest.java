@@ -59,10 +59,10 @@ class OnlyProvenStateTest {
     TraceBuilder trace = new TraceBuilder("F01", "min", 2);
     int last = trace.number(0, "min", -1);
     Timeline run = new Timeline(trace.build());
-    Holdings table = new Holdings.DoneAndMin(run, 0);
+    StateTable table = new StateTable.DoneAndMin(run, 0);
 
     assertThat(table.at(run.indexOf(last), 0, 1)).isEqualTo("-1");
-    assertThat(table.at(run.indexOf(last), 1, 1)).isEqualTo(Holdings.UNKNOWN);
+    assertThat(table.at(run.indexOf(last), 1, 1)).isEqualTo(StateTable.UNKNOWN);
   }
 
   @Test
@@ -131,7 +131,7 @@ class OnlyProvenStateTest {
         whole.where(e -> e instanceof TraceEvent.Send && !whole.isClient(e.peer())).nextSetBit(0);
 
     assertThat(ServerTable.of(until(whole, asks - 1)).at(asks - 1, whole.lane(asks), 0))
-        .isEqualTo(Holdings.UNKNOWN);
+        .isEqualTo(StateTable.UNKNOWN);
   }
 
   @Test
@@ -209,7 +209,7 @@ class OnlyProvenStateTest {
   }
 
   private static List<String> labels(Timeline run) {
-    return IntStream.range(0, run.size()).mapToObj(ServerTable.of(run)::told).toList();
+    return IntStream.range(0, run.size()).mapToObj(ServerTable.of(run)::actionLabel).toList();
   }
 
   @Test

@@ -18,7 +18,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.selection.EventQuery;
-import paxoslab.visualizer.playback.selection.Followed;
+import paxoslab.visualizer.playback.selection.FollowedEvents;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.sample.TraceBuilder;
@@ -276,9 +276,9 @@ class OperationsTest {
     int ask = b.asks(1, "append", 0, "k", "(1.0)");
     b.deliver(b.send(1, 0, new AppendArgs("k", "(1.0)", "c0", 1), ask));
     String value = "\"(1.0)(2.0)(3.0)(1.0)(4.0)\"";
-    assertThat(ServerStores.of(new Timeline(b.build())).telling(value)).isEqualTo(value);
+    assertThat(ServerStores.of(new Timeline(b.build())).abbreviate(value)).isEqualTo(value);
     b.finding("kv-once", ask, 1, "c0's append took effect more than once.", List.of(ask));
-    assertThat(ServerStores.of(new Timeline(b.build())).telling(value))
+    assertThat(ServerStores.of(new Timeline(b.build())).abbreviate(value))
         .isEqualTo("\"(1.0)…(1.0)…\"");
   }
 
@@ -323,7 +323,7 @@ class OperationsTest {
     assertThat(EventQuery.parse("kind:append client:c1", run).matches())
         .isNotEmpty()
         .allMatch(i -> operations.at(i).orElseThrow().client() == c1)
-        .noneMatch(operations::speaksOfInstance);
+        .noneMatch(operations::concernsInstance);
     assertThat(EventQuery.parse("key:k", run).matches()).contains(at("kind:call seq=0"));
     assertThat(EventQuery.parse("key:other", run).matches()).isEmpty();
     assertThat(EventQuery.parse("kind:done", run).matches()).isEmpty();
@@ -332,6 +332,7 @@ class OperationsTest {
 
   @Test
   void theInstanceOfAClientsCallIsNotFollowed() {
-    assertThat(Followed.from(run, one("get(k)").call(), Followed.By.INSTANCE)).isEmpty();
+    assertThat(FollowedEvents.from(run, one("get(k)").call(), FollowedEvents.By.INSTANCE))
+        .isEmpty();
   }
 }

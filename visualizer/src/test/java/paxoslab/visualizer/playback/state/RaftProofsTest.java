@@ -22,9 +22,9 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change;
-import paxoslab.visualizer.branch.Consequence;
 import paxoslab.visualizer.branch.Runs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -35,7 +35,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.source.Blame;
-import paxoslab.visualizer.playback.source.Code;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.wire.Value;
 
 /** Boxes, line and table tell the truth about servers with Raft's known faults. */
@@ -94,7 +94,7 @@ class RaftProofsTest {
   /** Each server's log is the one that survives on its disk. */
   private void assertLogsMatchDisks(int at) {
     for (int lane : run.peerLanes()) {
-      Value.Struct disk = (Value.Struct) Disks.of(run).at(at, lane).get(0).safe();
+      Value.Struct disk = (Value.Struct) Disks.of(run).at(at, lane).get(0).durable();
       assertThat(ServerTable.of(run).log().at(at, lane))
           .as(run.laneName(lane))
           .extracting(ServerLog.Entry::value)
@@ -111,8 +111,8 @@ class RaftProofsTest {
         .as("the votes of both terms, of which three are under way")
         .filteredOn(ServerTable.of(run)::isVote)
         .hasSize(4);
-    assertThat(ProofPoint.cause(steps, finding, run).words()).contains("late vote of term 1");
-    assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().place())
+    assertThat(ProofPoint.cause(steps, finding, run).caption()).contains("late vote of term 1");
+    assertThat(Blame.of(finding, run, RunSources.NONE).orElseThrow().place())
         .isEqualTo(run.event(steps.get(0).index()).at());
   }
 
@@ -120,11 +120,11 @@ class RaftProofsTest {
   void aCrashIsAStepInItsPlaceButNoMistake() {
     play("vote-is-not-on-disk", "T22", 2);
 
-    assertThat(steps.get(2).words()).isEqualTo("s1 crashed");
+    assertThat(steps.get(2).caption()).isEqualTo("s1 crashed");
     assertThat(steps)
         .map(step -> ProofPoint.wrong(finding, run).test(step.index()))
         .containsExactly(false, true, false, true);
-    assertThat(Blame.of(finding, run, Code.NONE).orElseThrow().isCause())
+    assertThat(Blame.of(finding, run, RunSources.NONE).orElseThrow().isCause())
         .as("the write itself is right")
         .isFalse();
   }
@@ -134,7 +134,7 @@ class RaftProofsTest {
     play("entries-are-answered-before-sync", "T23", 10);
 
     assertThat(ServerTable.of(run).at(run.indexOf(finding), finding.peer(), 1))
-        .isEqualTo(Holdings.UNKNOWN);
+        .isEqualTo(StateTable.UNKNOWN);
   }
 
   @Test
@@ -143,10 +143,11 @@ class RaftProofsTest {
     WhatIf tree = WhatIf.of(run.trace(), wrong);
     Change other = Runs.changes(tree.original(), run.indexOf(finding.at())).get(0);
 
-    Consequence came = Consequence.of(tree.play(tree.original(), other), run, Code.NONE);
+    WhatIfOutcome came =
+        WhatIfOutcome.of(tree.branchFrom(tree.original(), other), run, RunSources.NONE);
 
     assertThat(came.heading()).endsWith("c0's operation is still not done");
-    assertThat(came.inShort(false)).isEqualTo("Still not done");
+    assertThat(came.shortVerdict(false)).isEqualTo("Still not done");
   }
 
   @Test
@@ -160,7 +161,7 @@ class RaftProofsTest {
   void ofThreeStepsInOneHandlerTheOneThatCutsTheLogIsTheCause() {
     play("old-message-cuts-the-log", "T13", 5);
 
-    assertThat(ProofPoint.cause(steps, finding, run).words()).contains("got an old message");
+    assertThat(ProofPoint.cause(steps, finding, run).caption()).contains("got an old message");
   }
 
   @Test
@@ -208,7 +209,7 @@ class RaftProofsTest {
         folder, "termAt(onMajority) == currentTerm", "termAt(onMajority) != currentTerm", "T19");
 
     var sends = run.where(TraceEvent.Send.class::isInstance).stream();
-    assertThat(sends.mapToObj(ServerTable.of(run)::told)).contains("sends \"d0\"");
+    assertThat(sends.mapToObj(ServerTable.of(run)::actionLabel)).contains("sends \"d0\"");
   }
 
   @Test
@@ -222,7 +223,7 @@ class RaftProofsTest {
   void ofALongLogTheEntryIsShownThatTheCauseNames() {
     play("leader-never-goes-back", "T12", 5);
 
-    assertThat(steps.get(0).words()).contains("entry 8");
+    assertThat(steps.get(0).caption()).contains("entry 8");
     assertThat(drawn()).contains("#8").doesNotContain("#20");
   }
 
@@ -238,7 +239,7 @@ class RaftProofsTest {
       throws IOException {
     playEdited(folder, DELETION, "// Deletes nothing.", "T15");
     int at = run.indexOf(finding);
-    Value.Struct disk = (Value.Struct) Disks.of(run).at(at, finding.peer()).get(0).safe();
+    Value.Struct disk = (Value.Struct) Disks.of(run).at(at, finding.peer()).get(0).durable();
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
 
     assertThat(ServerTable.of(run).log().at(at, finding.peer()))

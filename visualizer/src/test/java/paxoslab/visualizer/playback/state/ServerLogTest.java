@@ -34,7 +34,7 @@ class ServerLogTest {
     log.put(2, 0, 1, 1, entries("x"));
     assertThat(texts(1, 0)).containsExactly("a", "b", "c");
     assertThat(texts(2, 0)).containsExactly("a", "x");
-    assertThat(log.update(2, 0).words()).isEqualTo("\"x\" replaces \"b\"");
+    assertThat(log.update(2, 0).label()).isEqualTo("\"x\" replaces \"b\"");
   }
 
   private record Entry(int term, String word) {}
@@ -46,7 +46,7 @@ class ServerLogTest {
             .map(Encoder::encode)
             .toList();
     log.put(1, 0, 0, 0, entries);
-    assertThat(log.inWords(1, 0)).isEqualTo("a, a (term\u00a01), b (term\u00a02)");
+    assertThat(log.describe(1, 0)).isEqualTo("a, a (term\u00a01), b (term\u00a02)");
   }
 
   @Test
@@ -56,8 +56,8 @@ class ServerLogTest {
     log.snapshot(3, 1, 2);
     log.put(4, 1, 0, 2, entries("c"));
     log.crash(5, 1, List.of());
-    assertThat(log.inWords(4, 1)).isEqualTo("snapshot 2, c");
-    assertThat(log.update(3, 1).words()).isEqualTo("snapshot up to 2");
+    assertThat(log.describe(4, 1)).isEqualTo("snapshot 2, c");
+    assertThat(log.update(3, 1).label()).isEqualTo("snapshot up to 2");
     assertThat(texts(5, 1)).containsExactly("a", "b");
   }
 
@@ -91,7 +91,7 @@ class ServerLogTest {
     log.put(1, 0, 0, 0, entries("a", "b"));
     log.put(2, 0, 1, 0, entries("a"));
     assertThat(texts(2, 0)).containsExactly("a", "b");
-    assertThat(log.update(2, 0).words()).isEmpty();
+    assertThat(log.update(2, 0).label()).isEmpty();
   }
 
   @Test
@@ -121,8 +121,8 @@ class ServerLogTest {
     log.commit(3, 0, 1, true);
     log.commit(4, 1, 1, false);
     log.commit(5, 1, 1, true);
-    assertThat(log.update(3, 0).words()).isEqualTo("commits \"a\"");
-    assertThat(log.update(5, 1).words()).isEmpty();
+    assertThat(log.update(3, 0).label()).isEqualTo("commits \"a\"");
+    assertThat(log.update(5, 1).label()).isEmpty();
     assertThat(log.committed(5, 1)).isEqualTo(1);
   }
 

@@ -220,7 +220,7 @@ class SlotLogTest {
     int again = send(1, 1, 1, 0, "a", "b", "c", "d", "e");
     roundTrip(again, true);
 
-    assertThat(log(FROM).update(again, 0).words()).contains("5");
-    assertThat(log(FROM).update(again + 1, 1).words()).contains("5");
+    assertThat(log(FROM).update(again, 0).label()).contains("5");
+    assertThat(log(FROM).update(again + 1, 1).label()).contains("5");
   }
 }

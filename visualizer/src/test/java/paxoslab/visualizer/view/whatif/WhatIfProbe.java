@@ -18,13 +18,13 @@ import paxoslab.visualizer.view.widgets.CanvasView;
 public record WhatIfProbe(Branches branches) {
   /** Waits until the run that is being played is shown. */
   public void await() throws Exception {
-    branches.playing.work.get(60, TimeUnit.SECONDS);
+    branches.runner.work.get(60, TimeUnit.SECONDS);
   }
 
   /** Also waits for the key presses that are queued behind the present one. */
   public void awaitQueued() throws Exception {
     CompletableFuture<Void> last = new CompletableFuture<>();
-    Platform.runLater(() -> branches.playing.inTurn(() -> last.complete(null)));
+    Platform.runLater(() -> branches.runner.whenIdle(() -> last.complete(null)));
     last.get(60, TimeUnit.SECONDS);
   }
 
@@ -37,15 +37,15 @@ public record WhatIfProbe(Branches branches) {
   }
 
   public String heading() {
-    return branches.view.said.heading();
+    return branches.view.texts.heading();
   }
 
   public String detail() {
-    return branches.view.said.detail();
+    return branches.view.texts.detail();
   }
 
   public RunSummary upperSummary() {
-    return branches.view.said.upper();
+    return branches.view.texts.upper();
   }
 
   public HeadlinePane headline() {
@@ -77,7 +77,7 @@ public record WhatIfProbe(Branches branches) {
   }
 
   public List<MenuItem> underWay() {
-    return branches.tools.underWay();
+    return branches.tools.inFlightItems();
   }
 
   public void undo() {

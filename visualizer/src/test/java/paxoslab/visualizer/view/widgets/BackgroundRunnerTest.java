@@ -19,11 +19,11 @@ class BackgroundRunnerTest {
     Toolkit.onScreen(
         () -> {
           CompletableFuture<Thread> player = new CompletableFuture<>();
-          playing.play("", () -> player.complete(Thread.currentThread()), any -> told.add("old"));
+          playing.submit("", () -> player.complete(Thread.currentThread()), any -> told.add("old"));
           // Its result now waits for the window's thread.
           player.get().join();
           playing.forget();
-          playing.play("", () -> "new", told::add);
+          playing.submit("", () -> "new", told::add);
         });
     assertThat(told.poll(60, TimeUnit.SECONDS)).isEqualTo("new");
   }

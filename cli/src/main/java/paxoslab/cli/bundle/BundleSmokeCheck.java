@@ -1,0 +1,144 @@
+package paxoslab.cli.bundle;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import paxoslab.bundle.Bundle;
+import paxoslab.cli.common.ClassArchive;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.ExitStatus;
+import paxoslab.cli.common.RootCommand;
+import paxoslab.cli.common.UserError;
+import paxoslab.cli.common.WorkerCommands;
+import paxoslab.cli.run.FaultsCommand;
+import paxoslab.course.CourseException;
+import paxoslab.lab.InstalledLab;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.OwnLessons;
+import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.Sources;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
+import paxoslab.trace.Folders;
+
+/**
+ * Smoke-tests a bundle: unpacks it, and runs one test with its own jars and a correct solution.
+ * This prevents handing out a bundle that students can't start.
+ */
+record BundleSmokeCheck(Path folder, Bundle bundle) {
+  /**
+   * Runs a test, and returns its id.
+   *
+   * @param root the staff's tree, which has the solution
+   * @throws UserError if that fails
+   */
+  static String play(Bundle bundle, Path root) throws IOException {
+    Path folder = Files.createTempDirectory("lab-bundle-");
+    try {
+      BundleSmokeCheck trial = new BundleSmokeCheck(folder, bundle);
+      trial.unpack();
+      CourseFile course = trial.course();
+      Assignment first = course.own().isEmpty() ? course.labs().get(0) : Assignment.of(Part.A);
+      String lesson =
+          Stream.concat(course.own().stream(), course.taught(first).stream())
+              .findFirst()
+              .map(LessonMethod::id)
+              .orElseThrow(
+                  () -> new UserError("course.json leaves out every test of " + first.name()));
+      Path solution = writeReference(first, root, folder.resolve("solution"));
+      List<String> options = new ArrayList<>(List.of("--only", lesson, "--seeds", "1"));
+      if (first.lab() != null) {
+        options.addAll(List.of("--part", first.name()));
+      }
+      options.addAll(List.of("--solution", solution.toString()));
+      trial.test(options);
+      return lesson;
+    } finally {
+      Folders.delete(folder);
+    }
+  }
+
+  /**
+   * Writes the reference, and that of the lab that it builds on, as a student would have written
+   * them.
+   */
+  private static Path writeReference(Assignment assignment, Path root, Path to) throws IOException {
+    // The lab in the bundle has no reference.
+    InstalledLab lab = Assignment.of(assignment.name(), root).lab();
+    String paxos = assignment.part() == Part.D ? SolutionFinder.DURABLE : InstalledLab.REFERENCE;
+    Sources all =
+        lab == null
+            ? SolutionFinder.sources(paxos, root)
+            : lab.sources(InstalledLab.REFERENCE, root);
+    for (Sources part = all; part != null; part = part.peers()) {
+      String from = part.packageName();
+      String own =
+          SolutionCompiler.STUDENT_PACKAGE
+              + (part.kit().isPaxos() ? "" : "." + part.kit().origin());
+      Map<String, String> files = new TreeMap<>(part.files());
+      files.replaceAll((name, text) -> text.replace(from, own));
+      FaultsCommand.write(to.resolve(own.replace('.', '/')), files);
+    }
+    return to;
+  }
+
+  private void unpack() throws IOException {
+    for (Map.Entry<String, byte[]> file : bundle.contents().entrySet()) {
+      Path path = folder.resolve(file.getKey());
+      Files.createDirectories(path.getParent());
+      Files.write(path, file.getValue());
+    }
+  }
+
+  /** Loads the course as students get it; its own tests are the likeliest to lack a file. */
+  private CourseFile course() throws IOException {
+    try {
+      OwnLessons.of(folder);
+      return CourseFile.in(folder);
+    } catch (CourseException | SolutionException e) {
+      List<String> missing =
+          bundle.untracked().stream().filter(path -> path.startsWith(OwnLessons.SOURCES)).toList();
+      String remedy =
+          missing.isEmpty()
+              ? ""
+              : "; git doesn't track %s: add what students need"
+                  .formatted(String.join(", ", missing));
+      throw new UserError(withRelativePaths(String.valueOf(e.getMessage())) + remedy);
+    }
+  }
+
+  private void test(List<String> options) throws IOException {
+    String classPath =
+        bundle.classPath().stream()
+            .map(path -> folder.resolve(path).toString())
+            .collect(Collectors.joining(File.pathSeparator));
+    List<String> command = new ArrayList<>(List.of(ClassArchive.java()));
+    command.addAll(WorkerCommands.JVM);
+    command.addAll(List.of("-Dlab.root=" + folder, "-cp", classPath));
+    command.addAll(List.of(RootCommand.MAIN_CLASS, "test"));
+    command.addAll(options);
+    Process lab =
+        new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
+    lab.getOutputStream().close();
+    String said = new String(lab.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (lab.onExit().join().exitValue() != ExitStatus.PASSED) {
+      throw new UserError(
+          "the correct solution fails a test in the bundle:\n" + withRelativePaths(said));
+    }
+  }
+
+  /** Removes the temporary folder from paths, so that they read as students will see them. */
+  private String withRelativePaths(String text) {
+    return text.replace(folder + File.separator, "").strip();
+  }
+}

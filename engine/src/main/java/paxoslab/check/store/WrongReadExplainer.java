@@ -1,0 +1,332 @@
+package paxoslab.check.store;
+
+import static java.util.stream.Collectors.joining;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.GetReply;
+import paxoslab.history.ClientOperation;
+import paxoslab.rules.Cause;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Result;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
+
+/**
+ * Finds out why a get returned a wrong value. A server's proposals, decisions and calls of done
+ * distinguish stale state, a result meant for another operation, and a lost write.
+ */
+record WrongReadExplainer(StoreChecks store, ServerLog log) {
+  /** Explains the violation if the client returned something other than the server's reply. */
+  Optional<Finding> altered(Finding finding, ClientOperation get) {
+    Reply answer = StoreChecks.answer(get);
+    if (answer == null
+        || !(answer.msg() instanceof GetReply reply)
+        || reply.value().equals(StoreChecks.text(get))) {
+      return Optional.empty();
+    }
+    String text =
+        "%s replied %s to %s"
+            .formatted(
+                store.server(answer), Brief.of(new Value.Text(reply.value())), store.numbered(get));
+    String asked = get.sends().get(0).at();
+    return withReason(finding, answer, text, Cause.DONE_IGNORED)
+        .map(found -> found.at(found.at(), get.call().peer()).shownBy(found.evidence(), asked));
+  }
+
+  /** Explains the violation if the server replied with another operation's result. */
+  Optional<Finding> wrongOperation(Finding finding, ClientOperation one) {
+    Reply answer = StoreChecks.answer(one);
+    if (answer == null || store.hasDuplicateId(one) || !decidedBy(answer, one).isEmpty()) {
+      return Optional.empty();
+    }
+    Call start = log.start(answer, StoreChecks.parts(one));
+    Call done = log.doneWith(answer);
+    int seq =
+        start != null ? start.seq() : done != null && !log.isImmediate(answer) ? done.seq() : -1;
+    Result decision = log.decision(seq, answer.t());
+    if (decision == null) {
+      return Optional.empty();
+    }
+    Optional<ClientOperation> other = store.operationIn(decision, StoreChecks.number(one));
+    if (start == null
+        && other.filter(o -> StoreChecks.number(o).equals(StoreChecks.number(one))).isEmpty()) {
+      return Optional.empty(); // The server's encoding of it may be unrecognized.
+    }
+    String text =
+        "%s answered %s, but instance %d had chosen %s"
+            .formatted(
+                store.server(answer),
+                store.numbered(one),
+                seq,
+                other.map(store::numbered).orElse("another value"));
+    return withReason(
+            finding, done == null ? answer : done, text, Cause.ANSWERS_ANOTHER, answer, decision)
+        .map(
+            found ->
+                found.marking(
+                    Stream.of(found.marks(), List.of(answer.id()))
+                        .flatMap(List::stream)
+                        .distinct()
+                        .sorted()
+                        .toList()));
+  }
+
+  /** Explains the violation if the get's server called done for a write that it had not learned. */
+  Optional<Finding> unlearnt(Finding finding, ClientOperation get, List<ClientOperation> others) {
+    Reply answer = StoreChecks.answer(get);
+    if (answer == null) {
+      return Optional.empty();
+    }
+    for (ClientOperation write : others) {
+      Result decision =
+          StoreChecks.isRead(write) || write.sends().isEmpty()
+              ? null
+              : decidedBy(answer, write).stream().findFirst().orElse(null);
+      Call done = decision == null ? null : log.doneUnheard(answer, decision.seq());
+      if (decision != null && done != null) {
+        String text =
+            "%s called done(%d) before it had learned the operation chosen in instance %d: %s";
+        text =
+            text.formatted(store.server(answer), done.seq(), decision.seq(), store.numbered(write));
+        return withReason(finding, done, text, Cause.SERVER_DONE_EARLY, decision);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private List<Result> decidedBy(Reply answer, ClientOperation one) {
+    return store.instancesOf(one).stream().filter(known -> known.t() <= answer.t()).toList();
+  }
+
+  /**
+   * Explains why a get doesn't show a write, if the run proves a reason.
+   *
+   * @param others the operations on its key that were called before it was complete
+   */
+  Optional<Finding> of(Finding finding, ClientOperation get, List<ClientOperation> others) {
+    Reply answer = StoreChecks.answer(get);
+    if (answer == null) {
+      return Optional.empty();
+    }
+    Read read = new Read(get, answer, decidedBy(answer, get));
+    return others.stream()
+        .filter(one -> !StoreChecks.isRead(one) && one.isCompleteBy(get.call().id()))
+        .filter(write -> !isShown(write, get))
+        .flatMap(write -> decidedBy(answer, write).stream().limit(1).map(at -> new Lost(write, at)))
+        .filter(lost -> lost.seq() < read.seq() && !isHidden(lost, read, others))
+        .max(Comparator.comparingInt(Lost::seq))
+        .flatMap(
+            lost ->
+                others.stream()
+                    .filter(one -> StoreChecks.isAppend(one) && isShown(one, get))
+                    .flatMap(append -> replaced(finding, lost, append).stream())
+                    .findFirst()
+                    .or(() -> of(finding, read, lost, others)));
+  }
+
+  /**
+   * A get and its reply.
+   *
+   * @param decisions the instances that had chosen it by the time of the reply
+   */
+  private record Read(ClientOperation operation, Reply answer, List<Result> decisions) {
+    /** The instance in which it took effect; after all others if none has chosen it. */
+    int seq() {
+      return decisions.isEmpty() ? Integer.MAX_VALUE : decisions.get(0).seq();
+    }
+
+    /** True if it had taken effect before this server was asked, or took effect again. */
+    boolean isRepeated() {
+      return decisions.size() > 1
+          || decisions.stream().anyMatch(known -> known.id() < answer.cause());
+    }
+  }
+
+  /** A write that a get doesn't show, with the first decision on it. */
+  private record Lost(ClientOperation write, Result decision) {
+    int seq() {
+      return decision.seq();
+    }
+  }
+
+  private static boolean isShown(ClientOperation write, ClientOperation read) {
+    return StoreChecks.text(read).contains(StoreChecks.text(write));
+  }
+
+  /** Whether a put took effect between a write and a get, and so overwrote the write. */
+  private boolean isHidden(Lost lost, Read read, List<ClientOperation> others) {
+    return others.stream()
+        .filter(one -> !StoreChecks.isRead(one) && !StoreChecks.isAppend(one))
+        .flatMap(put -> decidedBy(read.answer, put).stream().limit(1))
+        .anyMatch(put -> put.seq() > lost.seq() && put.seq() < read.seq());
+  }
+
+  private Optional<Finding> of(
+      Finding finding, Read read, Lost lost, List<ClientOperation> others) {
+    Reply answer = read.answer;
+    String write = store.numbered(lost.write);
+    String get = store.numbered(read.operation);
+    Call done = log.done(answer, lost.seq());
+    if (read.isRepeated()) {
+      // Where no get shows the write, it may be lost everywhere.
+      return others.stream().anyMatch(one -> StoreChecks.isRead(one) && isShown(lost.write, one))
+          ? repeated(finding, read)
+          : Optional.empty();
+    }
+    Optional<Finding> again = chosenAgain(finding, read, lost, others);
+    if (again.isPresent()) {
+      return again;
+    } else if (done != null) {
+      String text =
+          "%s called done(%d), but its reply to the get doesn't reflect the operation chosen in instance %d:"
+              + " %s";
+      text = text.formatted(store.server(answer), done.seq(), lost.seq(), write);
+      return withReason(finding, done, text, Cause.WRITE_LOST, lost.decision);
+    } else if (read.decisions.isEmpty() && log.isImmediate(answer)) {
+      String text = "%s answered %s immediately, without the operation chosen in instance %d: %s";
+      text = text.formatted(store.server(answer), get, lost.seq(), write);
+      return withReason(finding, answer, text, Cause.LOCAL_READ, lost.decision);
+    } else if (!read.decisions.isEmpty()) {
+      String text =
+          "%s's reply to %s, which was chosen in instance %d, doesn't reflect the operation"
+              + " chosen in instance %d: %s";
+      text = text.formatted(store.server(answer), get, read.seq(), lost.seq(), write);
+      return withReason(
+          finding, answer, text, Cause.READ_TOO_SOON, lost.decision, read.decisions.get(0));
+    }
+    return Optional.empty();
+  }
+
+  /** A put that a get shows because it was chosen before the lost write, and once more after it. */
+  private Optional<Finding> chosenAgain(
+      Finding finding, Read read, Lost lost, List<ClientOperation> others) {
+    for (ClientOperation put : others) {
+      if (StoreChecks.isRead(put)
+          || StoreChecks.isAppend(put)
+          || !StoreChecks.text(read.operation).startsWith(StoreChecks.text(put))) {
+        continue;
+      }
+      List<Result> decisions = decidedBy(read.answer, put);
+      Optional<Result> before = decisions.stream().filter(d -> d.seq() < lost.seq()).findFirst();
+      Optional<Result> after =
+          decisions.stream().filter(d -> d.seq() > lost.seq() && d.seq() < read.seq()).findFirst();
+      if (before.isPresent() && after.isPresent()) {
+        String text =
+            "%s's reply shows %s, which was chosen both before and after %s, in instances %d and"
+                + " %d";
+        text =
+            text.formatted(
+                store.server(read.answer),
+                store.numbered(put),
+                store.numbered(lost.write),
+                before.get().seq(),
+                after.get().seq());
+        Call done = log.done(read.answer, after.get().seq());
+        TraceEvent shows = done == null ? read.answer : done;
+        return withReason(
+            finding, shows, text, Cause.APPLIED_AGAIN, before.get(), lost.decision, after.get());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
+   * Explains the violation if a server executed an append as a put of the whole value. It points to
+   * the line that replies to an append, because the server handles appends there.
+   */
+  private Optional<Finding> replaced(Finding finding, Lost lost, ClientOperation append) {
+    Result decision = store.instancesOf(append).stream().findFirst().orElse(null);
+    Call start = decision == null ? null : log.start(decision.seq(), StoreChecks.parts(append));
+    if (decision == null || start == null || decision.seq() < lost.seq()) {
+      return Optional.empty();
+    }
+    String whole = putInstead(start.value(), StoreChecks.text(append));
+    if (whole == null) {
+      return Optional.empty();
+    }
+    String text =
+        "To execute %s, %s proposed a put of %s, which overwrote %s"
+            .formatted(
+                store.numbered(append),
+                store.server(start),
+                Brief.of(new Value.Text(whole)),
+                Brief.of(lost.write.call().value()));
+    Reply handled = StoreChecks.answer(StoreChecks.isAppend(lost.write) ? lost.write : append);
+    return withReason(finding, start, text, Cause.APPEND_AS_PUT, lost.decision, decision)
+        .map(found -> handled == null ? found : found.shownBy(found.evidence(), handled.at()));
+  }
+
+  /** The string that a proposal puts although the client asked only to append its end, or null. */
+  private static @Nullable String putInstead(@Nullable Value proposal, String end) {
+    if (proposal == null || !OperationMatcher.isPut(proposal)) {
+      return null;
+    }
+    List<String> texts = new ArrayList<>();
+    proposal.withTexts(
+        text -> {
+          texts.add(text);
+          return text;
+        });
+    return texts.stream().filter(text -> text.endsWith(end)).findFirst().orElse(null);
+  }
+
+  private Optional<Finding> repeated(Finding finding, Read read) {
+    String instances =
+        read.decisions.stream().map(at -> String.valueOf(at.seq())).collect(joining(" and "));
+    String text =
+        "%s was chosen in %s %s, and %s later returned %s for it"
+            .formatted(
+                store.numbered(read.operation),
+                read.decisions.size() > 1 ? "instances" : "instance",
+                instances,
+                store.server(read.answer),
+                shown(read.operation));
+    Call done = log.doneWith(read.answer);
+    return withReason(
+        finding,
+        done == null ? read.answer : done,
+        text,
+        Cause.REPEATED_READ,
+        read.decisions.toArray(TraceEvent[]::new));
+  }
+
+  private static String shown(ClientOperation read) {
+    return Brief.of(read.result().value());
+  }
+
+  /** Prefixes the violation with its reason, and adds the event that shows this reason. */
+  static Optional<Finding> withReason(
+      Finding finding, TraceEvent shows, String reason, Cause cause, TraceEvent... more) {
+    String text = "%s. Then %s".formatted(reason, finding.text());
+    return Optional.of(
+        shownAt(
+            shows,
+            finding.extended(text, new Finding.Step(shows.id(), reason)).headed(reason),
+            cause,
+            more));
+  }
+
+  /** Points the violation at the peer and the line of the event that shows its cause. */
+  static Finding shownAt(TraceEvent shows, Finding finding, Cause cause, TraceEvent... more) {
+    List<Integer> evidence =
+        Stream.concat(
+                finding.evidence().stream(),
+                Stream.concat(Stream.of(shows), Stream.of(more)).map(TraceEvent::id))
+            .distinct()
+            .sorted()
+            .toList();
+    return finding
+        .at(finding.at(), shows.peer())
+        .shownBy(evidence, shows.at())
+        .because(cause.id())
+        .marking(List.of(shows.id(), finding.at()));
+  }
+}

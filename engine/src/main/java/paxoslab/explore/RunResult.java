@@ -1,0 +1,44 @@
+package paxoslab.explore;
+
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+
+/**
+ * A run, with the steps that it could leave out.
+ *
+ * @param trace its events and choices
+ * @param steps the choices that would have left out its scenario's steps, in order
+ * @param parts the choices that would have skipped the parts of a randomized test, such as its
+ *     fault cycles: one list for each kind, the largest kind first
+ * @param coverage what it shows to a search, or null
+ */
+public record RunResult(
+    Trace trace, List<String> steps, List<List<String>> parts, @Nullable RunCoverage coverage) {
+  /** Copies the lists. */
+  public RunResult {
+    steps = List.copyOf(steps);
+    parts = List.copyOf(parts);
+  }
+
+  /** A run without parts. */
+  public RunResult(Trace trace, List<String> steps, @Nullable RunCoverage coverage) {
+    this(trace, steps, List.of(), coverage);
+  }
+
+  /** A run that is not part of a search. */
+  public RunResult(Trace trace, List<String> steps) {
+    this(trace, steps, null);
+  }
+
+  /** The first violation that is not a warning. */
+  public Optional<Finding> failure() {
+    return trace.failure();
+  }
+
+  boolean violates(String rule) {
+    return failure().filter(finding -> finding.rule().equals(rule)).isPresent();
+  }
+}

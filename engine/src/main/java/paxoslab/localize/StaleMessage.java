@@ -1,0 +1,146 @@
+package paxoslab.localize;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import paxoslab.api.ChooseArgs;
+import paxoslab.diagnose.TraceIndex;
+import paxoslab.host.Effect;
+import paxoslab.host.Stimulus;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Messages;
+
+/**
+ * Finds the turn in which a peer misused a stale message: a late vote counted for the current
+ * round, or an old done number treated as the latest. The consequence appears much later.
+ *
+ * <p>The peer is replayed alone without the message. If it then behaves correctly, that turn is the
+ * cause.
+ */
+final class StaleMessage {
+  private final FailedRun run;
+  private final Finding finding;
+  private final TraceIndex index;
+  private final PeerReplay peer;
+  private final TraceEvent shows;
+
+  StaleMessage(FailedRun run) {
+    this.run = run;
+    this.finding = run.finding;
+    this.index = run.index;
+    this.peer = run.peer();
+    this.shows = run.shows;
+  }
+
+  // ---- votes ----
+
+  /** The line at which a vote from another round or phase entered the current one. */
+  Optional<String> lineOfVote() {
+    int last = peer.turn(shows.cause());
+    for (int turn : last < 0 ? List.<Integer>of() : strayVotes()) {
+      if (turn >= 0
+          && turn <= last
+          && peer.heard(turn).stimulus() instanceof Stimulus.ReplyArrived vote
+          && peer.hearing(new Stimulus.NoReply(vote.call()), turn, last).stream()
+              .noneMatch(this::isAsWrong)) {
+        return Optional.ofNullable(peer.firstLine(turn));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The turns of the votes in the evidence, except those for the latest request. */
+  private List<Integer> strayVotes() {
+    List<DeliverReply> votes =
+        finding.evidence().stream()
+            .flatMap(id -> index.event(id).stream())
+            .filter(DeliverReply.class::isInstance)
+            .map(DeliverReply.class::cast)
+            .filter(vote -> vote.to() == shows.peer())
+            .toList();
+    Optional<Send> latest =
+        votes.stream().flatMap(vote -> index.request(vote).stream()).max(LATEST_BALLOT);
+    return votes.stream()
+        .filter(
+            vote -> index.request(vote).map(Send::msg).filter(m -> !isSame(m, latest)).isPresent())
+        .map(vote -> peer.turn(vote.id()))
+        .sorted(Comparator.reverseOrder())
+        .toList();
+  }
+
+  private static final Comparator<Send> LATEST_BALLOT =
+      Comparator.<Send>comparingInt(send -> Messages.ballot(send.msg()))
+          .thenComparingInt(TraceEvent::id);
+
+  private static boolean isSame(Object request, Optional<Send> latest) {
+    return latest.map(Send::msg).filter(request::equals).isPresent();
+  }
+
+  private boolean isAsWrong(Effect effect) {
+    if (effect instanceof Effect.StatusIs status) {
+      return shows instanceof TraceEvent.Result wrong
+          && status.seq() == wrong.seq()
+          && status.fate() == wrong.fate();
+    }
+    return effect instanceof Effect.SendRequest sent
+        && shows instanceof Send wrong
+        && (sent.request().equals(wrong.msg())
+            || (sent.request() instanceof ChooseArgs choose
+                && choose.seq() == Messages.seq(wrong.msg())));
+  }
+
+  // ---- done numbers ----
+
+  /** Blames the line at which an older done number replaced the latest. */
+  Optional<Finding> overwritten() {
+    int last = peer.turns() - 1;
+    int min = latest(mins(peer.effects(peer.upTo(last))));
+    int turn = peer.turn(finding.at());
+    IntPredicate staysLow = most -> latest(mins(peer.effects(peer.upTo(last, turn, most)))) <= min;
+    return turn < 0 || staysLow.test(0)
+        ? Optional.empty()
+        : Optional.ofNullable(peer.lineThatChanges(turn, staysLow))
+            .map(line -> run.at(line).lineRanAt(finding.at()));
+  }
+
+  /** Blames the line that last raised min, or else the one that received the last done number. */
+  Optional<Finding> unused() {
+    int last = peer.turns() - 1;
+    List<Integer> mins = mins(peer.effects(peer.upTo(last)));
+    int min = mins.get(last);
+    int heard = finding.evidence().contains(finding.at()) ? peer.turn(finding.at()) : -1;
+    int set = IntStream.rangeClosed(1, last).filter(t -> mins.get(t - 1) < min).max().orElse(-1);
+    int turn = set < 0 ? heard : set;
+    if (turn < 0) {
+      return Optional.empty();
+    }
+    IntPredicate isSet = most -> latest(mins(peer.effects(peer.upTo(set, most)))) >= min;
+    String line = set < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, isSet);
+    return Optional.ofNullable(line)
+        .map(run::at)
+        .map(found -> turn == heard ? found.lineRanAt(finding.at()) : found);
+  }
+
+  private static int latest(List<Integer> mins) {
+    return mins.get(mins.size() - 1);
+  }
+
+  /** The result of min() after each turn. */
+  private static List<Integer> mins(List<List<Effect>> turns) {
+    List<Integer> mins = new ArrayList<>();
+    int min = 0;
+    for (List<Effect> turn : turns) {
+      for (Effect effect : turn) {
+        min = effect instanceof Effect.NumberIs n && n.op().equals("min") ? n.number() : min;
+      }
+      mins.add(min);
+    }
+    return mins;
+  }
+}

@@ -1,0 +1,177 @@
+package paxoslab.report;
+
+import static java.util.Comparator.naturalOrder;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import paxoslab.diagnose.Hints;
+import paxoslab.rules.HostRules;
+import paxoslab.trace.Finding;
+
+/**
+ * A bug in a solution, with the points that it costs. The report of {@code ./lab test} and a
+ * course's pages share this interface, so they order and count bugs alike.
+ */
+public interface ScoredBug {
+  /** The most tests to name in a line; the others are counted. */
+  int MOST_NAMED = 10;
+
+  /** The tests of the first topic that can't pass before the second topic is implemented. */
+  Set<String> NEED_THE_SECOND_STEP = Set.of("A03", "A08");
+
+  /** The violated rule, with the student's line and the cause where they are known. */
+  Finding finding();
+
+  /** The points that it costs. */
+  int lost();
+
+  /** The ids of the tests that this bug fails, in order and without duplicates. */
+  List<String> lessonIds();
+
+  /** True if this entry is an unimplemented stub rather than a bug. */
+  default boolean isUnwritten() {
+    return finding().rule().equals(HostRules.NOT_IMPLEMENTED.id());
+  }
+
+  /**
+   * The student's line, such as {@code PaxosPeer.java:41}; empty if it is unknown, the hint level
+   * hides it, or the description already names it.
+   */
+  default String line(Hints hints) {
+    String where = finding().line();
+    return where == null || hints == Hints.NONE || isUnwritten()
+        ? ""
+        : where.substring(where.lastIndexOf(' ') + 1);
+  }
+
+  /**
+   * The earliest implementation step that this bug fails. For unimplemented code, it is the step of
+   * the first test that needs the code.
+   */
+  private int step(Map<String, Integer> steps) {
+    Stream<String> needed =
+        isUnwritten() ? Stream.of(Collections.min(lessonIds())) : lessonIds().stream();
+    return needed.mapToInt(lesson -> steps.getOrDefault(lesson, 0)).min().orElseThrow();
+  }
+
+  /**
+   * Maps each test to the implementation step that it belongs to.
+   *
+   * @param topics each test's topic, by test id; the topics, in order, are the steps
+   */
+  static Map<String, Integer> steps(Map<String, String> topics) {
+    List<String> path = topics.values().stream().distinct().toList();
+    Map<String, Integer> steps = new HashMap<>();
+    topics.forEach(
+        (lesson, topic) -> {
+          int step = path.indexOf(topic);
+          steps.put(lesson, NEED_THE_SECOND_STEP.contains(lesson) ? step + 1 : step);
+        });
+    return steps;
+  }
+
+  /** Such as {@code 95 points, 16 tests}. */
+  default String cost() {
+    return counted(lost(), "point") + ", " + counted(lessonIds().size(), "test");
+  }
+
+  private boolean fails(String lesson) {
+    return lessonIds().contains(lesson);
+  }
+
+  /** True if the student's code stopped there, so that later lines may hide other bugs. */
+  private boolean stopsCode() {
+    return isUnwritten() || finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+  }
+
+  /**
+   * Merges duplicates, and sorts bugs in the order in which to fix them. Unimplemented code comes
+   * last, unless the first test needs it. Earlier steps come first, because later ones build on
+   * them. Within a step, exceptions come first, then the bugs that cost most.
+   *
+   * @param steps the step of each test, as {@link #steps} returns it
+   * @param join merges two entries that have the same fix
+   */
+  static <M extends ScoredBug> List<M> toMend(
+      List<M> mistakes, Map<String, Integer> steps, BinaryOperator<M> join) {
+    List<M> joined = new ArrayList<>();
+    for (M mistake : mistakes) {
+      M same =
+          joined.stream()
+              .filter(one -> SameBug.of(one.finding(), mistake.finding()))
+              .findFirst()
+              .orElse(null);
+      if (same == null) {
+        joined.add(mistake);
+      } else {
+        joined.set(joined.indexOf(same), join.apply(same, mistake));
+      }
+    }
+    String first =
+        joined.stream().flatMap(m -> m.lessonIds().stream()).min(naturalOrder()).orElse("");
+    joined.sort(
+        Comparator.comparing((ScoredBug one) -> one.isUnwritten() && !one.fails(first))
+            .thenComparing(one -> one.step(steps))
+            .thenComparing(ScoredBug::isUnwritten)
+            .thenComparing(one -> !one.stopsCode())
+            .thenComparing(Comparator.comparingInt(one -> -one.lost())));
+    return joined;
+  }
+
+  /** Such as {@code 3 problems cost 190 of 760 points in 27 tests.}; empty if there are none. */
+  static String headline(List<? extends ScoredBug> all, int points) {
+    List<? extends ScoredBug> unwritten = all.stream().filter(ScoredBug::isUnwritten).toList();
+    List<? extends ScoredBug> mistakes = all.stream().filter(m -> !m.isUnwritten()).toList();
+    List<String> sentences = new ArrayList<>();
+    if (!mistakes.isEmpty()) {
+      // One bug can cause several entries, so their number is not a number of bugs.
+      String cost = mistakes.size() == 1 ? "1 problem costs" : mistakes.size() + " problems cost";
+      sentences.add(
+          "%s %d of %d points in %s.".formatted(cost, lost(mistakes), points, lessons(mistakes)));
+    }
+    if (!unwritten.isEmpty()) {
+      int lost = lost(unwritten);
+      sentences.add(
+          "%s in %s %s for code that is not written yet."
+              .formatted(counted(lost, "point"), lessons(unwritten), lost == 1 ? "waits" : "wait"));
+    }
+    return String.join(" ", sentences);
+  }
+
+  private static int lost(List<? extends ScoredBug> mistakes) {
+    return mistakes.stream().mapToInt(ScoredBug::lost).sum();
+  }
+
+  /** A test counts once, even if different bugs fail its visible and its secret part. */
+  private static String lessons(List<? extends ScoredBug> mistakes) {
+    long lessons = mistakes.stream().flatMap(m -> m.lessonIds().stream()).distinct().count();
+    return counted(lessons, "test");
+  }
+
+  /** The first tests by id, such as {@code A01 B05 and 3 more}. */
+  static String named(Collection<String> lessons) {
+    String first = lessons.stream().limit(MOST_NAMED).collect(Collectors.joining(" "));
+    int more = lessons.size() - MOST_NAMED;
+    return more > 1 ? first + " and " + more + " more" : String.join(" ", lessons);
+  }
+
+  /** Such as {@code 1 point} or {@code 1,204 points}. */
+  static String counted(long n, String what) {
+    return String.format(Locale.ROOT, "%,d %s%s", n, what, n == 1 ? "" : "s");
+  }
+
+  /** Such as {@code 3 of 5 seeds fail}. */
+  static String seeds(int failed, int all) {
+    return "%d of %d seeds %s".formatted(failed, all, failed == 1 ? "fails" : "fail");
+  }
+}

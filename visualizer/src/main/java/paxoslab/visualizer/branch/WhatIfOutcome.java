@@ -1,0 +1,277 @@
+package paxoslab.visualizer.branch;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.rules.Rules;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.branch.RunSummary.Ending;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.FirstDifference;
+import paxoslab.visualizer.playback.narration.Milestone;
+import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.source.Blame;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.ClientOperation;
+import paxoslab.visualizer.playback.state.Operations;
+
+/**
+ * The outcome of a what-if choice: the first difference between a branch and its parent.
+ *
+ * @param heading one sentence, such as {@code If accept 3 "a" from p0 to p1 is lost, "b" is chosen
+ *     instead}
+ * @param detail the reason or the meaning; may be empty
+ * @param before the run without the choice
+ * @param after the run with it
+ * @param when a text such as {@code 96 ms later} if only the timing differs; the ending if the test
+ *     gives no verdict or the same rule is violated; else empty
+ * @param same true if neither run violates a rule, and both reach the same milestone or none
+ */
+public record WhatIfOutcome(
+    String heading, String detail, RunSummary before, RunSummary after, String when, boolean same) {
+  /** Number of milestones after a choice that are searched for one which needed its message. */
+  private static final int NEAR = 8;
+
+  private static final String SOON = "The rule is violated before your choice makes a difference.";
+  private static final String UNSEEN = "The red step is still a bug, but nothing exposes it.";
+  private static final String HARMLESS =
+      "In this order of messages, the bug happens to do no harm.";
+  private static final String NEEDED =
+      "As it ran, the bug showed only because %s got this message in time.";
+  private static final String UNTIMED = "The test doesn't time a changed run.";
+  private static final String ENOUGH = "The other messages are enough to show the bug.";
+  private static final String STILL = " The code is still wrong";
+  private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
+
+  /**
+   * The consequence of the change that created a branch.
+   *
+   * @param noted the parent run, with its lecture notes if it has any
+   */
+  public static WhatIfOutcome of(Branch branch, Timeline noted, RunSources code) {
+    Change change = Objects.requireNonNull(branch.change());
+    Timeline is = branch.timeline();
+    Branch parent = branch.parent().orElseThrow();
+    // Describe the same bug the same way in both runs. A branch has no notes.
+    boolean common = rule(is).equals(rule(noted)) || Milestone.choosesTwice(is);
+    Timeline was = common ? parent.timeline() : noted;
+    FirstDifference first = FirstDifference.of(was, is);
+    int divergence = first.index();
+    int sent = is.indexOf(change.message());
+    int instance = sent < 0 ? 0 : Acceptors.of(is).instance(sent);
+    // After the runs diverge, the same index means a different event in each.
+    PathToMilestone old =
+        PathToMilestone.of(was, divergence, sent < divergence ? sent : -1, null, instance);
+    PathToMilestone fresh = PathToMilestone.of(is, divergence, sent, change.kind(), instance);
+    Milestone.Question question = orLeader(question(old, fresh), old, fresh);
+    PathToMilestone before = old.to(question);
+    PathToMilestone after = fresh.to(question);
+    Finding parentViolation = was.trace().failure().orElse(null);
+    List<ProofPoint> cause = cause(noted, divergence);
+    PathExplainer explainer = new PathExplainer(after, before);
+    PathExplainer untouched = new PathExplainer(before, after);
+    RunSummary upper = untouched.summarize(parent.unchanged(), cause);
+    RunSummary own = explainer.summarize("", cause);
+    RunSummary lower =
+        explainer.withEnd(own.after(upper, divergence, !LectureStops.of(was).notes().isEmpty()));
+
+    boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
+    String result;
+    String detail;
+    String when = parentViolation != null || lower.hasViolation() ? "" : after.when(before);
+    if (lower.hasViolation()) {
+      Finding branchViolation = is.trace().failure().orElseThrow();
+      boolean again =
+          rule(was).equals(rule(is)) || (Milestone.choosesTwice(was) && Milestone.choosesTwice(is));
+      String verdict =
+          Character.toLowerCase(lower.verdict().charAt(0)) + lower.verdict().substring(1);
+      String another =
+          parentViolation == null ? "a rule is violated: " : "the bug shows in another way: ";
+
+      String still =
+          Milestone.choosesTwice(is)
+              ? "two values are still chosen"
+              : again(is, branchViolation, parentViolation);
+      List<String> stepCaptions = cause.stream().map(ProofPoint::caption).toList();
+      String made =
+          String.join(
+              "; ",
+              stepCaptions.subList(Math.max(0, stepCaptions.size() - 2), stepCaptions.size()));
+      String early = "The bug: " + made + ".";
+      when = again ? "Same bug" : "";
+      result = again ? still : another + verdict;
+      if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
+        String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
+        result = chosen + ", but " + verdict;
+        detail =
+            cause.isEmpty() ? "No second value is chosen, but the code is still wrong." : early;
+      } else {
+        String why = first.same() ? SOON : cause.isEmpty() ? explainer.explainViolation() : early;
+        boolean students = again && LectureStops.of(noted).notes().isEmpty();
+        String at = students && parentViolation != null ? where(parentViolation, was, code) : "";
+        String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
+        String bare = again && missed ? ENOUGH : rest.isEmpty() ? LIGHT : "";
+        detail = (why.isEmpty() ? bare : why) + rest;
+      }
+    } else if (parentViolation != null && isExpectation(parentViolation)) {
+      var waits = Operations.of(is).all().stream().filter(ClientOperation::isPending).findFirst();
+      result =
+          waits
+              .map(one -> is.laneName(one.client()) + "'s operation is still not done")
+              .orElse("the test gives no verdict");
+      when = waits.isPresent() ? "Still not done" : "No verdict";
+      detail = UNTIMED + STILL + where(parentViolation, was, code) + ".";
+    } else if (parentViolation != null) {
+      result = "the bug stays hidden";
+      Arrow usual = missed ? before.chosen() : null;
+      String why =
+          usual != null && usual.isHeard() ? NEEDED.formatted(was.laneName(usual.to())) : HARMLESS;
+      detail =
+          (lower.wrong().isEmpty() ? why : UNSEEN)
+              + STILL
+              + where(parentViolation, was, code)
+              + ".";
+    } else {
+      result = first.same() ? "nothing changes" : result(before, after);
+      detail = explainer.reason() + (after.endsLike(before) ? "" : unharmed(was, is, question));
+    }
+    String heading = change.condition() + result;
+    Milestone goal = after.goal();
+    boolean alike = goal == null ? before.goal() == null : goal.isSameAs(before.goal());
+    boolean same = alike && parentViolation == null && !lower.hasViolation();
+    return new WhatIfOutcome(heading, detail.strip(), upper, lower, when, same);
+  }
+
+  /**
+   * True for a missed bound or test expectation. These don't apply to a run that the user has
+   * changed.
+   */
+  private static boolean isExpectation(Finding parentViolation) {
+    return parentViolation.severity() == Severity.BOUND
+        || parentViolation.rule().equals(Rules.LESSON.id());
+  }
+
+  /** The summary of the run without or with the choice. */
+  public RunSummary summary(boolean without) {
+    return without ? before : after;
+  }
+
+  /** The shortest description of one run's ending that distinguishes it from the other's. */
+  public String shortVerdict(boolean without) {
+    String end = summary(without).verdict();
+    if (summary(without).hasViolation() && before.ending() == Ending.TWO_VALUES) {
+      return summary(without).ending() == Ending.TWO_VALUES
+          ? "Two values chosen"
+          : "One value, rule violated";
+    } else if (!without && same) {
+      return when.isEmpty() ? "Same outcome" : "Same, " + when;
+    } else if (summary(without).hasViolation()) {
+      return without || when.isEmpty() ? "A rule is violated" : when;
+    }
+    String hidden = when.isEmpty() ? "Bug hidden" : when;
+    return summary(without).isHidden() ? hidden : end;
+  }
+
+  /** The headline of the run without the choice. */
+  public String without() {
+    String end = before.verdict();
+    return before.title() + ", " + Character.toLowerCase(end.charAt(0)) + end.substring(1);
+  }
+
+  /** Says that the same rule is violated again, naming the server if there is one. */
+  private static String again(Timeline run, Finding branchViolation, @Nullable Finding before) {
+    boolean waits = branchViolation.severity() == Severity.BOUND;
+    if (waits || !run.peerLanes().contains(branchViolation.peer())) {
+      return "the same rule is still violated";
+    }
+    boolean same = before != null && before.peer() == branchViolation.peer();
+    return run.laneName(branchViolation.peer())
+        + (same ? " still takes its wrong step" : " takes the same wrong step");
+  }
+
+  /** The proof steps of the parent's violation, if all of them precede the divergence. */
+  private static List<ProofPoint> cause(Timeline noted, int divergence) {
+    Optional<Finding> broken = noted.trace().failure();
+    List<ProofPoint> steps = broken.map(one -> ProofPoint.of(one, noted)).orElse(List.of());
+    return steps.stream().allMatch(one -> one.index() < divergence) ? steps : List.of();
+  }
+
+  private static Optional<String> rule(Timeline run) {
+    return run.trace().failure().map(Finding::rule);
+  }
+
+  /** The line that is proved to be the cause, after a colon; or "". */
+  private static String where(Finding parentViolation, Timeline run, RunSources code) {
+    // No single line is to blame when two values are reported.
+    boolean blames = !parentViolation.rule().equals(Rules.AGREEMENT.id());
+    Optional<Blame> line =
+        Blame.of(parentViolation, run, code).filter(at -> blames && at.isCause());
+    return line.map(at -> ": look at " + at.place()).orElse("");
+  }
+
+  private static String result(PathToMilestone before, PathToMilestone after) {
+    Milestone was = before.goal();
+    Milestone is = after.goal();
+    if (is == null) {
+      return was == null ? "the outcome stays the same" : was.never() + " when the run ends";
+    } else if (!is.isSameAs(was)) {
+      boolean own = was != null && after.run().lane(is.index()) == before.run().lane(was.index());
+      boolean leads = own && is.kind() == Milestone.Kind.LEADER;
+      String who = after.run().laneName(after.run().lane(is.index()));
+      return leads
+          ? who + " leads all the same, but in " + is.value()
+          : is.sentence() + (was == null ? "" : " instead");
+    }
+    String when = after.when(before);
+    boolean spare = after.choice() == Change.Kind.DELAY && !after.needsChosen();
+    String how = spare ? " another way, " : " anyway, ";
+    return is.sentence() + (when.isEmpty() ? " all the same" : how + when);
+  }
+
+  /**
+   * The milestone that best distinguishes two runs: the first with a different outcome, else the
+   * first that needed the message, else the next. A much later leader is ignored, because it
+   * depends on random timeouts.
+   */
+  private static Milestone.Question question(PathToMilestone was, PathToMilestone is) {
+    Stream<Milestone> other =
+        was.ahead().stream()
+            .filter(one -> was.run().isPaxos() || was.run().isClient(was.run().lane(one.index())))
+            .filter(one -> is.to(one.question()).goal() != null)
+            .filter(one -> !one.isSameAs(is.to(one.question()).goal()));
+    return Stream.of(other, needing(was), needing(is), was.ahead().stream(), is.ahead().stream())
+        .flatMap(some -> some.map(Milestone::question))
+        .findFirst()
+        .orElse(Milestone.Question.NONE);
+  }
+
+  /**
+   * Prefers a change of leader on the way to the milestone, because it is the bigger difference.
+   */
+  private static Milestone.Question orLeader(
+      Milestone.Question question, PathToMilestone was, PathToMilestone is) {
+    Predicate<Milestone> differs =
+        next ->
+            Stream.ofNullable(was.to(next.question()).goal())
+                .anyMatch(usual -> was.run().lane(usual.index()) != is.run().lane(next.index()));
+    return is.to(question).successor().filter(differs).map(Milestone::question).orElse(question);
+  }
+
+  private static Stream<Milestone> needing(PathToMilestone path) {
+    return path.ahead().stream().limit(NEAR).filter(one -> path.to(one.question()).needsChosen());
+  }
+
+  /** A sentence saying that the chosen value is the same although the milestone differs; or "". */
+  private static String unharmed(Timeline was, Timeline is, Milestone.Question question) {
+    Optional<String> chosen = Milestone.chosen(was).filter(any -> was.isPaxosAlone());
+    boolean same = chosen.equals(Milestone.chosen(is)) && question.kind() != Milestone.Kind.CHOSEN;
+    return chosen.filter(any -> same).map(" In both runs, %s."::formatted).orElse("");
+  }
+}

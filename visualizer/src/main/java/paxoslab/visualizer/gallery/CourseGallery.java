@@ -1,0 +1,100 @@
+package paxoslab.visualizer.gallery;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import paxoslab.cli.common.UserError;
+import paxoslab.lab.Labs;
+import paxoslab.trace.Trace;
+import paxoslab.trace.WholeFile;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.file.Notes.Note;
+import paxoslab.visualizer.playback.file.TraceFile;
+
+/**
+ * A course's own gallery runs, in a folder beside the built-in ones. The visualizer shows both.
+ *
+ * @param warnings receives the problems of an added trace that is only partly readable
+ */
+record CourseGallery(Path root, Consumer<String> warnings) {
+  /** Relative to the project root. */
+  static final String FOLDER = Exhibit.FOLDER + "/yours";
+
+  /**
+   * Adds a run with its notes.
+   *
+   * @param text a caption, shown at the violation or else at the end; may be empty
+   * @param ask a question for the class, asked there after the caption; may be empty
+   * @return the new trace
+   * @throws UserError if the run's notes have a question there, or another run has the title
+   */
+  Path add(Path trace, String title, String text, String ask) throws IOException {
+    TraceFile file = TraceFile.open(trace);
+    file.problems().forEach(warnings);
+    Trace recorded = file.trace();
+    if (recorded.events().isEmpty()) {
+      throw new UserError(trace + " holds no events; there is nothing to show");
+    }
+    Map<Integer, Note> byEvent = mergedNotes(Notes.of(trace), recorded, text, ask);
+    GalleryFolders folders = GalleryFolders.of(null, root);
+    String name = folders.newName(title, root);
+    Path added = folders.run(name);
+    Notes notes = Notes.of(added);
+    for (Map.Entry<Integer, Note> one : byEvent.entrySet()) {
+      notes.put(one.getKey(), one.getValue());
+    }
+    Exhibit exhibit = Exhibit.correct(name, title);
+    // The image needs the lab's declarations about its servers.
+    Labs.use(recorded.header(), root);
+    GalleryFolders.write(added, Recorder.anonymized(exhibit, recorded));
+    writePage();
+    return added;
+  }
+
+  /** The run's notes, merged with the caption and the question from the command line. */
+  private static Map<Integer, Note> mergedNotes(
+      Notes given, Trace recorded, String text, String ask) {
+    Map<Integer, Note> byEvent = given.all();
+    int last = recorded.events().get(recorded.events().size() - 1).id();
+    int at = recorded.failure().map(finding -> finding.at()).orElse(last);
+    if (ask.isEmpty() && !text.isEmpty()) {
+      byEvent.merge(at, new Note(text), (there, more) -> more.and(there));
+    } else if (!ask.isEmpty()) {
+      Note there = byEvent.getOrDefault(at, new Note(""));
+      if (!there.equals(new Note(there.text()))) {
+        String clash = "--ask puts its question at event %d, where the run's notes have one;";
+        throw new UserError(clash.formatted(at) + " leave out --ask, or change theirs");
+      }
+      byEvent.put(at, new Note(there.text(), (text + " " + ask).strip(), List.of(), 0, ""));
+    }
+    return byEvent;
+  }
+
+  /**
+   * Writes the README of all runs, with titles from the traces and texts and questions from the
+   * notes.
+   */
+  void writePage() throws IOException {
+    GalleryFolders folders = GalleryFolders.of(null, root);
+    StringBuilder page = new StringBuilder("# Runs of this course\n");
+    for (Path file : folders.runFiles()) {
+      String text = "";
+      String ask = "";
+      for (Note note : Notes.of(file).all().values()) {
+        text = text.isEmpty() ? note.text() : text;
+        ask = note.ask().isEmpty() ? ask : note.ask();
+      }
+      String title = TraceFile.header(file).title();
+      String name = GalleryFolders.name(file);
+      page.append("\n## %d. %s\n\n".formatted(GalleryFolders.number(file), title));
+      // The question comes first, because the image shows the answer.
+      page.append(ask.isEmpty() ? "" : "**Ask:** " + ask + "\n\n");
+      page.append("![%s](%s.png)\n\n".formatted(title, name));
+      page.append(text.isEmpty() ? "" : text + "\n\n");
+      page.append("```sh\n./lab view %s/%s.jsonl\n```\n".formatted(FOLDER, name));
+    }
+    WholeFile.write(folders.runs().resolve("README.md"), page.toString());
+  }
+}

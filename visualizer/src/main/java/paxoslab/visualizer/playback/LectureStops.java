@@ -1,0 +1,79 @@
+package paxoslab.visualizer.playback;
+
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.file.Notes.Note;
+
+/**
+ * The events at which a lecture pauses.
+ *
+ * @param noted all notes by event index, including plain bookmarks
+ * @param notes the notes that have a text or a question
+ */
+public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integer, Note> notes) {
+  public static final LectureStops NONE = new LectureStops(new TreeMap<>(), new TreeMap<>());
+
+  /** The stops from the notes that the run was opened with. */
+  public static LectureStops of(Timeline run) {
+    Notes notes = run.notes();
+    return notes == null ? NONE : of(notes, run);
+  }
+
+  /** The stops for the notes whose events exist in the run. */
+  public static LectureStops of(Notes written, Timeline run) {
+    NavigableMap<Integer, Note> noted = new TreeMap<>();
+    written.all().forEach((event, note) -> noted.put(run.indexOf(event), note));
+    noted.remove(-1);
+    NavigableMap<Integer, Note> notes = new TreeMap<>(noted);
+    notes.values().removeIf(note -> note.text().isEmpty() && note.ask().isEmpty());
+    return new LectureStops(noted, notes);
+  }
+
+  /** The indexes of the events that a note points to. */
+  public static List<Integer> marks(Note note, Timeline run) {
+    return note.marks().stream().map(run::indexOf).filter(i -> i >= 0).toList();
+  }
+
+  /**
+   * The last event that a stop shows. Once its question is answered, this covers the peer's whole
+   * step, the events that the answer marks, and the arrival of a rejection.
+   */
+  public static int shown(@Nullable Note note, int index, boolean waits, Timeline run) {
+    if (waits || note == null || note.ask().isEmpty()) {
+      return index;
+    }
+    int replied = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
+    Stream<Integer> rejectionArrivals =
+        run.arrows().leaving(replied).filter(Arrow::rejected).map(Arrow::end);
+    return Stream.concat(marks(note, run).stream(), rejectionArrivals)
+        .reduce(run.lastOfStep(index), Math::max);
+  }
+
+  /** The view of the slide at an event. The first note's holds before that note as well. */
+  public Notes.View view(int index) {
+    Notes.View view = Notes.View.DIAGRAM;
+    int until = noted.isEmpty() ? index : Math.max(index, noted.firstKey());
+    for (Note note : noted.headMap(until, true).values()) {
+      view = Objects.requireNonNullElse(note.view(), view);
+    }
+    return view;
+  }
+
+  /** True if a violation occurs at the note's event. */
+  public boolean hasViolation(Note note, Timeline run) {
+    return run.findingIndexes().stream().map(notes::get).anyMatch(note::equals);
+  }
+
+  /** The note that explains a violation and marks its events, if there is one. */
+  public static Optional<Note> naming(Finding finding, Timeline timeline) {
+    return Optional.ofNullable(of(timeline).notes().get(timeline.indexOf(finding)))
+        .filter(note -> note.labelsMarks() && !note.marks().isEmpty());
+  }
+}

@@ -1,0 +1,86 @@
+package paxoslab.visualizer.playback.narration;
+
+import java.util.Optional;
+import paxoslab.api.PrepareReply;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Replies;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.ServerLog;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ValueLabel;
+
+/** Writes the short label beside an evidence event in a diagram. */
+public final class EventLabels {
+
+  private static final int VALUE = 10;
+
+  private EventLabels() {}
+
+  /** A label of about two words, such as {@code promises 4}; empty if the event needs more. */
+  public static String inShort(TraceEvent event, Timeline timeline) {
+    if (event instanceof TraceEvent.Reply reply && Replies.isOfAcceptor(reply.msg())) {
+      return vote(reply, timeline);
+    } else if (event instanceof TraceEvent.Result r && r.isChosen() && !timeline.hasClients()) {
+      return "reports " + ValueLabel.of(r.value(), VALUE, timeline);
+    } else if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
+      return "done " + call.seq();
+    }
+    int index = timeline.indexOf(event.id());
+    // A request of a faulty server needn't match its state, so its arrow's label has to do.
+    boolean unproven =
+        event instanceof TraceEvent.Send
+            && timeline.trace().failure().isPresent()
+            && LectureStops.of(timeline).notes().isEmpty();
+    String label =
+        labelled(index, timeline)
+            .orElseGet(() -> unproven ? "" : ServerTable.of(timeline).actionLabel(index));
+    if (event instanceof TraceEvent.Reply reply && timeline.trace().failure().isPresent()) {
+      return label.isEmpty() && !Replies.isOk(reply.msg()) ? "rejects" : label;
+    } else if (event instanceof TraceEvent.Disk disk) {
+      String does =
+          label.isEmpty() && disk.op() == TraceEvent.DiskOp.WRITE ? "writes to disk" : label;
+      return Disks.of(timeline).isUndone(event) ? "not on disk yet" : does;
+    }
+    if (event instanceof TraceEvent.Kill) {
+      ServerLog.Update update = ServerTable.of(timeline).log().update(index, event.peer());
+      return update.action() == ServerLog.Action.LOSES ? "crashes, " + update.label() : "";
+    }
+    return label;
+  }
+
+  /**
+   * The last label that the violation gives to an event's step. Empty in a lecture, which has its
+   * own labels.
+   */
+  private static Optional<String> labelled(int index, Timeline run) {
+    if (!LectureStops.of(run).notes().isEmpty()) {
+      return Optional.empty();
+    }
+    return Findings.main(run.trace()).stream()
+        .flatMap(finding -> finding.steps().stream())
+        .filter(step -> !step.label().isEmpty() && run.indexOf(step.event()) >= 0)
+        .filter(step -> run.column(run.indexOf(step.event())) == run.column(index))
+        .map(Finding.Step::label)
+        .reduce((earlier, later) -> later);
+  }
+
+  /** Labels an acceptor's reply. The value that a promise reports is shown only if it is wrong. */
+  private static String vote(TraceEvent.Reply reply, Timeline timeline) {
+    int ballot = MessageLabel.ballot(reply, timeline);
+    if (!(reply.msg() instanceof PrepareReply promise) || !promise.ok()) {
+      return (Replies.isOk(reply.msg()) ? "accepts " : "rejects ") + ballot;
+    }
+    String value = promise.va() == null ? "" : ValueLabel.of(promise.va(), VALUE, timeline);
+    String reports = promise.na() < 0 ? value : (promise.na() + " " + value).strip();
+    String reported = reports.isEmpty() ? "nothing" : reports;
+    String wrong = Acceptors.isDishonest(reply, timeline) ? ", reports " + reported : "";
+    return "promises "
+        + ballot
+        + (Acceptors.isLoss(reply, timeline) ? ", forgets " + value : wrong);
+  }
+}

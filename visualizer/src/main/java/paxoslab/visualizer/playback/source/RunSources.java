@@ -1,0 +1,66 @@
+package paxoslab.visualizer.playback.source;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import paxoslab.config.ProjectRoot;
+import paxoslab.debug.Place;
+import paxoslab.lab.Labs;
+import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.SolutionName;
+import paxoslab.solution.Sources;
+import paxoslab.store.Assignment;
+import paxoslab.trace.Header;
+
+/**
+ * The source code that a run was recorded with.
+ *
+ * @param files the lines by file name, such as {@code PaxosPeer.java}; empty if unavailable
+ * @param changed true if the sources have changed since the run
+ * @param isReference true if they are the reference solution's, which no student may get
+ */
+public record RunSources(Map<String, List<String>> files, boolean changed, boolean isReference) {
+  public static final RunSources NONE = new RunSources(Map.of(), false, false);
+
+  /** Looks for the sources that a run names. */
+  public static RunSources find(Header header) {
+    Path root = ProjectRoot.ofProcess();
+    String wanted = header.solution();
+    if (wanted == null) {
+      Labs.useToShow(header, root);
+      return NONE;
+    }
+    Labs.use(header, root);
+    Sources sources;
+    try {
+      // When servers run on another solution's peers, only the servers are the student's.
+      SolutionName both = SolutionName.parse(wanted);
+      sources =
+          header.lab().isEmpty()
+              ? SolutionFinder.sources(both.servers(), root)
+              : Assignment.of(header, root).sources(both.servers(), both.base() == null, root);
+    } catch (SolutionException e) {
+      // A run can be viewed without its sources.
+      return NONE;
+    }
+    Map<String, List<String>> files = new TreeMap<>();
+    sources.files().forEach((name, text) -> files.put(name, text.lines().toList()));
+    String recorded = header.solutionSha256();
+    boolean changed = recorded != null && !sources.wereIn(recorded);
+    return new RunSources(files, changed, !sources.packageName().startsWith("paxoslab.student"));
+  }
+
+  public Optional<String> text(Place line) {
+    List<String> lines = files.getOrDefault(line.file(), List.of());
+    boolean exists = line.line() >= 1 && line.line() <= lines.size();
+    return exists ? Optional.of(lines.get(line.line() - 1)) : Optional.empty();
+  }
+
+  /** True if the sources are available and aren't the reference solution's. */
+  public boolean isStudents() {
+    return !files.isEmpty() && !isReference;
+  }
+}

@@ -1,0 +1,110 @@
+package paxoslab.visualizer.playback.state;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.rules.LabRules;
+import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Value;
+
+/**
+ * The objects, such as keys, that a run's violation concerns.
+ *
+ * @param main the object of the violation's operation, or else of the first operation
+ * @param all the main object and those that an operation touches together with it
+ * @param operations the operations that violations blame
+ */
+record ViolationObjects(String main, List<String> all, Set<ClientOperation> operations) {
+  /** Maximum number of objects that fit into a diagram. */
+  private static final int MAX_OBJECTS = 2;
+
+  /** False if the violation is in the Paxos layer below the lab's servers. */
+  static boolean areKnown(Timeline timeline) {
+    List<String> known = LabRules.ofEachLab().stream().map(rule -> rule.id()).toList();
+    return Findings.main(timeline.trace()).stream()
+        .allMatch(finding -> finding.law() != null || known.contains(finding.rule()));
+  }
+
+  /**
+   * True if a client passes the object's name as an argument. A lab may also name objects that no
+   * client does.
+   */
+  static boolean isKey(String object, Timeline timeline) {
+    return Operations.of(timeline).on(object).stream()
+        .map(one -> (TraceEvent.Call) timeline.event(one.call()))
+        .anyMatch(call -> call.arguments().contains(new Value.Text(object)));
+  }
+
+  static ViolationObjects of(Timeline timeline) {
+    Operations operations = Operations.of(timeline);
+    Set<ClientOperation> accused = new HashSet<>();
+    timeline
+        .trace()
+        .findings()
+        .forEach(one -> blamedOperation(one, timeline).ifPresent(accused::add));
+    String main =
+        Findings.main(timeline.trace())
+            .flatMap(finding -> blamedOperation(finding, timeline))
+            .map(ClientOperation::key)
+            .or(
+                () ->
+                    operations.all().stream()
+                        .filter(one -> isKey(one.key(), timeline))
+                        .findFirst()
+                        .map(ClientOperation::key))
+            .or(() -> operations.all().stream().findFirst().map(ClientOperation::key))
+            .orElse("");
+    Set<String> all = new LinkedHashSet<>(List.of(main));
+    Stream<List<String>> touched = operations.all().stream().map(ClientOperation::objects);
+    touched.filter(objects -> objects.contains(main)).forEach(all::addAll);
+    return new ViolationObjects(main, all.stream().limit(MAX_OBJECTS).sorted().toList(), accused);
+  }
+
+  /** True if a violation says that an operation took effect more than once. */
+  static boolean isRepeated(ClientOperation operation, Timeline timeline) {
+    return timeline.trace().findings().stream()
+        .filter(finding -> finding.kind() == Finding.Kind.REPEATED)
+        .anyMatch(finding -> blamedOperation(finding, timeline).equals(Optional.of(operation)));
+  }
+
+  /** The operation with a wrong result or, for other violations, the first one in the evidence. */
+  static Optional<ClientOperation> blamedOperation(Finding finding, Timeline timeline) {
+    List<Integer> cause =
+        finding.kind() == Finding.Kind.WRONG_ANSWER ? List.of() : finding.evidence();
+    return Stream.concat(cause.stream(), Stream.of(finding.at()))
+        .flatMap(id -> Operations.of(timeline).at(timeline.indexOf(id)).stream())
+        .findFirst();
+  }
+
+  /**
+   * The object values found in a shard handover message. An object missing from its shard's list
+   * counts as empty.
+   */
+  Map<String, String> valuesIn(@Nullable Value payload, ToIntFunction<String> part) {
+    Map<String, String> found = new HashMap<>();
+    for (Value.Struct record : Records.within(payload, Value.Struct.class).toList()) {
+      List<String> texts = Records.texts(record);
+      // A longer record, such as that of a lock, has a value for another purpose.
+      if (texts.size() == 2 && all.contains(texts.get(0))) {
+        found.put(texts.get(0), texts.get(1));
+      }
+      List<Value> fields = record.fields().stream().map(Value.Field::value).toList();
+      if (record != payload && fields.stream().anyMatch(Value.Sequence.class::isInstance)) {
+        all.stream()
+            .filter(its -> fields.contains(new Value.Scalar(part.applyAsInt(its))))
+            .forEach(its -> found.putIfAbsent(its, ""));
+      }
+    }
+    return found;
+  }
+}

@@ -1,0 +1,53 @@
+package paxoslab.visualizer.view.whatif;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javafx.scene.Node;
+import javafx.scene.layout.HBox;
+import paxoslab.visualizer.branch.Branch;
+import paxoslab.visualizer.branch.Change;
+import paxoslab.visualizer.branch.WhatIfOutcome;
+import paxoslab.visualizer.view.run.Boxes;
+import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.whatif.CompareView.Texts;
+import paxoslab.visualizer.view.widgets.Styles;
+
+/**
+ * The screen after a what-if's choice. It shows one run at a time, at lecture size. The options
+ * stay above it, and each one that was tried shows its outcome and leads there.
+ *
+ * @param tried by parent run, the consequence of each option tried
+ */
+record OutcomeScreen(
+    MessageFatePrompt prompt, Branches branches, Map<Branch, Map<Change, WhatIfOutcome>> tried) {
+  /** Shows the run that a choice leads to, or the one before that choice. */
+  void show(Branch shown, Change change, boolean before) {
+    CompareView view = branches.view;
+    Branch asked = shown.parent().orElseThrow();
+    Map<Change, WhatIfOutcome> known = tried.computeIfAbsent(asked, any -> new HashMap<>());
+    var code = branches.window.recorded().quotable();
+    WhatIfOutcome outcome = WhatIfOutcome.of(shown, view.compared().timeline(), code);
+    if (!before) {
+      known.put(change, outcome);
+    }
+    List<Node> boxes = new ArrayList<>();
+    for (Change end : asked.message(change).fates()) {
+      boolean old = end.isUnchanged();
+      boolean here = old || end.kind() == change.kind();
+      Runnable leads = here ? () -> prompt.compare(old) : () -> branches.instead(end);
+      HBox box = prompt.answer(asked, end, leads);
+      WhatIfOutcome its = old ? outcome : known.get(end);
+      boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
+    }
+    String heading = before ? outcome.without() : outcome.heading();
+    String detail = before ? "The other choices show what else can happen." : outcome.detail();
+    RunScreen run = before ? view.compared() : branches.window.run();
+    view.showTexts(
+        new Texts(heading, detail), run.timeline().trace().failure().orElse(null), boxes);
+    view.headline.stress(before ? "" : change.condition(), outcome.summary(before).outcome() >= 0);
+    Styles.toggle(view.headline, "hides", outcome.summary(before).isHidden());
+    view.drawOutcome(shown.timeline().indexOf(change.message()), change.kind(), outcome, before);
+  }
+}

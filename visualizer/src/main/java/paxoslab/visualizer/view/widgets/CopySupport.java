@@ -1,0 +1,105 @@
+package paxoslab.visualizer.view.widgets;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import javafx.scene.Node;
+import javafx.scene.Parent;
+import javafx.scene.control.ButtonBase;
+import javafx.scene.control.ContextMenu;
+import javafx.scene.control.Label;
+import javafx.scene.control.ListView;
+import javafx.scene.control.MenuItem;
+import javafx.scene.input.Clipboard;
+import javafx.scene.input.DataFormat;
+import javafx.scene.input.MouseEvent;
+import javafx.scene.text.Text;
+import javafx.scene.text.TextFlow;
+
+/** Copies any text on the screen: by a right click, or by Ctrl+C. */
+public final class CopySupport {
+  private CopySupport() {}
+
+  /** Gives every text in a window a context menu. Text fields have their own. */
+  public static void offerIn(Parent root) {
+    ContextMenu menu = new ContextMenu();
+    root.addEventFilter(MouseEvent.MOUSE_PRESSED, e -> menu.hide());
+    root.setOnContextMenuRequested(
+        e -> {
+          Node at = (Node) e.getTarget();
+          menu.getItems().setAll(items(at, root));
+          menu.show(root, e.getScreenX(), e.getScreenY());
+        });
+  }
+
+  private static List<MenuItem> items(Node at, Parent root) {
+    List<MenuItem> items = new ArrayList<>();
+    ListView<?> list = around(at, ListView.class).orElse(null);
+    if (list != null) {
+      items.add(item("Copy", list, list.getSelectionModel().getSelectedIndices().stream()));
+      items.add(item("Copy all rows", list, IntStream.range(0, list.getItems().size()).boxed()));
+    } else {
+      Optional<Node> text =
+          around(at, TextFlow.class).<Node>map(flow -> flow).or(() -> around(at, Label.class));
+      text.ifPresent(one -> items.add(Styles.item("Copy", () -> copy(texts(one)))));
+      items.add(Styles.item("Copy all text", () -> copy(texts(root))));
+    }
+    return items;
+  }
+
+  private static MenuItem item(String name, ListView<?> list, Stream<Integer> rows) {
+    List<Integer> wanted = rows.toList();
+    MenuItem item = Styles.item(name, () -> copy(wanted.stream().map(row -> row(list, row))));
+    item.setDisable(wanted.isEmpty());
+    return item;
+  }
+
+  /** Copies the selected rows of the focused list, or else a screen's text. */
+  public static void copySelectionOr(Node screen) {
+    if (screen.getScene().getFocusOwner() instanceof ListView<?> list
+        && !list.getSelectionModel().isEmpty()) {
+      copy(list.getSelectionModel().getSelectedIndices().stream().map(row -> row(list, row)));
+    } else {
+      copy(texts(screen));
+    }
+  }
+
+  private static String row(ListView<?> list, int row) {
+    return String.valueOf(list.getItems().get(row));
+  }
+
+  private static <T> Optional<T> around(Node node, Class<T> kind) {
+    return Stream.iterate(node, Objects::nonNull, Node::getParent)
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .findFirst();
+  }
+
+  /** The visible texts in a node, without those of buttons and lists. */
+  private static Stream<String> texts(Node node) {
+    if (!node.isVisible() || node instanceof ButtonBase || node instanceof ListView) {
+      return Stream.empty();
+    } else if (node instanceof Label label) {
+      String tag = label.getGraphic() instanceof Label first ? first.getText() + " " : "";
+      return Stream.of(tag + label.getText());
+    } else if (node instanceof Text text) {
+      return Stream.of(text.getText());
+    } else if (node instanceof Parent parent) {
+      Stream<String> parts = parent.getChildrenUnmodifiable().stream().flatMap(CopySupport::texts);
+      return node instanceof TextFlow
+          ? Stream.of(parts.collect(Collectors.joining()))
+          : parts.filter(part -> !part.isBlank());
+    }
+    return Stream.empty();
+  }
+
+  private static void copy(Stream<String> lines) {
+    String text = lines.collect(Collectors.joining("\n")).replace('\u00a0', ' ');
+    Clipboard.getSystemClipboard().setContent(Map.of(DataFormat.PLAIN_TEXT, text));
+  }
+}
