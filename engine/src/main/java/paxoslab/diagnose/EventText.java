@@ -122,7 +122,7 @@ public final class EventText {
     } else if (event instanceof TraceEvent.Deaf d) {
       return who + (d.deaf() ? " hears no requests from now on" : " hears requests again");
     } else if (event instanceof TraceEvent.Kill) {
-      return who + (inReport || index.restartsAfter(event) ? " crashes" : " is killed");
+      return who + (inReport || index.comesBack(event) ? " crashes" : " is killed");
     } else if (event instanceof TraceEvent.Restart r) {
       if (inReport) {
         return who + (r.memory() ? " resumes with its state" : " restarts (volatile state lost)");

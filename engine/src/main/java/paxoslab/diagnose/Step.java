@@ -109,7 +109,7 @@ public record Step(int id, String who, String what, String outcome, String line,
 
   static String label(Reply reply, EventText words) {
     Send send = words.index.request(reply).orElse(null);
-    if (send == null || StoreText.isRejection(reply.msg())) {
+    if (send == null || StoreText.isRefusal(reply.msg())) {
       return words.outcome(reply);
     }
     if (!(reply.msg() instanceof LabReply lab)) {

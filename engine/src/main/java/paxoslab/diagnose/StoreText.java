@@ -89,7 +89,7 @@ public final class StoreText {
   }
 
   /** True for a lab's reply whose field {@code ok} is false. */
-  public static boolean isRejection(Record msg) {
+  public static boolean isRefusal(Record msg) {
     return msg instanceof LabReply reply && reply.isRefusal();
   }
 

@@ -134,7 +134,7 @@ final class BlamedLine {
         && node.heard(turns.get(0)).stimulus() instanceof Stimulus.Deliver asked) {
       return all(effects, Effect.SendReply.class)
           .filter(reply -> reply.delivery() == asked.delivery())
-          .map(reply -> StoreText.isRejection(reply.reply()))
+          .map(reply -> StoreText.isRefusal(reply.reply()))
           .toList();
     }
     return all(effects, Effect.DiskWrite.class).map(Effect.DiskWrite::value).distinct().toList();

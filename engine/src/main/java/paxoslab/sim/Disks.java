@@ -110,7 +110,7 @@ final class Disks {
 
   /** Completes a sync and returns its stimulus; null if the peer has crashed meanwhile. */
   @Nullable PendingStimulus synced(Agenda.DiskSynced s) {
-    if (world.dead[s.peer()] || world.lifetimes.isBeforeRestart(s.peer(), s.sync())) {
+    if (world.dead[s.peer()] || world.lifetimes.isOfEarlierLife(s.peer(), s.sync())) {
       return null;
     }
     disks.get(s.peer()).synced(s.upTo());

@@ -86,7 +86,7 @@ final class Lifetimes {
   }
 
   /** True if the event precedes the node's latest restart. */
-  boolean isBeforeRestart(int node, int event) {
+  boolean isOfEarlierLife(int node, int event) {
     return event < born[node];
   }
 }

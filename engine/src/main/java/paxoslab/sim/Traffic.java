@@ -191,7 +191,7 @@ final class Traffic {
       return null;
     } else if (world.dead[m.to()]) {
       return drop(arrival.sent().id(), Why.DEAD);
-    } else if (m.reply() && world.lifetimes.isBeforeRestart(m.to(), rpc.sent.id())) {
+    } else if (m.reply() && world.lifetimes.isOfEarlierLife(m.to(), rpc.sent.id())) {
       return drop(arrival.sent().id(), Why.DEAD);
     } else if (m.reply() && !rpc.open) {
       return drop(arrival.sent().id(), Why.LATE);
@@ -225,7 +225,7 @@ final class Traffic {
     }
     rpc.open = false;
     TraceEvent.Send sent = rpc.sent;
-    if (world.dead[sent.from()] || world.lifetimes.isBeforeRestart(sent.from(), sent.id())) {
+    if (world.dead[sent.from()] || world.lifetimes.isOfEarlierLife(sent.from(), sent.id())) {
       return null;
     }
     TraceEvent event =

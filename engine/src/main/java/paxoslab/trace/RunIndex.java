@@ -140,7 +140,7 @@ public class RunIndex {
   }
 
   /** True if a peer that stops here starts again later: it has crashed, and wasn't killed. */
-  public final boolean restartsAfter(TraceEvent stop) {
+  public final boolean comesBack(TraceEvent stop) {
     return all(events.subList(atOrBefore(stop.id()) + 1, events.size()), Restart.class)
         .anyMatch(back -> back.peer() == stop.peer());
   }

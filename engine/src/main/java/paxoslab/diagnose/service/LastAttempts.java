@@ -122,7 +122,7 @@ public final class LastAttempts {
   }
 
   static boolean rejects(Reply reply) {
-    return StoreText.isRejection(reply.msg()) || Messages.result(reply.msg()) == KvResult.RETRY;
+    return StoreText.isRefusal(reply.msg()) || Messages.result(reply.msg()) == KvResult.RETRY;
   }
 
   /** True for a successful reply. False for a lab's reply without a field {@code ok}. */

@@ -35,7 +35,7 @@ record RejectedRequests(String type, List<Reply> replies) {
         types.put(send.rpc(), Messages.name(send.msg()));
       } else if (event instanceof Reply reply) {
         String type = types.get(reply.rpc());
-        if (type != null && StoreText.isRejection(reply.msg())) {
+        if (type != null && StoreText.isRefusal(reply.msg())) {
           rejections.computeIfAbsent(type, any -> new ArrayList<>()).add(reply);
         } else if (type != null) {
           rejections.remove(type);

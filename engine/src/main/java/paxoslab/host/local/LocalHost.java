@@ -133,7 +133,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else if (stimulus instanceof Stimulus.LowerLimits) {
       node.effects.limits.lower();
     } else {
-      node.probes.apply(stimulus);
+      node.probes.hear(stimulus);
     }
   }
 

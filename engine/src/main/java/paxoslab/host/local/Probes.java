@@ -33,7 +33,7 @@ final class Probes {
   }
 
   /** Applies a stimulus that occurs only in diagnostic replays. */
-  void apply(Stimulus stimulus) {
+  void hear(Stimulus stimulus) {
     if (stimulus instanceof Stimulus.StopAfter s) {
       probe = new Probe(Probe.Kind.STOP, s.lines());
     } else if (stimulus instanceof Stimulus.Invert i) {

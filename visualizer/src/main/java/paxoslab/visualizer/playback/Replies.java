@@ -24,7 +24,7 @@ public final class Replies {
     } else if (message instanceof SeqReply s) {
       return s.ok();
     }
-    return !StoreText.isRejection(message);
+    return !StoreText.isRefusal(message);
   }
 
   /** True for a lab's positive reply that has no string field to qualify it. */

@@ -166,7 +166,7 @@ final class LogColumns {
 
   private void crash(int index, TraceEvent.Kill kill) {
     List<Disks.Entry> disk = Disks.of(timeline).at(index, kill.peer());
-    if (!isFromDisk(kill.peer()) && !timeline.run().restartsAfter(kill)) {
+    if (!isFromDisk(kill.peer()) && !timeline.run().comesBack(kill)) {
       return;
     }
     IntStream counts = disk.stream().mapToInt(entry -> inSnapshot(entry.durable()).orElse(0));

@@ -261,7 +261,7 @@ public final class ServerTable {
     }
     // A group's servers share one lane, and its shards already show the objects' values.
     boolean grouped = ShardHistory.of(timeline).isPresent();
-    if (StoreText.isRejection(reply)) {
+    if (StoreText.isRefusal(reply)) {
       return grouped ? timeline.laneName(timeline.lane(index)) + " rejects" : "rejects";
     }
     return grouped ? "" : "replies " + StoreText.outcome(reply);

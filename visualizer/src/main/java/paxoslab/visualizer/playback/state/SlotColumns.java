@@ -108,7 +108,7 @@ final class SlotColumns {
       List<Slot> kept =
           Disks.of(timeline).at(index, lane).stream().flatMap(its -> saved(its.durable())).toList();
       // The disk may hold a lost proposal's value in another slot, or from an earlier ballot.
-      if (!kept.isEmpty() && timeline.run().restartsAfter(kill)) {
+      if (!kept.isEmpty() && timeline.run().comesBack(kill)) {
         log.remove(
             index, lane, (n, its) -> !kept.contains(new Slot(n, its.value(), its.number(), false)));
       }

@@ -22,7 +22,7 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 
 /** A peer's row doesn't say that it holds nothing where that is wrong, or not known. */
-class RowWordsTest {
+class RowStatusTest {
   private static Trace gallery(String name) throws IOException {
     return TraceFile.open(ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl"))
         .trace();

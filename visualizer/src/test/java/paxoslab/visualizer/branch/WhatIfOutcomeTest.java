@@ -21,7 +21,7 @@ import paxoslab.visualizer.playback.state.Roles;
 
 /** What-if names the first thing that a choice changes, and why. */
 @Tag("slow")
-class ConsequenceTest {
+class WhatIfOutcomeTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
   private static WhatIfOutcome of(String run, String change) throws Exception {

@@ -14,7 +14,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /** What-if gives only those reasons for a refusal that the run shows. */
-class RefusalTest {
+class RejectionReasonTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
   @Test

@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.selection.FollowedEvents.By;
 import paxoslab.visualizer.sample.Samples;
 
-class FollowedTest {
+class FollowedEventsTest {
   private final Timeline run = new Timeline(Samples.brokenPromise());
   private final Captions captions = new Captions(run);
 

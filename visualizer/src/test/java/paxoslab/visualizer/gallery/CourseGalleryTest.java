@@ -24,7 +24,7 @@ import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.source.RunSources;
 
 @Tag("slow")
-class OwnExhibitsTest {
+class CourseGalleryTest {
   private static final Path GALLERY = ProjectRoot.ofProcess().resolve(Exhibit.FOLDER);
 
   @TempDir private Path root;

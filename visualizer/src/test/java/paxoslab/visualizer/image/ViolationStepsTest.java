@@ -39,7 +39,7 @@ import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
 
 @Tag("slow")
-class StoryTest {
+class ViolationStepsTest {
   private static final List<String> PEER =
       List.of(
           "class PaxosPeer {",
@@ -245,7 +245,8 @@ class StoryTest {
   @Test
   void aYesIsToldWithTheBallotThatWasAskedFor() {
     Trace run = Samples.brokenPromise();
-    List<TraceEvent> odd = run.events().stream().map(StoryTest::withAnotherBallot).toList();
+    List<TraceEvent> odd =
+        run.events().stream().map(ViolationStepsTest::withAnotherBallot).toList();
     assertThat(odd).isNotEqualTo(run.events());
     assertThat(sentences(new Trace(run.header(), run.choices(), odd, run.findings())))
         .isEqualTo(sentences(run));
@@ -349,7 +350,7 @@ class StoryTest {
     return new Trace(
         trace.header(),
         trace.choices(),
-        trace.events().stream().map(StoryTest::atLineEight).toList(),
+        trace.events().stream().map(ViolationStepsTest::atLineEight).toList(),
         trace.findings().stream()
             .map(finding -> finding.shownBy(finding.evidence(), "PaxosPeer.java:8"))
             .toList());

@@ -24,7 +24,7 @@ import paxoslab.trace.TraceEvent.Call;
 import paxoslab.wire.Value;
 
 /** Two servers (0 and 1) and two clients (2 and 3) that get wrong answers for different reasons. */
-class AnswerCauseTest {
+class WrongReadExplainerTest {
   private static final int C0 = 2;
   private static final int C1 = 3;
   private static final int NONE = TraceEvent.NONE;

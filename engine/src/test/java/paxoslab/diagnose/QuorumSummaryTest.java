@@ -10,7 +10,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
 /** Quorums, counted from a trace. */
-class QuorumStoryTest {
+class QuorumSummaryTest {
   private static List<String> lines(String rule, TraceBuilder run) {
     Trace trace = run.trace();
     Finding finding = new Finding(rule, Severity.HARD, run.last(), 0, "Broken.", List.of(), null);
