@@ -23,9 +23,8 @@ class LabOutlineTest {
     String declaration = Files.readString(counter.resolve("CounterLab.java"));
     Files.writeString(
         folder.resolve("CounterLab.java"),
-        declaration.replace(
-            "  /** The counter on one machine",
-            "  public String toString() { return Other.name(); }\n  /** The counter"));
+        declaration.replaceFirst(
+            "class CounterLab .*", "$0 public String toString() { return Other.name(); }"));
     Files.writeString(
         folder.resolve("Other.java"),
         "package counter; class Other { static String name() { return \"other\"; } }");
