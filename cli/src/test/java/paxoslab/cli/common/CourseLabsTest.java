@@ -110,7 +110,7 @@ class CourseLabsTest {
   @Nightly
   @Test
   void lessonsThatRestartServersOnPaxosNeedPartD() throws IOException {
-    assertThat(shards("\"A\"", "W18")).singleElement().asString().contains("\"W17\"");
+    assertThat(shards("\"A\"", "W18")).singleElement().asString().contains("\"W17 W19\"");
     assertThat(shards("\"A\"", "W17 W18")).isEmpty();
     assertThat(shards("\"A\", \"D\"", "W18")).isEmpty();
   }
