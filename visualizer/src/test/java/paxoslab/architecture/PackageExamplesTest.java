@@ -38,7 +38,7 @@ class PackageExamplesTest {
       Trace trace;
       Finding finding;
       Shrinker.Experiment experiment;
-      PlayedRun failing;
+      RunResult failing;
       GradingSettings job;
       ResultFolder results;
       CourseRubric rubric;

@@ -3,7 +3,7 @@
  * paxoslab.visualizer.cluster.Motion} maps screen time to moments of the run, and {@link
  * paxoslab.visualizer.cluster.ClusterDrawing} draws one moment.
  *
- * <p>Imports {@code diagnose}, {@code rules}, {@code sim}, {@code trace}, {@code
+ * <p>Imports {@code debug}, {@code diagnose}, {@code rules}, {@code trace}, {@code
  * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.source}, {@code visualizer.playback.state}.

@@ -378,9 +378,8 @@ class WhatIfOutcomeTest {
 
   @Test
   void aHiddenMistakeSaysThatItNeededTheMessageWithoutBlamingARightStep() throws Exception {
-    String vote = "\"vote in term 1?\" from s2 to s1";
-    assertThat(of("labs/raft/gallery/forgotten-vote", "drop " + vote).detail())
-        .startsWith("As it ran, the bug showed only because s1 got this message in time.");
+    assertThat(of("docs/gallery/04-why-the-highest", "drop prepare 3 from p0 to p1").detail())
+        .startsWith("As it ran, the bug showed only because p1 got this message in time.");
   }
 
   @Test
