@@ -61,6 +61,11 @@ class PackageExamplesTest {
       LessonMethod lesson;
       ScriptPlayer player;
       WaitCondition condition;
+      Supervisor supervisor;
+      SwarmWorkload workload;
+      SwarmRandom random;
+      List<List<Integer>> groups;
+      List<Integer> crashing;
       """;
 
   private record Source(String name, String code) {}
