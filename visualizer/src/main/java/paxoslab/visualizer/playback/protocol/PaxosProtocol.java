@@ -19,6 +19,7 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Disks;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.playback.state.ValueLabel;
 import paxoslab.wire.Value;
 
@@ -72,7 +73,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     boolean chosen = acceptor.fate() == Fate.CHOSEN;
     Object held = chosen ? acceptor.chosen() : acceptor.va();
     if (held == null) {
-      return new NodeState.Cell("", -1, false);
+      return new NodeState.Cell(acceptor.isVoteUnknown() ? StateTable.UNKNOWN : "", -1, false);
     }
     int ballot = held.equals(acceptor.va()) ? acceptor.na() : -1;
     return new NodeState.Cell(value(held).replace("\"", ""), ballot, chosen);

@@ -22,6 +22,11 @@ public record AcceptorState(
 
   static final AcceptorState ON_DISK = new AcceptorState(UNSTATED, UNSTATED, null, null, null);
 
+  /** True if the peer may have a vote on its disk that no reply has shown since its crash. */
+  public boolean isVoteUnknown() {
+    return na == UNSTATED;
+  }
+
   public AcceptorState promised(int n) {
     return new AcceptorState(n, na, va, fate, chosen);
   }

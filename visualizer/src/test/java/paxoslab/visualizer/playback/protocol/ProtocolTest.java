@@ -9,12 +9,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.Palette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
@@ -49,6 +51,16 @@ class ProtocolTest {
         .containsExactly("no-op", "y", "x");
     assertThat(last(run, "s1").leads()).isTrue();
     assertThat(last(run, "s0").down()).isTrue();
+  }
+
+  @Test
+  void aCrashedPeersVoteIsUnknownRatherThanLost() throws IOException {
+    Timeline run = lecture("docs/gallery/17-all-crash");
+    int crash = run.where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
+
+    assertThat(Protocol.of(run).node(crash, run.lane(crash)).log())
+        .extracting(NodeState.Cell::text)
+        .containsExactly(StateTable.UNKNOWN);
   }
 
   @Test
