@@ -50,6 +50,7 @@ class MendingTest {
           .filter(Files::isDirectory)
           .map(directory -> directory.getFileName().toString())
           .sorted()
+          .limit(Nightly.ALL_CASES ? Long.MAX_VALUE : 2)
           .toList();
     }
   }
