@@ -110,7 +110,7 @@ final class LessonRun implements ReplayableRun {
     return invocation != null && invocation.hasWorked();
   }
 
-  /** Plays the run for the shrinker, which needs its steps and parts. */
+  /** Executes the run for the shrinker, which needs its steps and parts. */
   RunResult playToShrink() {
     Trace trace = play().trace();
     return new RunResult(trace, steps, parts, null);
