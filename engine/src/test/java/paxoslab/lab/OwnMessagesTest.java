@@ -20,6 +20,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
+import paxoslab.student.fixture.ClassOnClassPath;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
@@ -161,8 +162,8 @@ class OwnMessagesTest {
 
   /** Tests and invariants decode messages with this loader. */
   @Test
-  void aLabCannotLoadAStudentClassThatIsOnTheClassPath() throws ClassNotFoundException {
-    String name = Class.forName("paxoslab.student.PaxosPeer").getName();
+  void aLabCannotLoadAStudentClassThatIsOnTheClassPath() {
+    String name = ClassOnClassPath.class.getName();
     assertThatThrownBy(() -> LAB.client().getClassLoader().loadClass(name))
         .isInstanceOf(ClassNotFoundException.class);
   }
