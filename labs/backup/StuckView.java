@@ -75,7 +75,11 @@ final class StuckView {
       removed = alone && last != null && now.millisSince(last) < SILENCE ? last : null;
     }
     lastAnnounced = now;
-    vacant = !answer.primary().isEmpty() ? null : vacant == null ? now : vacant;
+    if (!answer.primary().isEmpty()) {
+      vacant = null;
+    } else if (vacant == null) {
+      vacant = now;
+    }
     heard.put(ping.server(), now);
     if (ping.server().equals(view.primary())) {
       if (ready == null && ping.ready() == view.number()) {

@@ -204,11 +204,14 @@ public final class HonestRaft implements HonestServer {
     int after = random.nextBoolean() ? known : random.nextInt(log.size() + 1);
     int end = random.nextBoolean() ? log.size() : after + random.nextInt(log.size() - after + 1);
     // A low commit index makes a later snapshot new to a follower that already has its entries.
-    int told =
-        random.nextInt(4) > (sendsSnapshots ? 2 : 0) ? committed : random.nextInt(committed + 1);
-    told = commitsBeyond() ? told : Math.min(told, end);
+    int lowOfFour = sendsSnapshots ? 3 : 1;
+    int leaderCommit = random.nextInt(4) < lowOfFour ? random.nextInt(committed + 1) : committed;
+    if (!commitsBeyond()) {
+      leaderCommit = Math.min(leaderCommit, end);
+    }
     List<Entry> entries = log.subList(after, end);
-    EntriesArgs args = new EntriesArgs(term, name, after, place(after).term(), entries, told);
+    EntriesArgs args =
+        new EntriesArgs(term, name, after, place(after).term(), entries, leaderCommit);
     raft.say(
         me,
         other,

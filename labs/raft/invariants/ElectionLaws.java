@@ -106,17 +106,16 @@ final class ElectionLaws {
   private static void answers(Moment now, int asked, int own, Map<String, Moment> said) {
     // Check for a decreasing term first, because the server may have adopted the request's term.
     Moment before = said.put(now.node(), now);
+    String fell = "The term in {p}'s replies fell from {old} to {new}.";
+    if (before != null && now.crashedSince(before)) {
+      fell = "{p} replied in term {old} before a crash, and in term {new} after it.";
+    } else if (own == asked) {
+      fell = "{p} replied with the request's term {new}, although it had replied in term {old}.";
+    }
     now.step("{p} replied to {other} in term %d", own)
         .label("replies in term %d", own)
         .at(".term()")
-        .mustNotFall(
-            now.node(),
-            own,
-            before != null && now.crashedSince(before)
-                ? "{p} replied in term {old} before a crash, and in term {new} after it."
-                : own == asked
-                    ? "{p} replied with the request's term {new}, although it had replied in term {old}."
-                    : "The term in {p}'s replies fell from {old} to {new}.");
+        .mustNotFall(now.node(), own, fell);
     if (own < asked) {
       now.cause("{p} must be in term %d now, but replies in term %d", asked, own)
           .label("replies in term %d", own)
@@ -218,11 +217,9 @@ final class ElectionLaws {
         clued =
             clued.asks("What makes {p} request votes, and does it always begin a new term first?");
       }
+      String votes = stood ? "votes for " : "also votes for ";
       clued
-          .label(
-              stands
-                  ? "is a candidate, too"
-                  : (stood ? "votes for " : "also votes for ") + candidate)
+          .label(stands ? "is a candidate, too" : votes + candidate)
           .breaks(
               stood || stands
                   ? "%s %s in term %d, and %s %s in the same term."

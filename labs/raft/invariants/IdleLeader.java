@@ -35,6 +35,12 @@ final class IdleLeader {
     boolean isLeftBy(EntriesArgs args) {
       return ok ? args.prevLogIndex() + args.entries().size() > index : args.prevLogIndex() < index;
     }
+
+    /** Extends this series by a reply that shows no progress either, or else begins a new one. */
+    Stuck followedBy(Stuck reply) {
+      boolean progress = reply.ok() ? reply.index() > index : reply.index() < index;
+      return ok == reply.ok() && !progress ? new Stuck(ok, index, first, reply.last()) : reply;
+    }
   }
 
   /** When a client's request for an operation first and last reached the leader. */
@@ -116,13 +122,7 @@ final class IdleLeader {
   private void hears(Moment now, EntriesArgs args, EntriesReply reply) {
     if (args.term() == term && reply.term() == term && !now.other().equals(now.node())) {
       int index = args.prevLogIndex() + (reply.ok() ? args.entries().size() : 0);
-      followers.merge(
-          now.other(),
-          new Stuck(reply.ok(), index, now, now),
-          (old, its) ->
-              old.ok() == its.ok() && (its.ok() ? index <= old.index() : index >= old.index())
-                  ? new Stuck(old.ok(), old.index(), old.first(), now)
-                  : its);
+      followers.merge(now.other(), new Stuck(reply.ok(), index, now, now), Stuck::followedBy);
       if (reply.ok()) {
         TreeMap<Integer, Moment> its =
             confirmed.computeIfAbsent(now.other(), any -> new TreeMap<>());

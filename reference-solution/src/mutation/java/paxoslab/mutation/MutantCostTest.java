@@ -27,6 +27,7 @@ class MutantCostTest {
   /** A mutant that takes this many times as long as the reference is stopped. */
   private static final int GIVE_UP = 6;
 
+  private static final int STOPPED = -1;
   private static final int ALL_PASSED = 0;
   private static final int SOME_FAILED = 1;
 
@@ -34,7 +35,7 @@ class MutantCostTest {
 
   private final List<String> log = new ArrayList<>();
 
-  /** The CPU time of a command, and its exit status; -1 if it was stopped. */
+  /** The CPU time of a command, and its exit status or {@code STOPPED}. */
   private record Cost(double seconds, int status) {}
 
   @Test
@@ -85,7 +86,7 @@ class MutantCostTest {
       seconds = process.info().totalCpuDuration().map(t -> t.toMillis() / 1e3).orElse(seconds);
       if (seconds > mostSeconds) {
         process.destroyForcibly().waitFor();
-        return new Cost(seconds, -1);
+        return new Cost(seconds, STOPPED);
       }
     }
     return new Cost(seconds, process.exitValue());
@@ -93,7 +94,12 @@ class MutantCostTest {
 
   /** Maven shows a test's output as it comes. */
   private void note(String lab, Cost cost, Cost reference, String what) throws IOException {
-    String outcome = cost.status < 0 ? "stopped" : cost.status == ALL_PASSED ? "passes" : "fails";
+    String outcome =
+        switch (cost.status) {
+          case STOPPED -> "stopped";
+          case ALL_PASSED -> "passes";
+          default -> "fails";
+        };
     double ratio = cost.seconds / reference.seconds;
     String line =
         String.format(
