@@ -4,6 +4,8 @@ import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Cluster;
@@ -61,6 +63,52 @@ class AcceptedValuesLessons {
     cluster.peer(2).start(0, "far too late");
     cluster.run(millis(50));
     decide(cluster, 0);
+    rejectionBetweenTwoPromises(cluster);
+  }
+
+  /**
+   * The same situation for a proposer that calls one peer after another, in either direction. p2
+   * has the older value and the highest ballot. The newer value is at p1 in instance 1, and at p3
+   * in instance 2.
+   */
+  private static void rejectionBetweenTwoPromises(Cluster cluster) {
+    heardBy(cluster, AcceptArgs.class, 2);
+    cluster.peer(2).start(1, "older");
+    cluster.peer(2).start(2, "older");
+    cluster.run(seconds(3));
+    // From now on p2 retries alone, so only its own acceptor sees its ballots rise.
+    heardBy(cluster, PrepareArgs.class, 2);
+    cluster.rule(MessageFilter.requests().from(0).to(2).lost());
+    // p4 first has to outbid p0. A rejection from p2 in those rounds would let it outbid p2 too.
+    cluster.rule(lostUntilAbove(0, 4, 2));
+    onlyAcceptedBy(cluster, 1, 0, 1);
+    onlyAcceptedBy(cluster, 2, 0, 3);
+    cluster.peer(0).start(1, "newer");
+    cluster.peer(0).start(2, "newer");
+    cluster.run(seconds(6));
+    cluster.peer(0).kill();
+    cluster.run(seconds(10));
+    // One instance at a time, because a proposer may use one counter for the ballots of both.
+    for (int seq = 1; seq <= 2; seq++) {
+      cluster.peer(4).start(seq, "newest");
+      cluster.run(seconds(10));
+    }
+    cluster.peer(2).kill();
+    cluster.clearRules();
+    cluster.awaitDecided(1, 1);
+    cluster.awaitDecided(2, 1);
+  }
+
+  /** Drops a proposer's requests to an acceptor, unless their ballot exceeds all of a rival's. */
+  private static Rule lostUntilAbove(int rival, int proposer, int acceptor) {
+    Map<Integer, Integer> highest = new HashMap<>();
+    Rule lost = MessageFilter.requests().from(proposer).to(acceptor).lost();
+    return (m, choices) -> {
+      if (m.from() == rival && !m.reply()) {
+        highest.merge(m.seq(), m.ballot(), Math::max);
+      }
+      return m.ballot() > highest.getOrDefault(m.seq(), -1) ? Verdict.PASS : lost.judge(m, choices);
+    };
   }
 
   /** p0 and p2 accept a value. Then p1, which hasn't seen that value, accepts another one. */

@@ -18,7 +18,9 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 
-/** Who asks one acceptor after the other must take the highest promise, in whichever order. */
+/**
+ * A proposer that calls one acceptor after another must adopt the highest promise, in any order.
+ */
 class AskingOrderTest {
   private static final String ORDER = "peers.get((me + i) % size)";
   private static final String HIGHEST = "if (binding == null || reply.get().na() > binding.na()) {";
@@ -55,15 +57,30 @@ class AskingOrderTest {
     assertThat(broken(order, "highest")).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({"from itself on", "rising", "falling"})
+  void aValueFromARejectionIsHarmlessUntilItIsAdopted(String order) {
+    String rejection = "new PrepareReply(false, memory.np, -1, null)";
+    String withValue = "new PrepareReply(false, memory.np, memory.na, memory.va)";
+    String text = Styles.sources("sequential", rejection, withValue).get("PaxosPeer.java");
+    String givesUp = "skipTo(reply.get().n());\n        return Optional.empty();";
+    String ignores = "skipTo(reply.get().n()); continue;";
+    String adopts = "if (reply.get().na() >= 0) { binding = reply.get(); } " + ignores;
+
+    assertThat(violation("B25", order, text.replace(givesUp, ignores))).isEmpty();
+    assertThat(violation("B25", order, text.replace(givesUp, adopts))).contains("value-adopted");
+  }
+
   private Optional<String> broken(String order, String choice) {
-    String text =
-        Styles.sources("sequential", HIGHEST, CHOICES.get(choice))
-            .get("PaxosPeer.java")
-            .replace(ORDER, ORDERS.get(order));
-    Solution solution =
-        SolutionCompiler.compile(order + ", " + choice, Map.of("PaxosPeer.java", text));
+    String text = Styles.sources("sequential", HIGHEST, CHOICES.get(choice)).get("PaxosPeer.java");
+    return violation("B14", order, text);
+  }
+
+  private Optional<String> violation(String test, String order, String text) {
+    String ordered = text.replace(ORDER, ORDERS.get(order));
+    Solution solution = SolutionCompiler.compile(order, Map.of("PaxosPeer.java", ordered));
     LessonMethod lesson =
-        GradedSuite.lessons().stream().filter(l -> l.id().equals("B14")).findFirst().orElseThrow();
+        GradedSuite.lessons().stream().filter(l -> l.id().equals(test)).findFirst().orElseThrow();
     List<SeedRun> runs = new LessonRunner(solution, pool).run(lesson, RunOptions.defaults()).runs();
     return runs.stream().flatMap(run -> run.failure().stream()).findFirst().map(Finding::rule);
   }
