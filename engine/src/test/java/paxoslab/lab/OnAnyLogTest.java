@@ -75,6 +75,22 @@ class OnAnyLogTest {
     }
   }
 
+  /**
+   * With this seed, only g3a learns that a shard has arrived, and is then cut off. The others
+   * reject requests for the shard without submitting anything.
+   */
+  @Test
+  void idleServersLearnTheLastDecisionOfPaxos() {
+    InstalledLab shards = Labs.find("shards", PROJECT);
+    Solution reference =
+        SolutionCompiler.compile(shards.withoutPeers(InstalledLab.REFERENCE, PROJECT))
+            .onPeersOf(shards.carrier(InstalledLab.REFERENCE, PROJECT));
+    try (CarrierPool pool = new CarrierPool()) {
+      SeedRun run = new LessonRunner(reference, pool).run(FaultyRun.lesson(shards, "W19"), 225);
+      assertThat(run.failure()).isEmpty();
+    }
+  }
+
   /** The first failure of the store's lessons with these ids; null if they pass. */
   private static @Nullable Finding failure(Solution store, Solution raft, String ids) {
     try (CarrierPool pool = new CarrierPool()) {

@@ -24,6 +24,9 @@ final class PaxosGroup implements Group {
 
   private static final int MILLIS_WHEN_IDLE = 200;
 
+  /** Polls for which an idle server leaves the latest instance to its proposer: five seconds. */
+  private static final int POLLS_FOR_LATEST = 25;
+
   /** Commands between snapshots; about this many are executed again after a crash. */
   private static final int BETWEEN_SAVES = 10;
 
@@ -124,10 +127,16 @@ final class PaxosGroup implements Group {
       agree(List.of());
     }
     int saved = save();
+    int stalledPolls = 0;
     while (true) {
+      int before = next;
       env.sleep(Duration.ofMillis(MILLIS_WHEN_IDLE), null);
       applyDecided();
-      if (next < paxos.max()) {
+      int max = paxos.max();
+      // The only server that knows the latest decision may be cut off, and no command may follow.
+      boolean stalled = next == max && next == before && open.isEmpty();
+      stalledPolls = stalled ? stalledPolls + 1 : 0;
+      if (next < max || stalledPolls == POLLS_FOR_LATEST) {
         paxos.start(next, NOTHING);
       }
       if (next >= saved + BETWEEN_SAVES) {
