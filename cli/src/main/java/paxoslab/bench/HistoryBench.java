@@ -56,8 +56,12 @@ public final class HistoryBench {
     for (int client = 0; client < CLIENTS; client++) {
       long now = random.nextInt(LONGEST_MICROS);
       for (int i = 0; i < OPERATIONS / CLIENTS; i++) {
-        int draw = random.nextInt(4);
-        Op op = draw < 2 ? Op.GET : draw == 2 ? Op.PUT : Op.APPEND;
+        Op op =
+            switch (random.nextInt(4)) {
+              case 0, 1 -> Op.GET;
+              case 2 -> Op.PUT;
+              default -> Op.APPEND;
+            };
         long end = now + 1 + random.nextInt(LONGEST_MICROS);
         double moment = now + random.nextDouble() * (end - now);
         String key = "key " + random.nextInt(KEYS);

@@ -261,7 +261,10 @@ public final class TreeUpdate {
 
   /** Writes the jars first and their index last, so the program can start at any moment. */
   private static int rank(String path) {
-    return path.equals(LabJars.INDEX) ? 2 : path.startsWith(LabJars.LIB) ? 0 : 1;
+    if (path.equals(LabJars.INDEX)) {
+      return 2;
+    }
+    return path.startsWith(LabJars.LIB) ? 0 : 1;
   }
 
   /**

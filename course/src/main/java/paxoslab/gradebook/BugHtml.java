@@ -108,11 +108,12 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
   private String trace(Grade grade, String file) throws IOException {
     String trace = hints == Hints.NONE ? "" : base64(grade, file);
     String name = Html.text(file);
-    return trace.isEmpty()
-        ? ""
-        : ("<p><a download=\"%s\" href=\"data:application/gzip;base64,%s\">Download this run</a>"
-                + " into the lab's directory, then: <code>./lab view %s</code>%s</p>\n")
-            .formatted(name, trace, name, staff ? replay(name) : "");
+    if (trace.isEmpty()) {
+      return "";
+    }
+    return ("<p><a download=\"%s\" href=\"data:application/gzip;base64,%s\">Download this run</a>"
+            + " into the lab's directory, then: <code>./lab view %s</code>%s</p>\n")
+        .formatted(name, trace, name, staff ? replay(name) : "");
   }
 
   /** The command that reruns a failed test, for a bug without a trace to download. */

@@ -209,9 +209,11 @@ public final class Shrinker {
       long high = lastTime() + 1;
       while (low < high && !budget.isSpent()) {
         long middle = low + (high - low) / 2;
-        boolean early = tried(with(best, key, middle));
-        high = early ? middle : high;
-        low = early ? low : middle + 1;
+        if (tried(with(best, key, middle))) {
+          high = middle;
+        } else {
+          low = middle + 1;
+        }
       }
     }
   }
@@ -300,7 +302,9 @@ public final class Shrinker {
     budget.spend(COST_OF_A_RUN + choices.size() + price(attempt.trace()));
     boolean better =
         isSame(attempt) && ShrinkResult.ORDER.compare(attempt.trace(), best.trace()) < 0;
-    best = better ? attempt : best;
+    if (better) {
+      best = attempt;
+    }
     return better;
   }
 }

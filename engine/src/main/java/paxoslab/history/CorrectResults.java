@@ -100,11 +100,12 @@ final class CorrectResults {
 
   /** Describes the correct results in a clause. */
   String onOneMachine() {
-    return right.isEmpty()
-        ? "no order of the operations gives that result"
-        : "a correct service would return "
-            + String.join(" or ", named())
-            + (allFound ? "" : ", for example");
+    if (right.isEmpty()) {
+      return "no order of the operations gives that result";
+    }
+    return "a correct service would return "
+        + String.join(" or ", named())
+        + (allFound ? "" : ", for example");
   }
 
   /** A correct result besides the known ones, or null. */
@@ -134,9 +135,15 @@ final class CorrectResults {
   private record Asked(State state, Operation asked, Set<Value> found) implements State {
     @Override
     public @Nullable State after(Operation operation) {
-      Operation open = operation.equals(asked) ? asked.withoutResult() : operation;
-      Value answer = operation.equals(asked) ? state.answer(open) : null;
-      State next = answer != null && found.contains(answer) ? null : state.after(open);
+      Operation executed = operation;
+      if (operation.equals(asked)) {
+        executed = asked.withoutResult();
+        Value answer = state.answer(executed);
+        if (answer != null && found.contains(answer)) {
+          return null;
+        }
+      }
+      State next = state.after(executed);
       return next == null ? null : new Asked(next, asked, found);
     }
   }

@@ -87,8 +87,8 @@ final class Repeats {
     String sent = sent(again, renumbered) + checks.handling(again, evidence);
 
     // With several ids, the client is to blame for turning one operation into many.
-    Send line = renumbered.isEmpty() ? null : sends.get(sends.size() - 1);
-    TraceEvent applied = line == null ? checks.appliedAgain(again, misfit) : null;
+    Send retry = renumbered.isEmpty() ? null : sends.get(sends.size() - 1);
+    TraceEvent applied = retry == null ? checks.appliedAgain(again, misfit) : null;
     if (applied != null) {
       evidence.add(applied);
     }
@@ -96,24 +96,31 @@ final class Repeats {
     String or = orLost();
     String repeat = "as if %s took effect more than once%s".formatted(checks.describe(again), or);
     String retried = checks.name(again.call().peer()) + " retried an operation with a new id";
-    String head = line == null ? "Results are " + repeat : retried + ", and results are " + repeat;
-    String text =
-        "%s: %s %s. %s."
-            .formatted(head, misfit == again ? "it" : checks.describe(misfit), shows, sent);
+    String head = retry == null ? "Results are " + repeat : retried + ", and results are " + repeat;
+    String subject = misfit == again ? "it" : checks.describe(misfit);
+    String text = "%s: %s %s. %s.".formatted(head, subject, shows, sent);
+    TraceEvent request = retry == null ? again.call() : retry;
     List<Step> steps =
         List.of(
-            new Step((line == null ? again.call() : line).id(), sent),
+            new Step(request.id(), sent),
             new Step(misfit.result().id(), checks.describe(misfit) + " " + shows));
-    Finding violation = checks.finding(once, misfit, line, text, evidence).saying(text, steps);
-    String brief =
-        "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran again";
-    Finding finding = line == null ? violation.headed(head, brief) : violation.headed(retried);
-    return (applied == null ? finding : finding.shownBy(finding.evidence(), applied.at()))
-        .because(line == null ? null : Cause.RENUMBERED.id())
+    Finding finding = checks.finding(once, misfit, retry, text, evidence).saying(text, steps);
+    if (retry != null) {
+      finding = finding.headed(retried);
+    } else {
+      String brief =
+          "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran again";
+      finding = finding.headed(head, brief);
+    }
+    if (applied != null) {
+      finding = finding.shownBy(finding.evidence(), applied.at());
+    }
+    return finding
+        .because(retry == null ? null : Cause.RENUMBERED.id())
         .marking(
             Stream.concat(
                     checks.marked(again, evidence, misfit).stream(),
-                    Stream.of(line, misfit.result()))
+                    Stream.of(retry, misfit.result()))
                 .filter(Objects::nonNull)
                 .map(TraceEvent::id)
                 .distinct()

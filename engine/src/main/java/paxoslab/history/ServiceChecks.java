@@ -390,10 +390,14 @@ public final class ServiceChecks extends AnswerChecks {
   private Finding madeUp(Finding finding, ClientOperation one, ClientOperation misfit) {
     Reply refusal = lastReply(one);
     Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
-    String instead =
-        refusal != null
-            ? name(refusal.from()) + " rejected it"
-            : last == null ? "no request was sent for it" : "no reply to its request had arrived";
+    String instead;
+    if (refusal != null) {
+      instead = name(refusal.from()) + " rejected it";
+    } else if (last == null) {
+      instead = "no request was sent for it";
+    } else {
+      instead = "no reply to its request had arrived";
+    }
     String text =
         one == misfit ? "%s completed although %s; %s" : "%s completed although %s. Then %s";
     return finding

@@ -168,16 +168,12 @@ final class WrongResultExplainer {
   /** Describes another operation whose result contradicts this one. */
   private Optional<String> answeredBefore() {
     List<Call> answered = others.stream().filter(Call::isAnswered).toList();
+    String results = answered.size() == 1 ? "both results" : "all their results";
+    String noOrder = ", and no order of the operations gives " + results;
     return answered.stream()
         .filter(other -> shows || fitsWithoutResult(other))
         .max(Call.BY_COMPLETION)
-        .map(
-            last ->
-                had(last)
-                    + (last.precedes(misfit)
-                        ? ""
-                        : ", and no order of the operations gives "
-                            + (answered.size() == 1 ? "both results" : "all their results")));
+        .map(last -> had(last) + (last.precedes(misfit) ? "" : noOrder));
   }
 
   /** Describes a write whose second execution would make the result correct. */

@@ -107,7 +107,9 @@ final class ResourceChecks {
                     send -> Messages.name(send.msg()), TreeMap::new, Collectors.toList()));
     List<Send> most = List.of();
     for (List<Send> ofType : byType.values()) {
-      most = ofType.size() > most.size() ? ofType : most;
+      if (ofType.size() > most.size()) {
+        most = ofType;
+      }
     }
     Send last = most.get(most.size() - 1);
     String text =

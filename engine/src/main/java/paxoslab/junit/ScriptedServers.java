@@ -45,10 +45,14 @@ final class ScriptedServers {
     return new ScriptedServers(
         world,
         names,
-        message ->
-            message instanceof LabRequest request
-                ? (Record) types.record(request.body())
-                : message instanceof LabReply reply ? (Record) types.record(reply.body()) : message,
+        message -> {
+          if (message instanceof LabRequest request) {
+            return (Record) types.record(request.body());
+          } else if (message instanceof LabReply reply) {
+            return (Record) types.record(reply.body());
+          }
+          return message;
+        },
         record -> {
           Value.Struct body = (Value.Struct) Encoder.encode(record);
           return record instanceof Request ? new LabRequest(body) : new LabReply(body);

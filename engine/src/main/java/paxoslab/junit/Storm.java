@@ -116,7 +116,9 @@ public final class Storm {
         crash();
       }
       boolean change = random.nextInt(5) < 2;
-      active = !change ? active : active == NOBODY ? some(List.copyOf(others.keySet())) : NOBODY;
+      if (change) {
+        active = active == NOBODY ? some(List.copyOf(others.keySet())) : NOBODY;
+      }
       if (active != NOBODY) {
         if (random.nextInt(4) == 0) {
           actWhileDeaf(active);

@@ -57,8 +57,13 @@ record ConsensusChoice(List<String> offered) {
     List<ConsensusProtocol> earlier = new ArrayList<>();
     List<ConsensusProtocol> later = new ArrayList<>();
     for (ConsensusProtocol one : ConsensusProtocol.all(root)) {
-      if (course.has(one.name()) || taught.contains(one.name())) {
-        (taught.indexOf(one.name()) < place ? earlier : later).add(one);
+      if (!course.has(one.name()) && !taught.contains(one.name())) {
+        continue;
+      }
+      if (taught.indexOf(one.name()) < place) {
+        earlier.add(one);
+      } else {
+        later.add(one);
       }
     }
     earlier.sort(

@@ -95,20 +95,25 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
 
   private static String headline(Grading grading) {
     List<Mistake> mistakes = grading.mistakes();
-    String begin =
-        mistakes.stream().allMatch(Mistake::isUnwritten)
-            ? " " + grading.results().get(0).lesson().guide() + " says where to begin."
-            : mistakes.size() == 1 ? "" : " Begin with the first.";
+    String begin = "";
+    if (mistakes.stream().allMatch(Mistake::isUnwritten)) {
+      begin = " " + grading.results().get(0).lesson().guide() + " says where to begin.";
+    } else if (mistakes.size() > 1) {
+      begin = " Begin with the first.";
+    }
     return ScoredBug.headline(mistakes, grading.points()) + begin;
   }
 
   private String more(List<Mistake> rest) {
     long count = rest.stream().filter(mistake -> !mistake.isUnwritten()).count();
-    String what =
-        count == 0
-            ? "Code that is not written yet"
-            : ScoredBug.counted(count, "more problem")
-                + (count < rest.size() ? ", and code that is not written yet" : "");
+    String what;
+    if (count == 0) {
+      what = "Code that is not written yet";
+    } else if (count < rest.size()) {
+      what = ScoredBug.counted(count, "more problem") + ", and code that is not written yet";
+    } else {
+      what = ScoredBug.counted(count, "more problem");
+    }
     int lost = rest.stream().mapToInt(Mistake::lost).sum();
     return "%s, %s: %s\n".formatted(what, ScoredBug.counted(lost, "point"), again.why());
   }

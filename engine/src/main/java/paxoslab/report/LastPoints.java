@@ -81,7 +81,8 @@ public record LastPoints(Path file) {
     for (int i = 0; i < mistakes.size(); i++) {
       List<String> ids = mistakes.get(i).lessonIds().stream().filter(lost::contains).toList();
       if (!ids.isEmpty()) {
-        String fail = !reasons.isEmpty() ? "" : ids.size() == 1 ? "now fails " : "now fail ";
+        String verb = ids.size() == 1 ? "now fails " : "now fail ";
+        String fail = reasons.isEmpty() ? verb : "";
         reasons.add("%s %sby problem %d".formatted(ScoredBug.named(ids), fail, i + 1));
       }
     }

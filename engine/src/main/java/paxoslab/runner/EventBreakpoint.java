@@ -60,10 +60,16 @@ public final class EventBreakpoint {
     TraceIndex index = new TraceIndex(recorded);
     Optional<Finding> failure = recorded.failure();
     int id = event != null ? event : failure.map(Finding::at).orElse(TraceEvent.NONE);
-    int failing = event != null ? TraceEvent.NONE : failure.map(Finding::peer).orElse(-1);
     Optional<TraceEvent> found = index.event(id);
-    int own = failing != TraceEvent.NONE ? failing : found.map(TraceEvent::peer).orElse(failing);
-    int where = node != null ? node : own;
+    int failingNode = failure.map(Finding::peer).orElse(TraceEvent.NONE);
+    int where;
+    if (node != null) {
+      where = node;
+    } else if (event == null && failingNode != TraceEvent.NONE) {
+      where = failingNode;
+    } else {
+      where = found.map(TraceEvent::peer).orElse(TraceEvent.NONE);
+    }
     if (event != null && found.isEmpty()) {
       int last = recorded.events().stream().mapToInt(TraceEvent::id).max().orElse(0);
       throw new IllegalArgumentException(

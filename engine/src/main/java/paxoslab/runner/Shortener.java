@@ -117,8 +117,11 @@ public final class Shortener {
   private long share(LessonRunner runner, LessonMethod lesson, SeedRun failing, Finding found) {
     boolean isHard = found.severity() == Severity.HARD;
     long ofAll = left / (isHard ? 2 : 8) / Effort.ofEvent(lesson);
+    if (lesson.lab() == null) {
+      return ofAll;
+    }
     int ifLate = runner.isRandomized(lesson) ? EVENTS_OF_LATE_SWARM : 2;
-    long ofLab = Math.min(MOST_OF_LAB, (isHard ? EVENTS_OF_LAB : ifLate) * (long) failing.events());
-    return lesson.lab() == null ? ofAll : Math.min(ofAll, ofLab);
+    long perEvent = isHard ? EVENTS_OF_LAB : ifLate;
+    return Math.min(ofAll, Math.min(MOST_OF_LAB, perEvent * failing.events()));
   }
 }

@@ -122,10 +122,11 @@ final class Disks {
   int survivingWrites(int node) {
     int atRisk = disks.get(node).atRisk();
     String key = "disk/" + node + '/' + crashes[node]++;
+    if (atRisk == 0) {
+      return 0;
+    }
     // Half of the crashes lose all unsynced writes, because that exposes most bugs.
-    return atRisk == 0
-        ? 0
-        : (int) world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (atRisk + 1)));
+    return (int) world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (atRisk + 1)));
   }
 
   /** Drops the unsynced writes, except for the first {@code kept}. */

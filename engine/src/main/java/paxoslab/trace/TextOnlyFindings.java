@@ -103,9 +103,11 @@ public final class TextOnlyFindings {
 
   private static long waited(String text) {
     Matcher late = WAITED.matcher(text);
-    return late.find()
-        ? Math.round(Double.parseDouble(late.group(1)) * (late.group(2).equals("s") ? 1e6 : 1e3))
-        : 0;
+    if (!late.find()) {
+      return 0;
+    }
+    double microsPerUnit = late.group(2).equals("s") ? 1e6 : 1e3;
+    return Math.round(Double.parseDouble(late.group(1)) * microsPerUnit);
   }
 
   /**
@@ -135,10 +137,12 @@ public final class TextOnlyFindings {
   }
 
   private static boolean beginsWith(String clause, TraceEvent event, Header header) {
-    int receiver =
-        event instanceof TraceEvent.Send send
-            ? send.to()
-            : event instanceof TraceEvent.Reply reply ? reply.to() : TraceEvent.NONE;
+    int receiver = TraceEvent.NONE;
+    if (event instanceof TraceEvent.Send send) {
+      receiver = send.to();
+    } else if (event instanceof TraceEvent.Reply reply) {
+      receiver = reply.to();
+    }
     List<Integer> nodes = Stream.of(event.peer(), receiver).filter(node -> node >= 0).toList();
     return Stream.concat(
             nodes.stream().map(node -> header.nodes().get(node).name()),

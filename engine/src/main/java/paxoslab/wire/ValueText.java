@@ -103,11 +103,12 @@ public final class ValueText {
 
   /** The suffix that identifies a scalar's type, as in Java literals where they have one. */
   private static String suffix(Object boxed) {
-    return boxed instanceof Character
-        ? "'"
-        : boxed instanceof Integer || boxed instanceof Boolean
-            ? ""
-            : boxed.getClass().getSimpleName().substring(0, 1);
+    if (boxed instanceof Character) {
+      return "'";
+    } else if (boxed instanceof Integer || boxed instanceof Boolean) {
+      return "";
+    }
+    return boxed.getClass().getSimpleName().substring(0, 1);
   }
 
   private Value next() {

@@ -161,17 +161,22 @@ public final class Words {
   private static String filled(MatchResult part, Value.Struct record, boolean inReport) {
     List<String> values =
         values(part, record).stream().map(value -> shown(value, inReport)).toList();
-    // An empty list must not negate the word before it: "no promise" would be false.
+    String listed = listed(values, inReport);
+    return Matcher.quoteReplacement(noun(part, record) + listed);
+  }
+
+  private static String listed(List<String> values, boolean inReport) {
+    if (values.isEmpty()) {
+      // An empty list must not negate the word before it: "no promise" would be false.
+      return "[]";
+    }
     int last = values.size() - 1;
-    String all =
-        last < 0
-            ? "[]"
-            : last == 0
-                ? values.get(0)
-                : inReport && isRange(values)
-                    ? values.get(0) + " to " + values.get(last)
-                    : String.join(", ", values.subList(0, last)) + " and " + values.get(last);
-    return Matcher.quoteReplacement(noun(part, record) + all);
+    if (last == 0) {
+      return values.get(0);
+    } else if (inReport && isRange(values)) {
+      return values.get(0) + " to " + values.get(last);
+    }
+    return String.join(", ", values.subList(0, last)) + " and " + values.get(last);
   }
 
   /** The word before a {@link #PART} and its space, in the plural for several values; or "". */

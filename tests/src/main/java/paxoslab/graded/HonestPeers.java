@@ -275,7 +275,10 @@ public final class HonestPeers {
     /** The furthest step that the replies allow: 0 for prepare, 1 for accept, 2 for choose. */
     private int earned(Round round) {
       int majority = cluster.majority();
-      return round.accepts.size() >= majority ? 2 : round.promises.size() >= majority ? 1 : 0;
+      if (round.accepts.size() >= majority) {
+        return 2;
+      }
+      return round.promises.size() >= majority ? 1 : 0;
     }
 
     private Record request(Round round, int step) {

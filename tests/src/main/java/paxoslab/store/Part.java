@@ -38,7 +38,10 @@ public enum Part {
 
   /** The part that a test of the Paxos lab belongs to. */
   public static Part of(LessonMethod lesson) {
-    return RestartSuite.has(lesson) ? D : lesson.isStore() ? B : A;
+    if (RestartSuite.has(lesson)) {
+      return D;
+    }
+    return lesson.isStore() ? B : A;
   }
 
   /** The tests of all parts, without those of {@link OwnLessons}. */

@@ -77,12 +77,14 @@ public record CourseFile(
     for (Assignment lab : labs) {
       rubrics.put(lab.name(), CourseRubric.read(file, lab.name(), lessons.of(lab), known, root));
     }
-    CourseRubric rubric =
-        graded == null
-            ? CourseRubric.read(file, known, known, root)
-            : labs.contains(graded)
-                ? Objects.requireNonNull(rubrics.get(graded.name()))
-                : lessons.rubric(file, graded, root);
+    CourseRubric rubric;
+    if (graded == null) {
+      rubric = CourseRubric.read(file, known, known, root);
+    } else if (labs.contains(graded)) {
+      rubric = Objects.requireNonNull(rubrics.get(graded.name()));
+    } else {
+      rubric = lessons.rubric(file, graded, root);
+    }
     return new CourseFile(Optional.of(rubric), own, all, rubrics, weights);
   }
 
@@ -171,12 +173,12 @@ public record CourseFile(
 
   /** A lab's tests, followed by the course's own tests, which only parts A and B can have. */
   public List<LessonMethod> of(Assignment lab) {
-    return lab.part() == null
-        ? lab.lessons()
-        : Stream.concat(
-                lab.lessons().stream(),
-                own.stream().filter(one -> lab.part() == (one.isStore() ? Part.B : Part.A)))
-            .toList();
+    if (lab.part() == null) {
+      return lab.lessons();
+    }
+    Stream<LessonMethod> added =
+        own.stream().filter(one -> lab.part() == (one.isStore() ? Part.B : Part.A));
+    return Stream.concat(lab.lessons().stream(), added).toList();
   }
 
   /** The tests of Paxos, whether or not the course teaches it, and of the course's labs. */

@@ -37,9 +37,13 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
     InstalledLab its = lab.lab();
     boolean isHandedOut = course != null && Labs.handsOutStaffs(its, course);
     boolean isTaught = course == null || !Labs.runsOnStaffs(its, course);
-    // Students who have the reference may have tested on either.
-    Base usual = isHandedOut ? Base.BETTER : Base.OWN;
-    Base base = !isTaught ? Base.REFERENCE : rubric.base() == null ? usual : rubric.base();
+    Base base = rubric.base();
+    if (!isTaught) {
+      base = Base.REFERENCE;
+    } else if (base == null) {
+      // Students who have the reference may have tested on either.
+      base = isHandedOut ? Base.BETTER : Base.OWN;
+    }
     String protocol = ConsensusProtocol.below(its).title();
     return Optional.of(new GradedBase(base, protocol, isHandedOut, isTaught));
   }

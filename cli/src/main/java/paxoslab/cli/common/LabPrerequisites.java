@@ -58,8 +58,9 @@ public record LabPrerequisites(
             missing.stream().anyMatch(LabPrerequisites::isPart)
                 ? ConsensusProtocol.PAXOS
                 : ConsensusProtocol.below(lab.lab());
+        String baseLab = base.isPaxos() ? Part.A.name() : base.name();
         String instead =
-            missing.contains(base.isPaxos() ? Part.A.name() : base.name())
+            missing.contains(baseLab)
                 ? ", or hand out the reference %s with \"%s\": \"reference\""
                     .formatted(base.title(), base.name())
                 : "";

@@ -83,12 +83,13 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
   public String adapt(String text) {
     boolean json = JSON.matcher(text).lookingAt();
     String typed = json ? text : shell.translate(text, launcher);
-    return charset.equals(StandardCharsets.UTF_8)
-        ? typed
-        : typed
-            .chars()
-            .mapToObj(c -> json ? escaped((char) c) : inAscii((char) c))
-            .collect(Collectors.joining());
+    if (charset.equals(StandardCharsets.UTF_8)) {
+      return typed;
+    }
+    return typed
+        .chars()
+        .mapToObj(c -> json ? escaped((char) c) : inAscii((char) c))
+        .collect(Collectors.joining());
   }
 
   private static String escaped(char c) {

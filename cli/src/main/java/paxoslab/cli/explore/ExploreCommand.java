@@ -324,9 +324,11 @@ public final class ExploreCommand extends LabCommand {
       throw new UserError(
           "--crashes works only with unsharded random schedules; leave --exhaustive and --shard out");
     }
+    int usualProposers = exhaustive ? 2 : 3;
+    int usualBallots = exhaustive ? 1 : 0;
     try {
-      int proposing = proposers == null ? Math.min(exhaustive ? 2 : 3, peers) : proposers;
-      int each = ballots == null ? (exhaustive ? 1 : 0) : ballots;
+      int proposing = proposers == null ? Math.min(usualProposers, peers) : proposers;
+      int each = ballots == null ? usualBallots : ballots;
       return new Scope(peers, proposing, each, crashes);
     } catch (IllegalArgumentException e) {
       throw new UserError(String.valueOf(e.getMessage()));

@@ -68,12 +68,12 @@ record ExploreText(
       out.append(block.substring(head)).append('\n');
     }
     out.append(describe(scope)).append(": ").append(covered()).append("; ");
-    out.append(
-        broken == null
-            ? palette.good("no rule was violated")
-            : palette.bad(
-                "the last one violated "
-                    + (hints == Hints.NONE ? "a rule" : broken.finding().rule())));
+    if (broken == null) {
+      out.append(palette.good("no rule was violated"));
+    } else {
+      String rule = hints == Hints.NONE ? "a rule" : broken.finding().rule();
+      out.append(palette.bad("the last one violated " + rule));
+    }
     out.append("\n");
     return exhaustive == null ? out + tables(result(null)) : out.toString();
   }

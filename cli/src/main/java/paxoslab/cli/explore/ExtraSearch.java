@@ -69,9 +69,10 @@ public record ExtraSearch(
       LessonMethod lesson, Report report, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
     try (CarrierPool pool = new CarrierPool()) {
-      return lesson.lab() == null
-          ? paxos(Part.of(lesson) == Part.D ? DISKS : PAXOS, pool, shouldContinue, progress)
-          : lab(lesson.lab(), report, new LessonRunner(solution, pool), shouldContinue, progress);
+      if (lesson.lab() == null) {
+        return paxos(Part.of(lesson) == Part.D ? DISKS : PAXOS, pool, shouldContinue, progress);
+      }
+      return lab(lesson.lab(), report, new LessonRunner(solution, pool), shouldContinue, progress);
     } finally {
       progress.clear();
     }

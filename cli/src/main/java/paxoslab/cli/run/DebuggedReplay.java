@@ -82,22 +82,18 @@ public record DebuggedReplay(
         recorded.failure().map(Finding::line).map(PLACE::matcher).filter(Matcher::find);
     String lab = recorded.header().lab();
     String solution = String.valueOf(recorded.header().solution());
-    boolean staffs = solution.equals("reference");
-    String type =
-        place
-            .map(at -> at.group(1))
-            .orElseGet(() -> lab.isEmpty() ? "PaxosPeer" : firstServer(lab));
-    String ordinary =
-        "%s %s.%s%s"
-            .formatted(
-                place.isPresent() ? "at" : "in",
-                lab.isEmpty()
-                    ? staffs ? "paxoslab.reference" : SolutionCompiler.STUDENT_PACKAGE
-                    : staffs
-                        ? lab + ".reference"
-                        : Labs.find(lab, surroundings.root()).studentPackage(),
-                type,
-                place.map(at -> ":" + at.group(2)).orElse(lab.isEmpty() ? ".start" : ".<init>"));
+    String type;
+    String breakpoint;
+    if (place.isPresent()) {
+      type = place.get().group(1);
+      breakpoint = "at %s.%s:%s".formatted(packageOf(lab, solution), type, place.get().group(2));
+    } else if (lab.isEmpty()) {
+      type = "PaxosPeer";
+      breakpoint = "in %s.%s.start".formatted(packageOf(lab, solution), type);
+    } else {
+      type = firstServer(lab);
+      breakpoint = "in %s.%s.<init>".formatted(packageOf(lab, solution), type);
+    }
     String sources = solution.equals("skeleton") ? "-sourcepath lab-skeleton/src/main/java " : "";
     String attach =
         File.separatorChar == '\\' ? "-connect com.sun.jdi.SocketAttach:port=" : "-attach ";
@@ -117,8 +113,17 @@ public record DebuggedReplay(
             sources,
             attach,
             port,
-            stop == null ? ordinary : "in " + EventBreakpoint.METHOD,
+            stop == null ? breakpoint : "in " + EventBreakpoint.METHOD,
             stop == null ? "" : "  step up\n  step up\n");
+  }
+
+  /** The package of a solution's classes; {@code lab} is empty for Paxos. */
+  private String packageOf(String lab, String solution) {
+    boolean isReference = solution.equals("reference");
+    if (lab.isEmpty()) {
+      return isReference ? "paxoslab.reference" : SolutionCompiler.STUDENT_PACKAGE;
+    }
+    return isReference ? lab + ".reference" : Labs.find(lab, surroundings.root()).studentPackage();
   }
 
   private String firstServer(String lab) {

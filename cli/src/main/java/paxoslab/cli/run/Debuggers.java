@@ -70,10 +70,8 @@ public final class Debuggers {
     }
     SolutionName recorded = SolutionName.parse(String.valueOf(header.solution()));
     SolutionName named = options.solution == null ? recorded : SolutionName.parse(options.solution);
-    String below =
-        options.below != null
-            ? options.below
-            : named.base() != null ? named.base() : recorded.base();
+    String baseOfSolution = named.base() != null ? named.base() : recorded.base();
+    String below = options.below != null ? options.below : baseOfSolution;
     boolean belowIsNamed =
         options.below != null || (options.solution != null && named.base() != null);
     try {

@@ -52,14 +52,20 @@ record FindingsText(Trace trace, List<Finding> findings) {
             .map(Finding::rule)
             .distinct()
             .count();
-    String what =
-        broken == 0
-            ? "no rule is violated"
-            : broken == 1 ? "a rule is violated" : broken + " rules are violated";
+    String verdict;
+    if (broken == 0) {
+      verdict = "no rule is violated";
+    } else if (broken == 1) {
+      verdict = "a rule is violated";
+    } else {
+      verdict = broken + " rules are violated";
+    }
     String events = String.format(Locale.ROOT, "%,d events", trace.events().size());
-    return trace.header().lab().isEmpty()
-        ? what + ": " + events + ", " + Numbers.counted(instances(), "instance")
-        : what + ": " + events + ", " + Numbers.counted(operations(), "operation");
+    String work =
+        trace.header().lab().isEmpty()
+            ? Numbers.counted(instances(), "instance")
+            : Numbers.counted(operations(), "operation");
+    return verdict + ": " + events + ", " + work;
   }
 
   private int operations() {

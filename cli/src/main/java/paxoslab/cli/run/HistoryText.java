@@ -98,26 +98,31 @@ record HistoryText(History history, HistoryVerdict verdict) {
   }
 
   private String summary() {
+    String operations = counted(history.operations().size(), "operation");
+    String text = outcome() + operations + " of " + counted(clients(), "client");
+    if (verdict.outcome() == HistoryVerdict.Outcome.LINEARIZABLE && hasKeys()) {
+      text += " on " + counted(verdict.keys().size(), "key");
+    }
+    if (pending() > 0) {
+      text += String.format(Locale.ROOT, ", %,d without a result", pending());
+    }
+    return text;
+  }
+
+  private String outcome() {
     int keys = verdict.keys().size();
     int unknown = verdict.unknowns().size();
-    String what =
-        switch (verdict.outcome()) {
-          case LINEARIZABLE -> "linearizable: ";
-          case NOT_LINEARIZABLE ->
-              "not linearizable: "
-                  + of(verdict.failures().size(), keys)
-                  + (unknown == 0 ? "" : ", and " + unknown + " not decided")
-                  + (hasKeys() ? "; " : "");
-          case UNKNOWN ->
-              "unknown, neither a pass nor a failure: "
-                  + (hasKeys() ? of(unknown, keys) + " not decided; " : "");
-        };
-    boolean whole = verdict.outcome() == HistoryVerdict.Outcome.LINEARIZABLE;
-    String keysToo = whole && hasKeys() ? " on " + counted(keys, "key") : "";
-    String open =
-        pending() == 0 ? "" : String.format(Locale.ROOT, ", %,d without a result", pending());
-    String all = counted(history.operations().size(), "operation");
-    return what + all + " of " + counted(clients(), "client") + keysToo + open;
+    return switch (verdict.outcome()) {
+      case LINEARIZABLE -> "linearizable: ";
+      case NOT_LINEARIZABLE ->
+          "not linearizable: "
+              + of(verdict.failures().size(), keys)
+              + (unknown == 0 ? "" : ", and " + unknown + " not decided")
+              + (hasKeys() ? "; " : "");
+      case UNKNOWN ->
+          "unknown, neither a pass nor a failure: "
+              + (hasKeys() ? of(unknown, keys) + " not decided; " : "");
+    };
   }
 
   private String of(int number, int keys) {

@@ -370,10 +370,12 @@ public final class RunCommand extends LabCommand {
     if (active.isEmpty()) {
       throw new UserError("no run is active; ./lab run starts one");
     }
-    Path chosen =
-        port == null && active.size() == 1
-            ? active.values().iterator().next()
-            : active.get(port == null ? -1 : port);
+    Path chosen = null;
+    if (port != null) {
+      chosen = active.get(port);
+    } else if (active.size() == 1) {
+      chosen = active.values().iterator().next();
+    }
     if (chosen == null) {
       String first = active.keySet().stream().map(String::valueOf).collect(joining(", "));
       throw new UserError(

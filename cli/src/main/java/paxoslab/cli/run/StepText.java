@@ -258,8 +258,8 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
     String name =
         "  %c %s%s".formatted(variable.changed() ? '*' : ' ', "  ".repeat(level), variable.name());
     String head = ("%-" + (NAME + 4) + "s ").formatted(name);
-    List<Variable> children =
-        level < (all ? 2 * MOST_LEVELS : MOST_LEVELS) ? variable.children() : List.of();
+    int mostLevels = all ? 2 * MOST_LEVELS : MOST_LEVELS;
+    List<Variable> children = level < mostLevels ? variable.children() : List.of();
     boolean opens =
         !children.isEmpty()
             && (variable.isMutableObject() || head.length() + variable.text().length() > WIDTH);
@@ -270,12 +270,8 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
     variable.notice().ifPresent(notice -> out.append(wrap(margin, margin, notice.text())));
     if (opens) {
       boolean isCollection = children.get(0).name().startsWith("[");
-      BitSet shown =
-          chosen(
-              children,
-              all || !isCollection
-                  ? children.size()
-                  : level < 2 ? MOST_ELEMENTS : MOST_ELEMENTS / 2);
+      int mostElements = level < 2 ? MOST_ELEMENTS : MOST_ELEMENTS / 2;
+      BitSet shown = chosen(children, all || !isCollection ? children.size() : mostElements);
       int next = 0;
       for (int i : shown.stream().toArray()) {
         if (i - next > 1) {
@@ -311,19 +307,24 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
   private static String row(Change change) {
     String head = "%6s  ".formatted(event(change.event()));
     String text = (change.restart() ? "after a restart: " : "") + change.text();
+    String where = placeAndCaller(change);
+    int gap = WIDTH - head.length() - text.length() - where.length();
+    if (gap >= 2) {
+      return (head + text + " ".repeat(gap) + where).stripTrailing() + "\n";
+    }
+    String wrapped = wrap(head, " ".repeat(12), text);
+    return where.isEmpty() ? wrapped : wrapped + ("%" + WIDTH + "s\n").formatted(where);
+  }
+
+  private static String placeAndCaller(Change change) {
     Place place = change.place();
     Place caller = change.caller();
-    String from =
-        place == null || caller == null || caller.equals(place)
-            ? ""
-            : " from " + (caller.file().equals(place.file()) ? caller.line() : caller);
-    String where = place == null ? "" : place + from;
-    return head.length() + text.length() + 2 + where.length() <= WIDTH
-        ? (head + text + " ".repeat(WIDTH - head.length() - text.length() - where.length()) + where)
-                .stripTrailing()
-            + "\n"
-        : wrap(head, " ".repeat(12), text)
-            + (where.isEmpty() ? "" : ("%" + WIDTH + "s\n").formatted(where));
+    if (place == null) {
+      return "";
+    } else if (caller == null || caller.equals(place)) {
+      return place.toString();
+    }
+    return place + " from " + (caller.file().equals(place.file()) ? caller.line() : caller);
   }
 
   /** A row for each execution of one line, with its values. */

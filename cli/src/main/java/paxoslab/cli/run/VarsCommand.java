@@ -143,10 +143,11 @@ public final class VarsCommand extends LabCommand {
     String head = StepText.notices(notices) + (notices.isEmpty() ? "" : "\n");
     if (name != null) {
       Optional<Place> line = Place.of(name);
-      return head
-          + (line.isPresent()
-              ? report.executions(position.node(), at == null ? Step.TWIN_CHECK : at, line.get())
-              : report.history(position, name));
+      if (line.isEmpty()) {
+        return head + report.history(position, name);
+      }
+      int until = at == null ? Step.TWIN_CHECK : at;
+      return head + report.executions(position.node(), until, line.get());
     }
     String lines = "";
     String histories = "";

@@ -280,12 +280,14 @@ final class VarsReport {
             .filter(line -> line.event() <= until)
             .toList();
     String name = index.name(node);
-    String summary =
-        !lines.isEmpty()
-            ? name + " ran this line at these events, and read or set these values"
-            : debugger.record(node).hasCode(place)
-                ? name + " never ran this line"
-                : "The compiler made no code for this line. Choose another one.";
+    String summary;
+    if (!lines.isEmpty()) {
+      summary = name + " ran this line at these events, and read or set these values";
+    } else if (debugger.record(node).hasCode(place)) {
+      summary = name + " never ran this line";
+    } else {
+      summary = "The compiler made no code for this line. Choose another one.";
+    }
     return StepText.wrap(place + "  ", "    ", text.code(place))
         + "\n%s\n".formatted(summary)
         + text.executions(lines);

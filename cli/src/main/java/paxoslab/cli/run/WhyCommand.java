@@ -134,15 +134,15 @@ public final class WhyCommand extends LabCommand {
       return new UserError(
           "./lab explore made that run, and prints its whole report; ./lab view shows the run");
     }
-    if (!Character.isDigit(mistake.charAt(0))) {
-      LessonChoice.of(root(), List.of(mistake)); // rejects an unknown test id
+    if (Character.isDigit(mistake.charAt(0))) {
+      return new UserError(
+          failed
+              ? "there is no problem " + mistake + "; ./lab why lists all"
+              : "all tests passed in the last grading; your own tests don't count there");
     }
+    LessonChoice.of(root(), List.of(mistake)); // rejects an unknown test id
     return new UserError(
-        Character.isDigit(mistake.charAt(0))
-            ? failed
-                ? "there is no problem " + mistake + "; ./lab why lists all"
-                : "all tests passed in the last grading; your own tests don't count there"
-            : "%s didn't fail in the last grading%s; ./lab test --only %1$s runs it"
-                .formatted(mistake, interrupted ? ", which was interrupted" : ""));
+        "%s didn't fail in the last grading%s; ./lab test --only %1$s runs it"
+            .formatted(mistake, interrupted ? ", which was interrupted" : ""));
   }
 }

@@ -97,9 +97,10 @@ public record CourseTables(
         many.stream()
             .filter(lab -> 2 * here.getOrDefault(lab, 0) > all.getOrDefault(lab, 0))
             .toList();
-    return own.size() == labs.size()
-        ? List.of(new Use(sheet, List.of()))
-        : List.of(new Use(sheet.withShares(), own.isEmpty() ? many : own));
+    if (own.size() == labs.size()) {
+      return List.of(new Use(sheet, List.of()));
+    }
+    return List.of(new Use(sheet.withShares(), own.isEmpty() ? many : own));
   }
 
   /** Drops the labs that were merely included with a later one, long after their own due date. */

@@ -219,28 +219,23 @@ public final class CrashExplainer {
     String sentence = finding.text().endsWith(".") ? finding.text() : finding.text() + '.';
     // A write that came after the message may have nothing to do with it.
     boolean pending = write.id() < said.id();
-    boolean causeFirst = finding.law() != null && said instanceof Reply && pending;
-    String early = who + " replied before its disk had synced";
-    Finding explained =
-        finding.extended(
-            causeFirst
-                ? "%s, and a crash undid the %s \"%s\". %s"
-                    .formatted(early, what, write.name(), sentence)
-                : "%s %s %s, and its disk lost the %s \"%s\": %2$s had %s before %s."
-                    .formatted(
-                        sentence,
-                        who,
-                        crashed(crash),
-                        what,
-                        write.name(),
-                        spoke(said),
-                        pending ? "syncing its disk" : "making that change on its disk"),
-            new Step(
-                said.id(),
-                who + " didn't wait for its disk",
-                said instanceof Reply ? "replies before a sync" : ""),
-            new Step(crash, who + " crashed, and its disk lost that change"));
-    return causeFirst ? explained.headed(early) : explained;
+    Step unsynced =
+        new Step(
+            said.id(),
+            who + " didn't wait for its disk",
+            said instanceof Reply ? "replies before a sync" : "");
+    Step lost = new Step(crash, who + " crashed, and its disk lost that change");
+    if (finding.law() != null && said instanceof Reply && pending) {
+      String cause = who + " replied before its disk had synced";
+      String text =
+          "%s, and a crash undid the %s \"%s\". %s".formatted(cause, what, write.name(), sentence);
+      return finding.extended(text, unsynced, lost).headed(cause);
+    }
+    String omitted = pending ? "syncing its disk" : "making that change on its disk";
+    String text =
+        "%s %s %s, and its disk lost the %s \"%s\": %2$s had %s before %s."
+            .formatted(sentence, who, crashed(crash), what, write.name(), spoke(said), omitted);
+    return finding.extended(text, unsynced, lost);
   }
 
   /** Names the event, because the text may mention this crash already, or several crashes. */
@@ -278,14 +273,14 @@ public final class CrashExplainer {
         back.id());
   }
 
+  private String receiver(Reply reply) {
+    return reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name();
+  }
+
   /** Explains a record that survived the crash, but is incomplete or isn't read. */
   private Finding kept(
       Finding finding, String who, TraceEvent said, Disk last, int crash, Restart back) {
-    String spoke =
-        said instanceof Reply reply
-            ? "replied to "
-                + (reply.to() == reply.from() ? "itself" : header.nodes().get(reply.to()).name())
-            : spoke(said);
+    String spoke = said instanceof Reply reply ? "replied to " + receiver(reply) : spoke(said);
     String text =
         " %s %s. Before it %s, it had written %s (%s)."
             .formatted(

@@ -49,12 +49,12 @@ public final class OperationMatcher {
       }
       return;
     }
-    List<Value> fields =
-        value instanceof Value.Sequence list
-            ? list.items()
-            : value instanceof Value.Struct struct
-                ? struct.fields().stream().map(Value.Field::value).toList()
-                : List.of();
+    List<Value> fields = List.of();
+    if (value instanceof Value.Sequence list) {
+      fields = list.items();
+    } else if (value instanceof Value.Struct struct) {
+      fields = struct.fields().stream().map(Value.Field::value).toList();
+    }
     records.add(fields.stream().flatMap(OperationMatcher::plain).collect(toSet()));
     fields.forEach(this::read);
   }

@@ -102,12 +102,19 @@ public final class StoreChecks extends AnswerChecks {
     boolean open = !one.isCompleteBy(event);
     return KeyValueStore.operation(
             one.call().peer() - servers,
-            isRead(one) ? Op.GET : isAppend(one) ? Op.APPEND : Op.PUT,
+            op(one),
             key(one),
             isRead(one) && open ? null : text(one),
             one.call().t(),
             open ? Operation.PENDING : one.result().t())
         .between(one.call(), open ? null : one.result());
+  }
+
+  private static Op op(ClientOperation one) {
+    if (isRead(one)) {
+      return Op.GET;
+    }
+    return isAppend(one) ? Op.APPEND : Op.PUT;
   }
 
   public static boolean isRead(ClientOperation one) {
@@ -125,21 +132,22 @@ public final class StoreChecks extends AnswerChecks {
   /** The string that was written or read; "" if there was none. */
   public static String text(ClientOperation one) {
     boolean read = isRead(one) && one.isComplete();
-    return (read ? one.result().value() : one.call().value()) instanceof Value.Text t
-        ? t.text()
-        : "";
+    Value value = read ? one.result().value() : one.call().value();
+    return value instanceof Value.Text text ? text.text() : "";
   }
 
   /** The violation for a client that returned without a DONE from any server. */
   private Finding unanswered(ClientOperation operation) {
     List<Send> sends = operation.sends();
     List<Reply> replies = operation.received();
-    String instead =
-        sends.isEmpty()
-            ? "it had sent no request"
-            : replies.isEmpty()
-                ? "no reply had arrived"
-                : name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
+    String instead;
+    if (sends.isEmpty()) {
+      instead = "it had sent no request";
+    } else if (replies.isEmpty()) {
+      instead = "no reply had arrived";
+    } else {
+      instead = name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
+    }
     String text =
         "%s completed although its client had received no DONE: %s."
             .formatted(describe(operation), instead);
@@ -155,13 +163,19 @@ public final class StoreChecks extends AnswerChecks {
     return Messages.result(reply.msg()) == KvResult.DONE;
   }
 
+  private static boolean occursTwice(String part, String whole) {
+    int first = whole.indexOf(part);
+    return !part.isEmpty() && first >= 0 && whole.indexOf(part, first + part.length()) >= 0;
+  }
+
   /** Finds an append whose string a get shows more than once, and that no other write contains. */
   private Optional<Finding> twice() {
     for (ClientOperation read : complete) {
-      for (ClientOperation write : isRead(read) ? on(key(read)) : List.<ClientOperation>of()) {
-        String text = isAppend(write) ? text(write) : "";
-        int first = text.isEmpty() ? -1 : text(read).indexOf(text);
-        if (first >= 0 && text(read).indexOf(text, first + text.length()) >= 0 && isAlone(write)) {
+      if (!isRead(read)) {
+        continue;
+      }
+      for (ClientOperation write : on(key(read))) {
+        if (isAppend(write) && occursTwice(text(write), text(read)) && isAlone(write)) {
           return Optional.of(tookEffectAgain(write, read, "contains that write more than once"));
         }
       }

@@ -49,8 +49,12 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
     }
     Call start = log.start(answer, StoreChecks.parts(one));
     Call done = log.doneWith(answer);
-    int seq =
-        start != null ? start.seq() : done != null && !log.isImmediate(answer) ? done.seq() : -1;
+    int seq = -1;
+    if (start != null) {
+      seq = start.seq();
+    } else if (done != null && !log.isImmediate(answer)) {
+      seq = done.seq();
+    }
     Result decision = log.decision(seq, answer.t());
     if (decision == null) {
       return Optional.empty();

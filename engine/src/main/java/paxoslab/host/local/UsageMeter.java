@@ -115,7 +115,12 @@ final class UsageMeter {
   }
 
   private Excess tooMuchAtOnce() {
-    String done = writtenAtOnce == 0 ? "sent" : sentAtOnce == 0 ? "written" : "sent and written";
+    String done = "sent and written";
+    if (writtenAtOnce == 0) {
+      done = "sent";
+    } else if (sentAtOnce == 0) {
+      done = "written";
+    }
     String advice =
         sentAtOnce > writtenAtOnce ? "send fewer values at once" : "write only what changed";
     return tooMuch(done, MOST_SENT_AT_ONCE, "while no time passed; " + advice);

@@ -58,9 +58,10 @@ final class LineStops {
 
   private static @Nullable List<Object> relabelled(
       @Nullable List<Object> types, Set<Object> before, LabelNode now) {
-    return types == null
-        ? null
-        : types.stream().map(type -> before.contains(type) ? now : type).toList();
+    if (types == null) {
+      return null;
+    }
+    return types.stream().map(type -> before.contains(type) ? now : type).toList();
   }
 
   private static MethodInsnNode stop(String name) {

@@ -107,9 +107,8 @@ final class MessageScan {
     String actual = returned.getSort() == Type.OBJECT ? returned.getInternalName() : "";
     String declared = replyOf(request);
     boolean fits =
-        declared == null
-            ? !actual.isEmpty() && isReply(actual)
-            : !actual.isEmpty() && student.isSubtype(actual, declared);
+        !actual.isEmpty()
+            && (declared == null ? isReply(actual) : student.isSubtype(actual, declared));
     if (!fits) {
       String what =
           "a handler of %s that returns %s".formatted(name(request), name(returned.getClassName()));
