@@ -26,16 +26,27 @@ final class LostWrite {
   static Optional<Operation> before(
       Operation wrong, History history, Predicate<List<Operation>> fits) {
     List<Operation> all = history.operations();
-    return all.stream()
-        .filter(one -> one.end() < wrong.begin())
-        .filter(one -> history.model().effect(one) != Model.Effect.READS)
-        .sorted(Comparator.comparing(Operation::begin).reversed())
-        .limit(MOST_CANDIDATES)
-        .filter(one -> fits.test(all.stream().filter(other -> !other.equals(one)).toList()))
-        // Otherwise only its result is in the way, and not its effect.
-        .filter(
-            one ->
-                !fits.test(all.stream().map(o -> o.equals(one) ? o.withoutResult() : o).toList()))
-        .findFirst();
+    List<Operation> candidates =
+        all.stream()
+            .filter(one -> one.end() < wrong.begin())
+            .filter(one -> history.model().effect(one) != Model.Effect.READS)
+            .sorted(Comparator.comparing(Operation::begin).reversed())
+            .limit(MOST_CANDIDATES)
+            .toList();
+    for (Operation write : candidates) {
+      // If dropping only its result is enough, its effect wasn't lost.
+      if (fits.test(without(write, all)) && !fits.test(withoutResultOf(write, all))) {
+        return Optional.of(write);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static List<Operation> without(Operation write, List<Operation> all) {
+    return all.stream().filter(one -> !one.equals(write)).toList();
+  }
+
+  private static List<Operation> withoutResultOf(Operation write, List<Operation> all) {
+    return all.stream().map(one -> one.equals(write) ? one.withoutResult() : one).toList();
   }
 }

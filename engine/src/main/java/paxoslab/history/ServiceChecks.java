@@ -244,16 +244,18 @@ public final class ServiceChecks extends AnswerChecks {
   /** Adds the first crash, during the proof, of a server that replied to one of its operations. */
   private Finding withCrash(Finding finding, ClientOperation misfit) {
     List<ClientOperation> proof = suspects(finding, misfit).toList();
-    return crashes.stream()
-        .filter(crash -> crash.id() > proof.get(0).call().id())
-        .filter(
-            crash ->
-                proof.stream()
-                    .flatMap(one -> answers(one).stream())
-                    .anyMatch(reply -> reply.from() == crash.peer()))
-        .findFirst()
-        .map(crash -> withCrashesAt(crash.t(), finding))
-        .orElse(finding);
+    for (Kill crash : crashes) {
+      if (crash.id() > proof.get(0).call().id() && hasRepliedToAny(crash.peer(), proof)) {
+        return withCrashesAt(crash.t(), finding);
+      }
+    }
+    return finding;
+  }
+
+  private boolean hasRepliedToAny(int server, List<ClientOperation> operations) {
+    return operations.stream()
+        .flatMap(one -> answers(one).stream())
+        .anyMatch(reply -> reply.from() == server);
   }
 
   /** One name alone would suggest that the other nodes kept running. */

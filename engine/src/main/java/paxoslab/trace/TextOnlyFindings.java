@@ -144,12 +144,15 @@ public final class TextOnlyFindings {
       receiver = reply.to();
     }
     List<Integer> nodes = Stream.of(event.peer(), receiver).filter(node -> node >= 0).toList();
-    return Stream.concat(
-            nodes.stream().map(node -> header.nodes().get(node).name()),
-            header.groups().stream()
-                .filter(group -> nodes.stream().anyMatch(group.nodes()::contains))
-                .map(Header.Group::name))
-        .anyMatch(name -> naming(name).matcher(clause.replaceFirst("^only ", "")).lookingAt());
+    List<String> names = new ArrayList<>();
+    nodes.forEach(node -> names.add(header.nodes().get(node).name()));
+    for (Header.Group group : header.groups()) {
+      if (nodes.stream().anyMatch(group.nodes()::contains)) {
+        names.add(group.name());
+      }
+    }
+    String subject = clause.replaceFirst("^only ", "");
+    return names.stream().anyMatch(name -> naming(name).matcher(subject).lookingAt());
   }
 
   private static Pattern naming(String node) {

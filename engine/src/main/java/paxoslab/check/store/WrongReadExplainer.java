@@ -3,7 +3,6 @@ package paxoslab.check.store;
 import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -121,19 +120,41 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
       return Optional.empty();
     }
     Read read = new Read(get, answer, decidedBy(answer, get));
-    return others.stream()
-        .filter(one -> !StoreChecks.isRead(one) && one.isCompleteBy(get.call().id()))
-        .filter(write -> !isShown(write, get))
-        .flatMap(write -> decidedBy(answer, write).stream().limit(1).map(at -> new Lost(write, at)))
-        .filter(lost -> lost.seq() < read.seq() && !isHidden(lost, read, others))
-        .max(Comparator.comparingInt(Lost::seq))
-        .flatMap(
-            lost ->
-                others.stream()
-                    .filter(one -> StoreChecks.isAppend(one) && isShown(one, get))
-                    .flatMap(append -> replaced(finding, lost, append).stream())
-                    .findFirst()
-                    .or(() -> of(finding, read, lost, others)));
+    Lost lost = lastLostWrite(read, others);
+    if (lost == null) {
+      return Optional.empty();
+    }
+    for (ClientOperation one : others) {
+      if (StoreChecks.isAppend(one) && isShown(one, get)) {
+        Optional<Finding> explained = replaced(finding, lost, one);
+        if (explained.isPresent()) {
+          return explained;
+        }
+      }
+    }
+    return of(finding, read, lost, others);
+  }
+
+  /** The last write that was complete and chosen before a get, but is missing from its result. */
+  private @Nullable Lost lastLostWrite(Read read, List<ClientOperation> others) {
+    Lost last = null;
+    for (ClientOperation one : others) {
+      boolean isEarlierWrite =
+          !StoreChecks.isRead(one) && one.isCompleteBy(read.operation().call().id());
+      if (!isEarlierWrite || isShown(one, read.operation())) {
+        continue;
+      }
+      List<Result> decisions = decidedBy(read.answer(), one);
+      if (decisions.isEmpty()) {
+        continue;
+      }
+      Lost lost = new Lost(one, decisions.get(0));
+      boolean isMissing = lost.seq() < read.seq() && !isHidden(lost, read, others);
+      if (isMissing && (last == null || lost.seq() > last.seq())) {
+        last = lost;
+      }
+    }
+    return last;
   }
 
   /**
