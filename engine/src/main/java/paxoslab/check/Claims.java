@@ -14,9 +14,14 @@ import paxoslab.trace.TraceEvent.Log;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
-/** Compares the nodes' calls of {@code env.claim}. Only the first conflict is reported. */
+/**
+ * Checks that all calls of {@code env.claim} for one subject give the same value. Only the first
+ * conflict is reported.
+ */
 final class Claims {
   private static final int LONGEST_TEXT = 120;
+
+  /** The characters to show before the first difference of two long values. */
   private static final int CONTEXT = 30;
 
   private final Header header;

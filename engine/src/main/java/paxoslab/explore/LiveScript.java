@@ -10,16 +10,16 @@ import paxoslab.sim.Choices;
 import paxoslab.trace.Choice;
 
 /**
- * The user's steps in a live run, by hand or in the cluster view. Each step is a choice such as
- * {@code live/2/crash/1} whose value is its virtual time plus one, so the run replays like any
- * other.
+ * The steps of a live run, which the user types or chooses in the cluster view. Each step is a
+ * choice such as {@code live/2/crash/1} whose value is its virtual time plus one, so the run
+ * replays like any other.
  *
  * @param steps in the order in which they happen
  */
 public record LiveScript(List<Planned> steps) {
   private static final String STEP = "live/";
 
-  /** The time up to which virtual time has passed, in microseconds plus one. */
+  /** The key of the choice whose value is the run's end: its virtual microsecond plus one. */
   private static final String UNTIL = "live/until";
 
   /** A step with its number, its time in virtual microseconds, and the key of its choice. */

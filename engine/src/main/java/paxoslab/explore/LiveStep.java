@@ -14,7 +14,7 @@ import paxoslab.wire.Value;
  * A step that the user chooses in a live run: a call of the application, a crash or restart, or a
  * change of the network.
  *
- * @param peer the node that takes the step; of several isolated servers the last
+ * @param peer the node that takes the step; the highest one if several servers are isolated
  * @param number the instance, or the peer at the other end of a cut link
  * @param value the proposed value, a client's call, or the isolated servers, as in {@code 1,3}
  */
@@ -102,9 +102,9 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
         return step;
       }
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(refusal(key), e);
+      throw new IllegalArgumentException(malformed(key), e);
     }
-    throw new IllegalArgumentException(refusal(key));
+    throw new IllegalArgumentException(malformed(key));
   }
 
   private static LiveStep parse(String key) {
@@ -132,7 +132,7 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     return servers(value);
   }
 
-  private static String refusal(String key) {
+  private static String malformed(String key) {
     return "the choice \""
         + key
         + "\" is no step of a live run: start/PEER/INSTANCE/VALUE, done/PEER/INSTANCE, kill/PEER,"

@@ -7,13 +7,13 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
 /**
- * A run, with the steps that it could leave out.
+ * The result of one run, with the steps and parts that the {@link Shrinker} may omit.
  *
  * @param trace its events and choices
- * @param steps the choices that would have left out its scenario's steps, in order
- * @param parts the choices that would have skipped the parts of a randomized test, such as its
- *     fault cycles: one list for each kind, the largest kind first
- * @param coverage what it shows to a search, or null
+ * @param steps for each step of its scenario, in order, the key of the choice that omits it
+ * @param parts the keys of the choices that skip the parts of a randomized test, such as its fault
+ *     cycles: one list for each kind, the largest kind first
+ * @param coverage the states and coverage goals that it reached; null outside a search
  */
 public record RunResult(
     Trace trace, List<String> steps, List<List<String>> parts, @Nullable RunCoverage coverage) {

@@ -19,19 +19,19 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /**
- * Shortens a failing run: takes back its choices, leaves out its scenario's steps, silences peers
- * and loses messages, as long as the same rule breaks. Halves first, then smaller and smaller
- * parts, as in delta debugging (Zeller and Hildebrandt 2002), to a fixed point.
+ * Shrinks a failing run to a shorter one that violates the same rule. It resets random choices,
+ * omits the scenario's steps, silences peers and drops messages. As in delta debugging (Zeller and
+ * Hildebrandt 2002), it tries ever smaller chunks until nothing more can be removed.
  *
- * <p>A swarm's run has thousands of choices, and the budget pays for only a few runs of that
- * length. So whole fault cycles, faults, clients and operations go first.
+ * <p>A swarm's run has thousands of choices, and the budget allows only a few runs of that length.
+ * So the shrinker first removes whole <em>parts</em>: fault cycles, faults, clients and operations.
  */
 public final class Shrinker {
   /** The default budget in events, which takes about three seconds. */
   public static final long MOST_EVENTS = 1_000_000;
 
   /** Values are lowered only in runs with at most this many choices, which a reader can follow. */
-  private static final int FEW = 100;
+  private static final int MOST_CHOICES_TO_LOWER = 100;
 
   /** Long values take time to copy and to collect: this many characters count as one event. */
   private static final int CHARACTERS_PER_EVENT = 128;
@@ -39,10 +39,10 @@ public final class Shrinker {
   /** The cost of starting a run, in events. */
   private static final int COST_OF_A_RUN = 100;
 
-  /** Into how many chunks a kind of part is divided at most while choices are redrawn. */
+  /** The most chunks into which one kind of part is split while random choices are redrawn. */
   private static final int MOST_CHUNKS_REDRAWN = 4;
 
-  /** The same afterwards, before the search goes through single choices. */
+  /** The most chunks in the next phase, which keeps the recorded choices. */
   private static final int MOST_CHUNKS = 16;
 
   /**
@@ -61,13 +61,13 @@ public final class Shrinker {
      */
     RunResult play(Map<String, Long> choices, int mostEvents);
 
-    /** The same, but a scenario that has a seed draws its random choices from it again. */
+    /** As {@link #play}, but a scenario with a seed draws its random choices from it again. */
     default RunResult redraw(Map<String, Long> choices, int mostEvents) {
       return play(choices, mostEvents);
     }
   }
 
-  /** Gives the choices of a run that lacks the things with these keys. */
+  /** Returns a run's choices, changed to remove the choices, steps or parts with these keys. */
   private interface Removal {
     Map<String, Long> of(RunResult run, Collection<String> keys);
   }
@@ -128,8 +128,8 @@ public final class Shrinker {
 
   /** Tries every kind of change in large chunks before any kind in small ones. */
   private void removeLargeChunks() {
-    // Choices are keyed by a message's number on its link. Without an early part, the recorded ones
-    // would miss the later faults' messages, so those faults draw new ones.
+    // Choices are keyed by a message's number on its link. Removing an early part shifts those
+    // numbers, so the recorded choices would no longer hit the later faults' messages: redraw them.
     for (int chunks = 1; chunks <= MOST_CHUNKS_REDRAWN; chunks *= 2) {
       removeParts(chunks, experiment::redraw);
     }
@@ -141,8 +141,8 @@ public final class Shrinker {
 
   private void removeParts(int chunks, Experiment how) {
     for (int kind = 0; kind < best.parts().size(); kind++) {
-      int its = kind;
-      removeChunks(run -> earlierParts(run, its), chunks, Shrinker::with, how);
+      int current = kind;
+      removeChunks(run -> earlierParts(run, current), chunks, Shrinker::with, how);
     }
     if (leavesOutSteps(finding)) {
       removeChunks(run -> allButLast(run.steps()), chunks, Shrinker::with, how);
@@ -161,7 +161,7 @@ public final class Shrinker {
   private void removeChunks(
       Function<RunResult, List<String>> parts, int chunks, Removal removal, Experiment how) {
     int size = parts.apply(best).size();
-    // With fewer, the round before has tried each of them alone.
+    // With fewer parts, the previous round has already tried each one alone.
     if (size > chunks / 2) {
       leaveOut(parts, (size + chunks - 1) / chunks, removal, how);
     }
@@ -221,7 +221,7 @@ public final class Shrinker {
   /** Shorter delays are easier to read; the order of events is what matters. */
   private void lowerValues() {
     List<Choice> left = best.trace().choices();
-    if (left.size() > FEW) {
+    if (left.size() > MOST_CHOICES_TO_LOWER) {
       return;
     }
     for (Choice choice : left) {
@@ -244,7 +244,9 @@ public final class Shrinker {
     }
   }
 
-  /** From the end to the beginning: late parts are needed least. */
+  /**
+   * Tries to remove each chunk, from the last to the first, because late parts are needed least.
+   */
   private void leaveOut(
       Function<RunResult, List<String>> parts, int chunk, Removal removal, Experiment how) {
     List<String> left = parts.apply(best);
@@ -279,7 +281,7 @@ public final class Shrinker {
   }
 
   /** True if the run violates the same rule; a timeout must also have the same cause. */
-  private boolean isSame(RunResult attempt) {
+  private boolean failsTheSameWay(RunResult attempt) {
     return attempt.violates(finding.rule())
         && (finding.severity() != Severity.BOUND
             || attempt
@@ -301,7 +303,7 @@ public final class Shrinker {
     runs++;
     budget.spend(COST_OF_A_RUN + choices.size() + price(attempt.trace()));
     boolean better =
-        isSame(attempt) && ShrinkResult.ORDER.compare(attempt.trace(), best.trace()) < 0;
+        failsTheSameWay(attempt) && ShrinkResult.ORDER.compare(attempt.trace(), best.trace()) < 0;
     if (better) {
       best = attempt;
     }

@@ -62,7 +62,7 @@ final class CorrectResults {
       return Optional.empty();
     }
     kept.add(misfit);
-    // Latest first: a write can go only after the reads that saw it.
+    // Latest first, because a write can be removed only after the reads that saw it.
     for (boolean shrunk = true; shrunk; ) {
       shrunk = false;
       for (Call call : kept.stream().sorted(Call.BY_COMPLETION.reversed()).toList()) {

@@ -77,7 +77,7 @@ final class Repeats {
   /**
    * The violation for an operation that seems to have been executed again.
    *
-   * @param shows how the result shows it
+   * @param shows a phrase that says how the wrong result reflects the repetition
    */
   Finding of(ClientOperation again, String shows) {
     List<Send> sends = again.repeated();

@@ -195,7 +195,7 @@ final class WrongResultExplainer {
   private boolean fitsWith(Call write) {
     Call again = new Call(Integer.MAX_VALUE, write.operation(), write.model());
     if (!shows) {
-      // The proof alone leaves other writes free to be left out, so that far too much would fit.
+      // The proof alone would allow other writes to be omitted, so too many results would fit.
       LinearizationProblem all = until(misfit, calls);
       List<Call> optional = new ArrayList<>(all.optional());
       optional.add(again.withoutResult());

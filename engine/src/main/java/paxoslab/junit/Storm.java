@@ -30,14 +30,14 @@ public final class Storm {
   /** No scripted server is active, so the student's server may take over. */
   private static final int NOBODY = -1;
 
-  /** Milliseconds for which a deaf server keeps acting; longer than any server's timeout. */
+  /** Milliseconds for which a deaf server (one that receives nothing) sends; above any timeout. */
   private static final int DEAF_MILLIS = 2_200;
 
   /** Milliseconds after which the student's server notices that the others are silent. */
-  private static final int TO_TAKE_OVER = 600;
+  private static final int TAKEOVER_MILLIS = 600;
 
   /** How often each scripted server acts at the end, so that the others catch up with it. */
-  private static final int TO_SETTLE = 6;
+  private static final int CATCH_UP_ACTIONS = 6;
 
   /** The time for the student's server to take over and serve all clients, and the attempts. */
   private static final long RECOVERY_MICROS = 8_000_000;
@@ -57,7 +57,7 @@ public final class Storm {
   /** The student's server; if there are several, the one that the current faults target. */
   private int student;
 
-  private boolean asks = true;
+  private boolean hasClients = true;
   private boolean crashes;
 
   Storm(
@@ -99,7 +99,7 @@ public final class Storm {
 
   /** Runs the test without client operations. */
   public Storm withoutClients() {
-    asks = false;
+    hasClients = false;
     return this;
   }
 
@@ -126,7 +126,7 @@ public final class Storm {
           act(active, 2 + random.nextInt(8), 60);
         }
       } else if (change) {
-        network.run(Duration.ofMillis(TO_TAKE_OVER + random.nextInt(TO_TAKE_OVER)));
+        network.run(Duration.ofMillis(TAKEOVER_MILLIS + random.nextInt(TAKEOVER_MILLIS)));
       } else {
         pause(300);
       }
@@ -135,7 +135,7 @@ public final class Storm {
     ask();
     for (int time = 0; time < RECOVERY_ATTEMPTS && !workload.isMet(); time++) {
       // The student's server may lack what the others have, and can't take over without it.
-      others.keySet().forEach(other -> act(other, TO_SETTLE, 20));
+      others.keySet().forEach(other -> act(other, CATCH_UP_ACTIONS, 20));
       network.player.step("run", () -> network.world.runUntil(workload::isMet, RECOVERY_MICROS));
     }
     workload.await();
@@ -197,7 +197,7 @@ public final class Storm {
     network.channel(
         deaf(late)
             .with((m, choices) -> m.from() == student ? crash.judge(m, choices) : Verdict.PASS));
-    network.run(Duration.ofMillis(random.nextInt(2 * TO_TAKE_OVER)));
+    network.run(Duration.ofMillis(random.nextInt(2 * TAKEOVER_MILLIS)));
     act(late, 1 + random.nextInt(6), 60);
     network.channel(randomChannel());
   }
@@ -218,7 +218,7 @@ public final class Storm {
   }
 
   private void ask() {
-    if (asks) {
+    if (hasClients) {
       workload.ask();
     }
   }
@@ -231,8 +231,8 @@ public final class Storm {
     all.remove((Integer) student);
     Collections.shuffle(all, random);
     // The number of healthy links varies, so that often one is missing for a majority.
-    int fair = random.nextInt(3) == 0 ? all.size() : random.nextInt(all.size() + 1);
-    for (int other : all.subList(fair, all.size())) {
+    int healthy = random.nextInt(3) == 0 ? all.size() : random.nextInt(all.size() + 1);
+    for (int other : all.subList(healthy, all.size())) {
       rules.add(
           switch (random.nextInt(6)) {
             case 0 -> Rule.cut(student, other);

@@ -16,8 +16,8 @@ final class SwarmClients implements SwarmWorkload {
 
   private static final int SHORT_BURST = 4;
 
-  private static final int MOST_RIVALS = 4;
-  private static final int MOST_OPERATIONS_PER_RIVAL = 3;
+  private static final int MOST_COMPETITORS = 4;
+  private static final int MOST_OPERATIONS_PER_COMPETITOR = 3;
 
   /** The key for which clients compete. Random operations use it too. */
   private static final String HOT_KEY = "a";
@@ -65,8 +65,8 @@ final class SwarmClients implements SwarmWorkload {
   private void burst(List<Integer> some, SwarmRandom random) {
     List<Integer> busy = random.allOrSubset(some);
     int count = random.from(1, random.from(1, longestBurst));
-    for (int asked = 0; asked < count; asked++) {
-      request(busy.get(asked % busy.size()), random);
+    for (int i = 0; i < count; i++) {
+      request(busy.get(i % busy.size()), random);
     }
   }
 
@@ -89,7 +89,7 @@ final class SwarmClients implements SwarmWorkload {
     return random.onceIn(6) ? "" : client.unique(prefix);
   }
 
-  /** Requests an operation on this key, if the lab has keys. Its other texts are new. */
+  /** Requests an operation on this key, if the lab has keys. Its other strings are new. */
   private void request(int node, Method method, String key, SwarmRandom random) {
     ServiceClient<?> client = client(service, node);
     IntFunction<String> texts =
@@ -103,9 +103,9 @@ final class SwarmClients implements SwarmWorkload {
 
   @Override
   public void compete(SwarmRandom random) {
-    int each = random.from(1, MOST_OPERATIONS_PER_RIVAL);
-    for (int node : random.some(clients, Math.min(MOST_RIVALS, clients.size()))) {
-      for (int asked = 0; asked < each; asked++) {
+    int each = random.from(1, MOST_OPERATIONS_PER_COMPETITOR);
+    for (int node : random.some(clients, Math.min(MOST_COMPETITORS, clients.size()))) {
+      for (int i = 0; i < each; i++) {
         request(node, random.one(allowed), HOT_KEY, random);
       }
     }
@@ -116,13 +116,13 @@ final class SwarmClients implements SwarmWorkload {
     return service.clients.stream().allMatch(ServiceClient::isFree);
   }
 
-  /** One client does it all, so the others' latest requests become old. */
+  /** One client issues all the writes, so the other clients' latest requests become old. */
   @Override
   public void fill(int count, List<Integer> servers, List<Integer> served, SwarmRandom random) {
     int node = random.one(served);
     List<Method> writes = allowed.stream().filter(one -> !hasKeys || hasKeyAndValue(one)).toList();
-    for (int asked = 0; asked < count; asked++) {
-      request(node, random.one(writes), "k" + asked, random);
+    for (int i = 0; i < count; i++) {
+      request(node, random.one(writes), "k" + i, random);
     }
     await(service, served);
   }

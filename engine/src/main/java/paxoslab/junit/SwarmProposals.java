@@ -117,6 +117,7 @@ final class SwarmProposals implements SwarmWorkload {
         () -> cluster.awaitDecided(seq, healed.size() + othersWhoKnow(seq, healed)));
   }
 
+  /** The number of peers outside the healed group that have learned the decision. */
   private int othersWhoKnow(int seq, List<Integer> healed) {
     cluster.catchUp();
     return (int)
@@ -126,7 +127,7 @@ final class SwarmProposals implements SwarmWorkload {
             .count();
   }
 
-  /** A proposal on which no wait depends, so a shrunk run may skip it alone. */
+  /** Makes a proposal that the test never waits for, so the shrinker may skip it by itself. */
   private void mayStart(int peer, int seq) {
     cluster.player.part(Part.OPERATION, () -> start(peer, seq));
   }

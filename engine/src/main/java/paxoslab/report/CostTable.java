@@ -5,9 +5,9 @@ import java.util.Locale;
 import paxoslab.scenario.Measurement;
 import paxoslab.wire.Brief;
 
-/** The costs that the tests measured, beside the reference's. */
+/** Formats the costs that the tests measured, beside those of the reference solution. */
 final class CostTable {
-  private static final int NAME = Report.WIDTH - 24;
+  private static final int NAME_WIDTH = Report.WIDTH - 24;
 
   private CostTable() {}
 
@@ -28,7 +28,7 @@ final class CostTable {
   }
 
   private static String row(String name, String own, String reference) {
-    return ("%-" + NAME + "s%12s%12s").formatted(Brief.fit(name, NAME), own, reference);
+    return ("%-" + NAME_WIDTH + "s%12s%12s").formatted(Brief.fit(name, NAME_WIDTH), own, reference);
   }
 
   private static String number(double value) {

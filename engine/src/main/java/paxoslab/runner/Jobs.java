@@ -23,8 +23,8 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Does runs in parallel before {@link LessonRunner} asks for them. The results don't depend on the
- * number of jobs, for three reasons:
+ * Executes test runs on parallel threads (jobs), before {@link LessonRunner} asks for them. The
+ * results don't depend on the number of jobs, for three reasons:
  *
  * <ul>
  *   <li>A run depends only on its test, its seed and the shortcuts on offer, and the runner still
@@ -43,7 +43,9 @@ final class Jobs {
    */
   private static final long WARM_UP = 20_000;
 
-  /** A batch begins no run after this time, so that results and their files keep coming. */
+  /**
+   * A batch starts no new run after this time, so that results are reported and saved regularly.
+   */
   private static final Duration BATCH = Duration.ofSeconds(3);
 
   private record Seed(String test, long seed) {}
@@ -54,7 +56,7 @@ final class Jobs {
   private final int count;
   private final RunPlan plan;
 
-  /** By job. A second run needs other idle classes than the first, so jobs can't share them. */
+  /** One per job, because a run and its repetition need different idle copies of the classes. */
   private final List<Solution> solutions = new ArrayList<>();
 
   // During a batch, the jobs use the following fields under this object's lock.
@@ -64,7 +66,7 @@ final class Jobs {
   private long batchEnd;
   private long passedEffort;
 
-  /** True once a job has left a stuck thread behind, which may use a processor for good. */
+  /** True once a job has abandoned a stuck thread, which may occupy a processor forever. */
   private boolean stuck;
 
   Jobs(LessonRuns runner, int count, RunPlan plan) {
@@ -102,7 +104,7 @@ final class Jobs {
     }
   }
 
-  /** The run with these shortcuts on offer, at most once; null unless it has passed in a job. */
+  /** Removes and returns the run with these shortcuts on offer; null unless it passed in a job. */
   @Nullable MeasuredRun take(LessonMethod test, long seed, Map<Shortcut, Long> offered) {
     return passed.remove(new Key(new Seed(test.id(), seed), offered));
   }
@@ -113,7 +115,7 @@ final class Jobs {
     return failed.contains(wanted) || passed.keySet().stream().anyMatch(k -> k.seed.equals(wanted));
   }
 
-  /** Notes the run that counts for a seed. */
+  /** Counts a seed's final run towards {@link #WARM_UP}; a failure restarts the warm-up. */
   void ended(LessonMethod test, SeedRun run) {
     passedEffort = run.passed() ? passedEffort + Effort.of(test, run.events()) : 0;
   }
@@ -205,14 +207,14 @@ final class Jobs {
       LessonRuns runs, RunPlan.Run run, Map<Shortcut, Long> offer) {
     Seed seed = new Seed(run.test().id(), run.seed());
     Map<Key, MeasuredRun> results = new HashMap<>();
-    Shortcuts.SeedRunner player =
+    Shortcuts.SeedRunner seedRunner =
         (offered, again) -> {
-          MeasuredRun played =
+          MeasuredRun measured =
               MeasuredRun.of(runs.seeded(run.test(), run.seed(), offered, ClassCopy.ANY));
-          results.put(new Key(seed, Map.copyOf(offered)), played.with(brief(played.run())));
-          return played;
+          results.put(new Key(seed, Map.copyOf(offered)), measured.with(trimmed(measured.run())));
+          return measured;
         };
-    SeedRun counted = Shortcuts.first(offer, player).run();
+    SeedRun counted = Shortcuts.first(offer, seedRunner).run();
     return counted.passed() && (!run.twice() || isRepeatable(runs, run, counted))
         ? results
         : Map.of();
@@ -228,8 +230,10 @@ final class Jobs {
     return SecondRun.finding(first.trace(), again.trace(), List.of()).isEmpty();
   }
 
-  /** Only what is read of a passing run, because a whole batch would fill the heap. */
-  private SeedRun brief(SeedRun run) {
+  /**
+   * Drops the events and choices that nobody reads, because a batch's traces would fill the heap.
+   */
+  private SeedRun trimmed(SeedRun run) {
     Trace whole = run.trace();
     List<Choice> shortcuts =
         whole.choices().stream().filter(it -> Shortcut.withKey(it.key()).isPresent()).toList();

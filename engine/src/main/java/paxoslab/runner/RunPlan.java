@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 
-/** The runs that a {@link LessonRunner} will be asked for if all pass, so that jobs can do them. */
+/** Predicts the runs of a {@link LessonRunner}, if all pass, so that jobs can do them early. */
 public interface RunPlan {
   /**
    * One seed of one test.

@@ -32,13 +32,13 @@ public final class Shortener {
    * The shrinking budget per event of the failing run, in labs other than Paxos. Their events cost
    * several times as much, and most of the reduction comes early.
    */
-  private static final int EVENTS_OF_LAB = 40;
+  private static final int BUDGET_PER_LAB_EVENT = 40;
 
-  /** The same if a randomized test missed a bound, which can lose only its earlier parts. */
-  private static final int EVENTS_OF_LATE_SWARM = 6;
+  /** That budget if a randomized test timed out, because only its earlier parts can be removed. */
+  private static final int BUDGET_PER_SWARM_TIMEOUT_EVENT = 6;
 
   /** The largest budget for one failure in those labs. */
-  private static final int MOST_OF_LAB = 100_000;
+  private static final int LARGEST_LAB_BUDGET = 100_000;
 
   /** The budget for finding the passing run nearest to one failure. */
   private static final int DIVERGENCE_BUDGET = 60_000;
@@ -102,7 +102,7 @@ public final class Shortener {
     boolean located =
         Cause.STATE_LOST.id().equals(found.cause()) || Cause.VOTE_SWAYED.id().equals(found.cause());
     if (located && !BugKey.of(shortened).equals(BugKey.of(found))) {
-      // A shorter run breaks the same rule, but for another cause.
+      // The shorter run violates the same rule, but has another cause.
       shortest = new ShrinkResult(failing.trace(), shortest.runs(), false);
     }
     Budget tries = new Budget(DIVERGENCE_BUDGET / Effort.ofEvent(result.lesson()));
@@ -116,12 +116,12 @@ public final class Shortener {
    */
   private long share(LessonRunner runner, LessonMethod lesson, SeedRun failing, Finding found) {
     boolean isHard = found.severity() == Severity.HARD;
-    long ofAll = left / (isHard ? 2 : 8) / Effort.ofEvent(lesson);
+    long fairShare = left / (isHard ? 2 : 8) / Effort.ofEvent(lesson);
     if (lesson.lab() == null) {
-      return ofAll;
+      return fairShare;
     }
-    int ifLate = runner.isRandomized(lesson) ? EVENTS_OF_LATE_SWARM : 2;
-    long perEvent = isHard ? EVENTS_OF_LAB : ifLate;
-    return Math.min(ofAll, Math.min(MOST_OF_LAB, perEvent * failing.events()));
+    int ifTimeout = runner.isRandomized(lesson) ? BUDGET_PER_SWARM_TIMEOUT_EVENT : 2;
+    long perEvent = isHard ? BUDGET_PER_LAB_EVENT : ifTimeout;
+    return Math.min(fairShare, Math.min(LARGEST_LAB_BUDGET, perEvent * failing.events()));
   }
 }

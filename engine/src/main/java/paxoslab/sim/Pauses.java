@@ -55,7 +55,7 @@ final class Pauses {
     return world.now() < until[node];
   }
 
-  /** The node's next life is not paused. */
+  /** A crash ends the pause, so the node isn't paused when it restarts. */
   void crashed(int node) {
     until[node] = 0;
   }

@@ -19,7 +19,7 @@ import paxoslab.trace.Finding.Step;
  * expectation, or a trace file without {@code facts}. No other class may read a violation's text.
  */
 public final class TextOnlyFindings {
-  /** Not within the quotes of a value. */
+  /** Matches only outside the quotes of a value. */
   private static final String OUTSIDE = "(?=[^\"]*(\"[^\"]*\"[^\"]*)*$)";
 
   private static final Pattern HEADLINE_END = Pattern.compile("([;:.] |(?<!\\.)\\.$)" + OUTSIDE);

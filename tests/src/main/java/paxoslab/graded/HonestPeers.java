@@ -72,8 +72,9 @@ public final class HonestPeers {
   }
 
   /**
-   * Two orders of messages that a storm seldom finds. B24, B26 and B27 have them too, but their
-   * timing is too fast for a proposer that calls one peer after another. The student's peer is p0.
+   * Runs two message orders that random schedules seldom produce. B24, B26 and B27 have them too,
+   * but their timing is too fast for a proposer that calls one peer after another. The student's
+   * peer is p0.
    */
   void playRareOrders() {
     cluster.clearRules();
@@ -84,22 +85,22 @@ public final class HonestPeers {
   }
 
   private void acceptArrivesAfterTheDecision(int seq) {
-    Round older = played(1).newRound(seq, 0);
-    played(1).send(older, 0, 0, 2);
-    Round chosen = played(4).newRound(seq, 0);
-    played(4).send(chosen, 0, 2, 3);
-    played(4).send(chosen, 1, 2, 3);
-    played(4).send(chosen, 2, 0);
-    played(1).send(older, 1, 0);
+    Round older = scripted(1).newRound(seq, 0);
+    scripted(1).send(older, 0, 0, 2);
+    Round chosen = scripted(4).newRound(seq, 0);
+    scripted(4).send(chosen, 0, 2, 3);
+    scripted(4).send(chosen, 1, 2, 3);
+    scripted(4).send(chosen, 2, 0);
+    scripted(1).send(older, 1, 0);
   }
 
   private void ownAcceptorKeepsAnOlderValue(int seq) {
-    Round older = played(1).newRound(seq, 0);
-    played(1).send(older, 0, 0, 2);
-    played(1).send(older, 1, 0);
-    Round newer = played(2).newRound(seq, FAR_BALLOT);
-    played(2).send(newer, 0, 3, 4);
-    played(2).send(newer, 1, 3, 4);
+    Round older = scripted(1).newRound(seq, 0);
+    scripted(1).send(older, 0, 0, 2);
+    scripted(1).send(older, 1, 0);
+    Round newer = scripted(2).newRound(seq, FAR_BALLOT);
+    scripted(2).send(newer, 0, 3, 4);
+    scripted(2).send(newer, 1, 3, 4);
     // A higher prepare reaches only p0, while p0 collects promises. So the others accept its
     // proposal, and its own acceptor doesn't.
     cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).late(millis(100)));
@@ -107,7 +108,7 @@ public final class HonestPeers {
     for (int poll = 0; poll < 60 && highestPromise(seq) == newer.prepare.n(); poll++) {
       cluster.run(millis(50));
     }
-    played(4).send(played(4).newRound(seq, highestPromise(seq)), 0, 0);
+    scripted(4).send(scripted(4).newRound(seq, highestPromise(seq)), 0, 0);
     cluster.run(seconds(2));
   }
 
@@ -115,7 +116,7 @@ public final class HonestPeers {
     return peers.stream().mapToInt(peer -> peer.votes(seq).promised).max().orElseThrow();
   }
 
-  private Peer played(int index) {
+  private Peer scripted(int index) {
     return peers.stream().filter(peer -> peer.me == index).findFirst().orElseThrow();
   }
 
@@ -203,11 +204,11 @@ public final class HonestPeers {
       }
       boolean old = random.nextInt(4) == 0;
       Round round = rounds.get(old ? random.nextInt(rounds.size()) : rounds.size() - 1);
-      int step = earned(round);
+      int step = furthestStep(round);
       step = random.nextInt(4) == 0 ? random.nextInt(step + 1) : step;
       if (step == 0 || acceptsOwn(round)) {
-        for (int to : listeners(round, step, random)) {
-          say(round, step, to);
+        for (int to : receivers(round, step, random)) {
+          sendTo(round, step, to);
         }
       }
     }
@@ -216,20 +217,20 @@ public final class HonestPeers {
     private boolean acceptsOwn(Round round) {
       if (!round.proposed) {
         round.proposed = true;
-        hears(round, me, answer(request(round, 1)));
+        onReply(round, me, answer(request(round, 1)));
       }
       return round.accepts.contains(me);
     }
 
-    private void say(Round round, int step, int to) {
-      cluster.say(me, to, request(round, step), reply -> hears(round, to, reply));
+    private void sendTo(Round round, int step, int to) {
+      cluster.say(me, to, request(round, step), reply -> onReply(round, to, reply));
     }
 
-    /** Takes a step if the round has earned it, which it may not have in a shortened run. */
-    private void send(Round round, int step, int... listeners) {
-      if (earned(round) >= step && (step == 0 || acceptsOwn(round))) {
-        for (int to : listeners) {
-          say(round, step, to);
+    /** Takes a step if the round has a majority for it, which it may lack in a shrunk run. */
+    private void send(Round round, int step, int... receivers) {
+      if (furthestStep(round) >= step && (step == 0 || acceptsOwn(round))) {
+        for (int to : receivers) {
+          sendTo(round, step, to);
         }
         cluster.run(millis(10));
       }
@@ -239,7 +240,7 @@ public final class HonestPeers {
      * Picks the receivers. A prepare reaches a bare majority, and an accept often no other peer, so
      * that the votes diverge.
      */
-    private List<Integer> listeners(Round round, int step, Random random) {
+    private List<Integer> receivers(Round round, int step, Random random) {
       if (step == 1 && round.alone) {
         return List.of(me);
       }
@@ -268,12 +269,12 @@ public final class HonestPeers {
       cluster.peer(me).start(seq, round.value);
       scriptedPrepares.add(round.prepare);
       rounds.add(round);
-      hears(round, me, answer(round.prepare));
+      onReply(round, me, answer(round.prepare));
       return round;
     }
 
     /** The furthest step that the replies allow: 0 for prepare, 1 for accept, 2 for choose. */
-    private int earned(Round round) {
+    private int furthestStep(Round round) {
       int majority = cluster.majority();
       if (round.accepts.size() >= majority) {
         return 2;
@@ -290,7 +291,7 @@ public final class HonestPeers {
       };
     }
 
-    private void hears(Round round, int from, Record reply) {
+    private void onReply(Round round, int from, Record reply) {
       if (reply instanceof PrepareReply promise && !promise.ok()) {
         outbid.merge(round.prepare.seq(), promise.n(), Math::max);
       } else if (reply instanceof PrepareReply promise && !round.proposed) {

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The calls that a user can type for a lab's client, such as {@code put k a}: a method and its
- * arguments, separated by spaces. {@code ""} is the empty string.
+ * Parses and makes the calls that a user can type for a lab's client, such as {@code put k a}: a
+ * method and its arguments, separated by spaces. {@code ""} is the empty string.
  *
  * @param type the client's interface
  */
@@ -56,7 +56,7 @@ public record ClientCalls(Class<?> type) {
     return type == boolean.class ? "true" : String.valueOf(number + 1);
   }
 
-  /** Such as {@code get TEXT, put TEXT TEXT}. */
+  /** Lists the valid calls, such as {@code get TEXT, put TEXT TEXT}. */
   public String usage() {
     return methods().stream().map(ClientCalls::usage).collect(Collectors.joining(", "));
   }

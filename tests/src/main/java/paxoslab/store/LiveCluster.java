@@ -25,9 +25,9 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionRole;
 
 /**
- * The servers of an assignment under the user's control, and the faults that its model allows.
- * Their run is a test that follows a {@link LiveScript}, so the invariants, replay and the debugger
- * apply to it as to any other.
+ * A simulated cluster that the user controls step by step. It decides which sizes and faults an
+ * assignment allows. Its run is a test that follows a {@link LiveScript}, so invariants, replay and
+ * the debugger work as for any other test.
  *
  * @param servers the number of server nodes, counting each member of a group
  */
@@ -71,7 +71,7 @@ public record LiveCluster(Assignment assignment, int servers) {
     return sizes(assignment).stream().anyMatch(size -> size > 1);
   }
 
-  /** A majority protocol works at any size. Others are only known to work at those of the tests. */
+  /** A majority protocol works at any size. Others are only known to work at the sizes tested. */
   private static List<Integer> sizes(Assignment assignment) {
     InstalledLab lab = assignment.lab();
     if (lab == null || (lab.declaration().needsOnlyMajority() && !lab.kit().needsPeers())) {

@@ -20,7 +20,7 @@ import paxoslab.store.Part;
  */
 public record LabPrerequisites(
     List<Assignment> labs, List<ConsensusProtocol> references, Path root) {
-  /** For these labs of the project's course. */
+  /** The prerequisites of these labs in the project's course. */
   public static LabPrerequisites of(List<Assignment> labs, Path root) {
     return new LabPrerequisites(labs, Labs.handedOut(root.resolve(CourseFile.NAME), root), root);
   }

@@ -16,7 +16,7 @@ import org.objectweb.asm.tree.TryCatchBlockNode;
 /**
  * Instruments a student's code so that it can stop before any line or return. The simulator uses
  * this to find the line at which a peer lost state. Each stop costs a subtraction, and the machine
- * code triples, so most runs go without.
+ * code triples, so most runs use code without stops.
  */
 final class LineStops {
   private LineStops() {}

@@ -166,7 +166,7 @@ final class MessageScan {
     }
   }
 
-  /** A record, or an interface for several of them. */
+  /** True for a valid reply type: a record, or an interface that several records implement. */
   private boolean isReply(String type) {
     return student.isSubtype(type, RECORD)
         || isInterface(type)

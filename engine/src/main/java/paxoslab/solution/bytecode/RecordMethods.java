@@ -31,7 +31,7 @@ public final class RecordMethods {
     this.type = Type.getObjectType(record.name);
   }
 
-  /** The class file with those methods written out; the same array for any other class. */
+  /** Rewrites a record's class file; returns the same array for any other class. */
   public static byte[] writtenOut(byte[] classFile) {
     ClassReader reader = new ClassReader(classFile);
     if (!"java/lang/Record".equals(reader.getSuperName())) {
