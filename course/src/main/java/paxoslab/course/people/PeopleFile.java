@@ -49,7 +49,7 @@ final class PeopleFile {
         throw new CourseException(place + "'" + answer + "' is not an answer; write yes or no");
       } else if (!number.matches("\\d{1,6}")
           || Integer.parseInt(number) > questions.size()
-          || number.equals("0")) {
+          || Integer.parseInt(number) == 0) {
         throw new CourseException(
             place + "there is no question " + number + "; delete the row, and run this again");
       }
