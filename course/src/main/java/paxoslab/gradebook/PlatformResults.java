@@ -10,6 +10,8 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult.Measure;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -18,12 +20,14 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
+import paxoslab.diagnose.Hints;
 import paxoslab.report.ResultsFile;
 import paxoslab.report.ScoredBug;
 
 /** Formats one grade for an autograding platform: Gradescope, GitHub Classroom or Autolab. */
 record PlatformResults(CourseRubric rubric) {
   private static final Gson ONE_LINE = new GsonBuilder().serializeNulls().create();
+  private static final Pattern LOCATION = Pattern.compile("([^\\s(]+\\.java):(\\d{1,7})\\D*$");
 
   /**
    * Gradescope's results.json, according to its autograder specification.
@@ -153,16 +157,18 @@ record PlatformResults(CourseRubric rubric) {
     String message = part.wasRun() ? GradeText.inFull(part, rubric.hints()) : notes(grade);
     test.addProperty("message", part.passed() ? null : message);
     test.addProperty("test_code", "./lab test --only " + part.lesson());
-    test.addProperty("filename", "PaxosPeer.java");
-    test.addProperty("line_no", line(part));
+    Matcher location = LOCATION.matcher(permittedLocation(part));
+    boolean isLocated = location.find();
+    test.addProperty("filename", isLocated ? location.group(1) : "");
+    test.addProperty("line_no", isLocated ? Integer.parseInt(location.group(2)) : 0);
     test.addProperty("execution_time", 0);
     return test;
   }
 
-  private static int line(PartResult part) {
+  /** The failing line in the student's code; empty if it is unknown or the course hides it. */
+  private String permittedLocation(PartResult part) {
     String where = part.failure() == null ? null : part.failure().where();
-    String digits = where == null ? "" : where.replaceFirst("^.*\\.java:(\\d{1,7})\\D*$", "$1");
-    return digits.matches("\\d+") ? Integer.parseInt(digits) : 0;
+    return where == null || rubric.hints() == Hints.NONE ? "" : where;
   }
 
   private Grade visibleParts(Grade grade) {
