@@ -183,6 +183,11 @@ final class CourseGrading implements Closeable {
         writeTotal(people, grades, uses), needsLook ? ExitStatus.FAILED : ExitStatus.PASSED);
   }
 
+  /** All labs of the course, including those that this run doesn't grade. */
+  List<Assignment> allLabs() {
+    return course.labs();
+  }
+
   /** Saves this run's rubric and records the labs whose weight it lowers or removes. */
   private void saveRubric() throws IOException {
     Optional<Path> last = saved.rubric();

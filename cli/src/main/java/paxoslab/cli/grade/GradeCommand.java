@@ -239,7 +239,8 @@ public final class GradeCommand extends LabCommand {
     Path old = compare == null ? null : file(compare);
     try (CourseGrading course = new CourseGrading(settings, options, results, old, parts())) {
       CourseZone zone = course.rubric().zone();
-      List<Submission> submissions = merge ? List.of() : submissions(results, zone);
+      List<Submission> submissions =
+          merge ? List.of() : submissions(results, zone, course.allLabs());
       RosterFile given = roster(zone);
       Optional<Worksheet> worksheet = worksheet();
       if (worksheet.isPresent()) {
@@ -263,7 +264,7 @@ public final class GradeCommand extends LabCommand {
       List<Submission> found = List.of();
       if (!merge) {
         var unused = grading.job();
-        found = submissions(results, grading.rubric.zone());
+        found = submissions(results, grading.rubric.zone(), List.of(options.assignment()));
       }
       CoursePeople people = people(grading, parts);
       List<String> merged = merge ? grading.merge(parts) : List.of();
@@ -344,7 +345,8 @@ public final class GradeCommand extends LabCommand {
     return secret == null ? surroundings().environment().get("LAB_SECRET_SEED") : secret;
   }
 
-  private List<Submission> submissions(ResultFolder results, CourseZone zone) throws IOException {
+  private List<Submission> submissions(ResultFolder results, CourseZone zone, List<Assignment> labs)
+      throws IOException {
     List<Path> all = new ArrayList<>(paths.stream().map(this::file).toList());
     for (Path path : all) {
       Submissions.requireApart(path, file(out));
@@ -352,9 +354,14 @@ public final class GradeCommand extends LabCommand {
         tell(surroundings().named(path) + " is graded as a submission; --merge combines results");
       }
     }
+    List<String> mainClasses =
+        labs.stream()
+            .flatMap(one -> Stream.ofNullable(one.lab()))
+            .map(lab -> lab.kit().roles().get(0).simpleName())
+            .toList();
     for (Path directory : in) {
       Submissions.requireApart(file(directory), file(out));
-      Submissions.Found found = Submissions.in(file(directory), results, zone);
+      Submissions.Found found = Submissions.in(file(directory), results, zone, mainClasses);
       all.addAll(found.paths());
       handedIn.addAll(found.students());
       found.notes().forEach(note -> out().println(GradeProgress.line(note)));

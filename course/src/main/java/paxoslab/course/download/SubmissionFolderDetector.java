@@ -1,8 +1,11 @@
 package paxoslab.course.download;
 
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import paxoslab.course.CourseException;
 import paxoslab.intake.DecodedText;
@@ -12,13 +15,40 @@ import paxoslab.intake.Intake;
  * Decides whether a folder with top-level source files is one submission or a folder of
  * submissions. The staff may have put one student's file beside the other students' folders.
  */
-record SubmissionFolderDetector(Download files) {
-  private static final Pattern PEER_FILE =
-      Pattern.compile("PaxosPeer.*\\.java(\\.txt)?", Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
-  private static final Pattern PEER = Pattern.compile("\\bclass\\s+PaxosPeer\\b");
+final class SubmissionFolderDetector {
+  private final Path path;
+
+  /** The classes of which a submission has one each. */
+  private final Set<String> mainClasses = new LinkedHashSet<>(List.of("PaxosPeer"));
+
+  /**
+   * Creates a detector for the folders of one directory or zip.
+   *
+   * @param mainClasses the main class of each graded lab other than Paxos
+   */
+  SubmissionFolderDetector(Path path, List<String> mainClasses) {
+    this.path = path;
+    this.mainClasses.addAll(mainClasses);
+  }
+
+  /** True unless the folder is a single submission with top-level source files. */
+  boolean isCourse(Download download, String folder) throws IOException {
+    if (sources(download.in(folder)).isEmpty()) {
+      return true;
+    }
+    try (Download whole = Download.open(path, true)) {
+      Download files = whole.in(folder);
+      for (String mainClass : mainClasses) {
+        if (holdsSeveral(files, mainClass)) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
 
   /** The top-level source files. */
-  List<String> sources() {
+  private static List<String> sources(Download files) {
     return files.names().stream()
         .filter(name -> !files.isDirectory(name) && isSource(name))
         .toList();
@@ -29,41 +59,53 @@ record SubmissionFolderDetector(Download files) {
   }
 
   /**
-   * True if at least two entries contain their own peer. A top-level {@code PaxosPeer.java} doesn't
+   * True if at least two entries contain the class. A top-level file that is named after it doesn't
    * count, because the same student's older version may be next to it.
    */
-  boolean holdsSeveral() throws IOException {
-    int peers = 0;
+  private static boolean holdsSeveral(Download files, String mainClass) throws IOException {
+    int holders = 0;
     for (String name : files.names()) {
-      if (!PEER_FILE.matcher(name).matches() && holdsPeer(name)) {
-        peers++;
+      if (!isNamedAfter(name, mainClass) && holds(files, name, mainClass)) {
+        holders++;
       }
     }
-    return peers > 1 && !files.names().contains("pom.xml");
+    return holders > 1 && !files.names().contains("pom.xml");
   }
 
-  private boolean holdsPeer(String name) throws IOException {
+  private static boolean holds(Download files, String name, String mainClass) throws IOException {
     for (Map.Entry<String, Download.Content> file : files.files(name).entrySet()) {
-      String path = name + "/" + file.getKey();
-      String last = path.replaceFirst("(?s)/$", "").replaceFirst("(?s).*/", "");
-      if (PEER_FILE.matcher(last).matches() || Intake.isArchive(last)) {
+      String inner = name + "/" + file.getKey();
+      String last = inner.replaceFirst("(?s)/$", "").replaceFirst("(?s).*/", "");
+      if (isNamedAfter(last, mainClass) || Intake.isArchive(last)) {
         return true;
       } else if (file.getKey().isEmpty() && Intake.isSource(last)) {
-        return PEER.matcher(DecodedText.of(file.getValue().bytes(Intake.MOST_BYTES)).text()).find();
+        String source = DecodedText.of(file.getValue().bytes(Intake.MOST_BYTES)).text();
+        return Pattern.compile("\\bclass\\s+" + Pattern.quote(mainClass) + "\\b")
+            .matcher(source)
+            .find();
       }
     }
     return false;
   }
 
+  /** Also true for a copy such as {@code PaxosPeer (1).java}. */
+  private static boolean isNamedAfter(String file, String mainClass) {
+    return file.matches("(?is)" + Pattern.quote(mainClass) + ".*\\.java(\\.txt)?");
+  }
+
   /** The error that explains why the folder is treated as one submission. */
-  CourseException refusal(String path) {
-    List<String> peers =
-        sources().stream().filter(name -> PEER_FILE.matcher(name).matches()).toList();
+  CourseException refusal(Download files) {
+    List<String> sources = sources(files);
+    for (String mainClass : mainClasses) {
+      List<String> copies = sources.stream().filter(name -> isNamedAfter(name, mainClass)).toList();
+      if (copies.size() > 1) {
+        return new CourseException(
+            "%s has %s and %s in it; put each student's file into a folder with the student's name"
+                .formatted(path, copies.get(0), copies.get(1)));
+      }
+    }
     return new CourseException(
-        peers.size() > 1
-            ? "%s has %s and %s in it; put each student's file into a folder with the student's name"
-                .formatted(path, peers.get(0), peers.get(1))
-            : "%s has %s in it, so it is one submission, not a directory of them; leave out --in"
-                .formatted(path, sources().get(0)));
+        "%s has %s in it, so it is one submission, not a directory of them; leave out --in"
+            .formatted(path, sources.get(0)));
   }
 }

@@ -63,13 +63,22 @@ public final class Submissions {
    */
   public record Found(List<Path> paths, List<Student> students, List<String> notes) {}
 
+  /** As {@link #in(Path, ResultFolder, CourseZone, List)}, for the Paxos lab. */
+  public static Found in(Path download, ResultFolder results, CourseZone zone) throws IOException {
+    return in(download, results, zone, List.of());
+  }
+
   /**
    * Finds the submissions in a directory or in a platform's download (a directory or a zip).
    *
    * @param results the folder into which a download's submissions are unpacked
    * @param zone the zone of the times in a download
+   * @param mainClasses the main class of each graded lab other than Paxos, such as {@code
+   *     RaftServer}
    */
-  public static Found in(Path download, ResultFolder results, CourseZone zone) throws IOException {
+  public static Found in(
+      Path download, ResultFolder results, CourseZone zone, List<String> mainClasses)
+      throws IOException {
     if (!Files.exists(download)) {
       throw new CourseException(download + ": no such directory or download");
     }
@@ -82,7 +91,7 @@ public final class Submissions {
     }
     Optional<UnpackedDownload> delivery;
     try {
-      delivery = UnpackedDownload.of(download, zone);
+      delivery = UnpackedDownload.of(download, zone, mainClasses);
     } catch (IOException e) {
       throw new CourseException(
           "%s can't be read (%s); --in takes a directory or a zip"

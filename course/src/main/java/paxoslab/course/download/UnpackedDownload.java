@@ -75,14 +75,21 @@ final class UnpackedDownload {
     this.root = root;
   }
 
+  static Optional<UnpackedDownload> of(Path path, CourseZone zone) throws IOException {
+    return of(path, zone, List.of());
+  }
+
   /**
    * Recognizes a download, which is a directory or a zip.
    *
    * @param zone the zone of the times in its file names
+   * @param mainClasses the main class of each graded lab other than Paxos
    * @return empty for a plain directory whose entries are already submissions
    * @throws IOException if it is unreadable or not a zip
    */
-  static Optional<UnpackedDownload> of(Path path, CourseZone zone) throws IOException {
+  static Optional<UnpackedDownload> of(Path path, CourseZone zone, List<String> mainClasses)
+      throws IOException {
+    SubmissionFolderDetector detector = new SubmissionFolderDetector(path, mainClasses);
     try (Download download = Download.open(path, false)) {
       List<String> names = download.names();
       DownloadFormat format = DownloadFormat.of(names);
@@ -92,13 +99,13 @@ final class UnpackedDownload {
           && download.isDirectory(names.get(0))) {
         DownloadFormat inner = formatOfOnlyFolder(path, download, names.get(0));
         boolean folderOfAll = inner != DownloadFormat.PLAIN || !Files.isDirectory(path);
-        if (folderOfAll && (inner != format || isCourse(path, download, names.get(0)))) {
+        if (folderOfAll && (inner != format || detector.isCourse(download, names.get(0)))) {
           format = inner;
           root = names.get(0);
         }
       }
-      if (format == DownloadFormat.PLAIN && !isCourse(path, download, root)) {
-        throw new SubmissionFolderDetector(download.in(root)).refusal(path.toString());
+      if (format == DownloadFormat.PLAIN && !detector.isCourse(download, root)) {
+        throw detector.refusal(download.in(root));
       } else if (format == DownloadFormat.PLAIN && Files.isDirectory(path)) {
         return Optional.empty();
       }
@@ -131,16 +138,6 @@ final class UnpackedDownload {
     return download.files(name).keySet().stream()
         .map(path -> path.isEmpty() ? name : path)
         .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
-  }
-
-  /** True unless the folder is a single submission with top-level source files. */
-  private static boolean isCourse(Path path, Download download, String folder) throws IOException {
-    if (new SubmissionFolderDetector(download.in(folder)).sources().isEmpty()) {
-      return true;
-    }
-    try (Download whole = Download.open(path, true)) {
-      return new SubmissionFolderDetector(whole.in(folder)).holdsSeveral();
-    }
   }
 
   private void sort(Download download) throws IOException {
