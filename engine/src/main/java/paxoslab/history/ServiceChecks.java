@@ -244,16 +244,18 @@ public final class ServiceChecks extends AnswerChecks {
   /** Adds the first crash, during the proof, of a server that replied to one of its operations. */
   private Finding withCrash(Finding finding, ClientOperation misfit) {
     List<ClientOperation> proof = suspects(finding, misfit).toList();
-    return crashes.stream()
-        .filter(crash -> crash.id() > proof.get(0).call().id())
-        .filter(
-            crash ->
-                proof.stream()
-                    .flatMap(one -> answers(one).stream())
-                    .anyMatch(reply -> reply.from() == crash.peer()))
-        .findFirst()
-        .map(crash -> withCrashesAt(crash.t(), finding))
-        .orElse(finding);
+    for (Kill crash : crashes) {
+      if (crash.id() > proof.get(0).call().id() && hasRepliedToAny(crash.peer(), proof)) {
+        return withCrashesAt(crash.t(), finding);
+      }
+    }
+    return finding;
+  }
+
+  private boolean hasRepliedToAny(int server, List<ClientOperation> operations) {
+    return operations.stream()
+        .flatMap(one -> answers(one).stream())
+        .anyMatch(reply -> reply.from() == server);
   }
 
   /** One name alone would suggest that the other nodes kept running. */
@@ -390,10 +392,14 @@ public final class ServiceChecks extends AnswerChecks {
   private Finding madeUp(Finding finding, ClientOperation one, ClientOperation misfit) {
     Reply refusal = lastReply(one);
     Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
-    String instead =
-        refusal != null
-            ? name(refusal.from()) + " rejected it"
-            : last == null ? "no request was sent for it" : "no reply to its request had arrived";
+    String instead;
+    if (refusal != null) {
+      instead = name(refusal.from()) + " rejected it";
+    } else if (last == null) {
+      instead = "no request was sent for it";
+    } else {
+      instead = "no reply to its request had arrived";
+    }
     String text =
         one == misfit ? "%s completed although %s; %s" : "%s completed although %s. Then %s";
     return finding

@@ -19,7 +19,7 @@ import paxoslab.trace.Finding.Step;
  * expectation, or a trace file without {@code facts}. No other class may read a violation's text.
  */
 public final class TextOnlyFindings {
-  /** Not within the quotes of a value. */
+  /** Matches only outside the quotes of a value. */
   private static final String OUTSIDE = "(?=[^\"]*(\"[^\"]*\"[^\"]*)*$)";
 
   private static final Pattern HEADLINE_END = Pattern.compile("([;:.] |(?<!\\.)\\.$)" + OUTSIDE);
@@ -103,9 +103,11 @@ public final class TextOnlyFindings {
 
   private static long waited(String text) {
     Matcher late = WAITED.matcher(text);
-    return late.find()
-        ? Math.round(Double.parseDouble(late.group(1)) * (late.group(2).equals("s") ? 1e6 : 1e3))
-        : 0;
+    if (!late.find()) {
+      return 0;
+    }
+    double microsPerUnit = late.group(2).equals("s") ? 1e6 : 1e3;
+    return Math.round(Double.parseDouble(late.group(1)) * microsPerUnit);
   }
 
   /**
@@ -135,17 +137,22 @@ public final class TextOnlyFindings {
   }
 
   private static boolean beginsWith(String clause, TraceEvent event, Header header) {
-    int receiver =
-        event instanceof TraceEvent.Send send
-            ? send.to()
-            : event instanceof TraceEvent.Reply reply ? reply.to() : TraceEvent.NONE;
+    int receiver = TraceEvent.NONE;
+    if (event instanceof TraceEvent.Send send) {
+      receiver = send.to();
+    } else if (event instanceof TraceEvent.Reply reply) {
+      receiver = reply.to();
+    }
     List<Integer> nodes = Stream.of(event.peer(), receiver).filter(node -> node >= 0).toList();
-    return Stream.concat(
-            nodes.stream().map(node -> header.nodes().get(node).name()),
-            header.groups().stream()
-                .filter(group -> nodes.stream().anyMatch(group.nodes()::contains))
-                .map(Header.Group::name))
-        .anyMatch(name -> naming(name).matcher(clause.replaceFirst("^only ", "")).lookingAt());
+    List<String> names = new ArrayList<>();
+    nodes.forEach(node -> names.add(header.nodes().get(node).name()));
+    for (Header.Group group : header.groups()) {
+      if (nodes.stream().anyMatch(group.nodes()::contains)) {
+        names.add(group.name());
+      }
+    }
+    String subject = clause.replaceFirst("^only ", "");
+    return names.stream().anyMatch(name -> naming(name).matcher(subject).lookingAt());
   }
 
   private static Pattern naming(String node) {

@@ -20,7 +20,7 @@ import paxoslab.store.Part;
  */
 public record LabPrerequisites(
     List<Assignment> labs, List<ConsensusProtocol> references, Path root) {
-  /** For these labs of the project's course. */
+  /** The prerequisites of these labs in the project's course. */
   public static LabPrerequisites of(List<Assignment> labs, Path root) {
     return new LabPrerequisites(labs, Labs.handedOut(root.resolve(CourseFile.NAME), root), root);
   }
@@ -58,8 +58,9 @@ public record LabPrerequisites(
             missing.stream().anyMatch(LabPrerequisites::isPart)
                 ? ConsensusProtocol.PAXOS
                 : ConsensusProtocol.below(lab.lab());
+        String baseLab = base.isPaxos() ? Part.A.name() : base.name();
         String instead =
-            missing.contains(base.isPaxos() ? Part.A.name() : base.name())
+            missing.contains(baseLab)
                 ? ", or hand out the reference %s with \"%s\": \"reference\""
                     .formatted(base.title(), base.name())
                 : "";
