@@ -217,9 +217,9 @@ final class ElectionLaws {
         clued =
             clued.asks("What makes {p} request votes, and does it always begin a new term first?");
       }
-      String votes = stood ? "votes for " : "also votes for ";
+      String voting = stood ? "votes for " : "also votes for ";
       clued
-          .label(stands ? "is a candidate, too" : votes + candidate)
+          .label(stands ? "is a candidate, too" : voting + candidate)
           .breaks(
               stood || stands
                   ? "%s %s in term %d, and %s %s in the same term."

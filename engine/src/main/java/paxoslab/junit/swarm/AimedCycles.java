@@ -145,10 +145,11 @@ final class AimedCycles {
     long down = random.onceIn(2) ? 1 : 300 * MILLI;
     slowSyncs(longest);
     network.rule(
-        (m, choices) ->
-            choices.happens("crash-unsynced", m, repliesUnsynced(m, group) ? rate : 0)
-                ? new Verdict.Crash(down)
-                : Verdict.PASS);
+        (m, choices) -> {
+          boolean crash =
+              choices.happens("crash-unsynced", m, repliesUnsynced(m, group) ? rate : 0);
+          return crash ? new Verdict.Crash(down) : Verdict.PASS;
+        });
     network.rule(Rule.duplicate(0.5, longest / 4));
     workload.compete(random.fork());
     network.runUntil(workload::isIdle, random.from(20 * MILLI, SECOND));
