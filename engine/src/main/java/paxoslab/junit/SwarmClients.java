@@ -16,6 +16,9 @@ final class SwarmClients implements SwarmWorkload {
 
   private static final int SHORT_BURST = 4;
 
+  /** A wait has a limit on events, which hundreds of writes that each time out once can exceed. */
+  private static final int WRITES_PER_WAIT = 40;
+
   private static final int MOST_COMPETITORS = 4;
   private static final int MOST_OPERATIONS_PER_COMPETITOR = 3;
 
@@ -123,6 +126,9 @@ final class SwarmClients implements SwarmWorkload {
     List<Method> writes = allowed.stream().filter(one -> !hasKeys || hasKeyAndValue(one)).toList();
     for (int i = 0; i < count; i++) {
       request(node, random.one(writes), "k" + i, random);
+      if ((i + 1) % WRITES_PER_WAIT == 0) {
+        await(service, served);
+      }
     }
     await(service, served);
   }

@@ -81,13 +81,26 @@ class OnAnyLogTest {
    */
   @Test
   void idleServersLearnTheLastDecisionOfPaxos() {
+    assertThat(swarmOfShards(InstalledLab.REFERENCE, 225).failure()).isEmpty();
+  }
+
+  /** With this seed, 300 writes on a bare majority take more events than one wait may have. */
+  @Nightly
+  @Test
+  void hundredsOfSlowWritesStayWithinTheLimits() {
+    Path style = PROJECT.resolve("engine/src/test/labs/shards/retries-through-log");
+    SeedRun run = swarmOfShards(style.toString(), 463);
+    assertThat(run.failure()).isEmpty();
+    assertThat(run.events()).isGreaterThan(200_000);
+  }
+
+  private static SeedRun swarmOfShards(String solution, long seed) {
     InstalledLab shards = Labs.find("shards", PROJECT);
-    Solution reference =
-        SolutionCompiler.compile(shards.withoutPeers(InstalledLab.REFERENCE, PROJECT))
+    Solution store =
+        SolutionCompiler.compile(shards.withoutPeers(solution, PROJECT))
             .onPeersOf(shards.carrier(InstalledLab.REFERENCE, PROJECT));
     try (CarrierPool pool = new CarrierPool()) {
-      SeedRun run = new LessonRunner(reference, pool).run(FaultyRun.lesson(shards, "W19"), 225);
-      assertThat(run.failure()).isEmpty();
+      return new LessonRunner(store, pool).run(FaultyRun.lesson(shards, "W19"), seed);
     }
   }
 
