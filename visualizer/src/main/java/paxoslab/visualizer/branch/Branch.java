@@ -59,9 +59,10 @@ public final class Branch {
         timeline.arrows().leaving(timeline.indexOf(end.message())).anyMatch(Arrow::isHeard);
     boolean plain =
         end.kind() == Change.Kind.DELIVER && (!heard || message(end).fates().size() > 4);
-    return !end.isUnchanged()
-        ? "It " + end.fate()
-        : plain ? unchanged() : "It " + end.fate() + same;
+    if (!end.isUnchanged()) {
+      return "It " + end.fate();
+    }
+    return plain ? unchanged() : "It " + end.fate() + same;
   }
 
   /** The label of the option that changes nothing, where there is no detail or no room for it. */
@@ -76,7 +77,10 @@ public final class Branch {
 
   /** A description of the change, such as {@code drop accept 4 "a" from p1 to p0}. */
   public String title() {
-    return change != null ? change.text() : isManual() ? "nothing has happened" : "as it ran";
+    if (change != null) {
+      return change.text();
+    }
+    return isManual() ? "nothing has happened" : "as it ran";
   }
 
   /** The change from the parent; null for the recorded run. */
@@ -124,8 +128,8 @@ public final class Branch {
       List<Integer> own =
           all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
       Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
-      needed =
-          Selection.of(timeline).withReplies(!proof.isEmpty() ? proof : own.isEmpty() ? all : own);
+      List<Integer> milestones = own.isEmpty() ? all : own;
+      needed = Selection.of(timeline).withReplies(proof.isEmpty() ? milestones : proof);
     }
     boolean inner = !timeline.isClient(message.from()) && !timeline.isClient(message.to());
     int sent = timeline.indexOf(message.message());

@@ -226,7 +226,8 @@ final class PathExplainer {
       }
     }
     Ending safe = right ? Ending.CORRECT : Ending.HIDDEN;
-    Ending ending = violation == null ? safe : twice ? Ending.TWO_VALUES : Ending.BROKEN;
+    Ending unsafe = twice ? Ending.TWO_VALUES : Ending.BROKEN;
+    Ending ending = violation == null ? safe : unsafe;
     return RunSummary.of(title, verdict, ending, steps, proof, goal == null ? -1 : goal.index());
   }
 

@@ -74,7 +74,10 @@ record PathToMilestone(
   /** A text such as {@code 96 ms later} if only the milestone's time differs; else "". */
   String when(PathToMilestone other) {
     long later = goal != null && goal.isSameAs(other.goal) ? delay(other) : 0;
-    return later == 0 ? "" : VirtualTime.of(Math.abs(later)) + (later > 0 ? " later" : " sooner");
+    if (later == 0) {
+      return "";
+    }
+    return VirtualTime.of(Math.abs(later)) + (later > 0 ? " later" : " sooner");
   }
 
   /** The microseconds from the last shared event to an event, rounded to whole milliseconds. */

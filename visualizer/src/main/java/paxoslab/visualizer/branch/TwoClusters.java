@@ -122,7 +122,8 @@ public final class TwoClusters {
     RunSummary.addDecisions(steps, own, parting.index());
     // Steps that both clusters take are correct.
     Set<Integer> wrong = broken.isEmpty() ? Set.of() : steps.tailMap(parting.index()).keySet();
-    Ending ending = broken.isEmpty() ? Ending.CORRECT : twice ? Ending.TWO_VALUES : Ending.BROKEN;
+    Ending unsafe = twice ? Ending.TWO_VALUES : Ending.BROKEN;
+    Ending ending = broken.isEmpty() ? Ending.CORRECT : unsafe;
     return RunSummary.of("Without the rule", verdict, ending, steps, wrong, -1);
   }
 

@@ -119,8 +119,11 @@ public final class WhatIf {
       return keep(from, change);
     }
     // A delayed message arrives when time passes. In a batch, each message takes a microsecond.
-    boolean all = change.message() == TraceEvent.NONE;
-    long takes = change.kind() == Kind.DELAY ? 0 : all ? from.at(0).waiting().size() : 1;
+    long takes = 0;
+    if (change.kind() != Kind.DELAY) {
+      boolean all = change.message() == TraceEvent.NONE;
+      takes = all ? from.at(0).waiting().size() : 1;
+    }
     return keep(from, change.until(now(from) + takes));
   }
 

@@ -113,12 +113,19 @@ public record WhatIfOutcome(
         detail =
             cause.isEmpty() ? "No second value is chosen, but the code is still wrong." : early;
       } else {
-        String why = first.same() ? SOON : cause.isEmpty() ? explainer.explainViolation() : early;
+        String why = SOON;
+        if (!first.same()) {
+          why = cause.isEmpty() ? explainer.explainViolation() : early;
+        }
         boolean students = again && LectureStops.of(noted).notes().isEmpty();
         String at = students && parentViolation != null ? where(parentViolation, was, code) : "";
         String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
-        String bare = again && missed ? ENOUGH : rest.isEmpty() ? LIGHT : "";
-        detail = (why.isEmpty() ? bare : why) + rest;
+        if (why.isEmpty() && again && missed) {
+          why = ENOUGH;
+        } else if (why.isEmpty() && rest.isEmpty()) {
+          why = LIGHT;
+        }
+        detail = why + rest;
       }
     } else if (parentViolation != null && isExpectation(parentViolation)) {
       var waits = Operations.of(is).all().stream().filter(ClientOperation::isPending).findFirst();
@@ -225,9 +232,10 @@ public record WhatIfOutcome(
       boolean own = was != null && after.run().lane(is.index()) == before.run().lane(was.index());
       boolean leads = own && is.kind() == Milestone.Kind.LEADER;
       String who = after.run().laneName(after.run().lane(is.index()));
-      return leads
-          ? who + " leads all the same, but in " + is.value()
-          : is.sentence() + (was == null ? "" : " instead");
+      if (leads) {
+        return who + " leads all the same, but in " + is.value();
+      }
+      return is.sentence() + (was == null ? "" : " instead");
     }
     String when = after.when(before);
     boolean spare = after.choice() == Change.Kind.DELAY && !after.needsChosen();

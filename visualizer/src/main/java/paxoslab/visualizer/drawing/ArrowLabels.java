@@ -60,12 +60,20 @@ final class ArrowLabels extends Marks {
       String reply = label.kind() == MessageLabel.Kind.RETRY ? '"' + label.text() + '"' : "reply";
       return arrow.kind() == Kind.REPLY ? reply + earlier(arrow) + " lost" : lost(arrow);
     } else if (arrow.copy()) {
-      boolean whole = arrow.phase() != Phase.STORE || label.kind() == MessageLabel.Kind.REJECTION;
-      return "duplicate of " + (isYes(arrow) ? YES : whole ? plan.label(arrow) : label.brief());
+      return "duplicate of " + original(arrow, label);
     } else if (!plan.number(arrow).isEmpty()) {
       return plan.number(arrow);
     }
     return (isSlow(arrow) ? "slow " : "") + (isYes(arrow) ? YES : content(arrow, label));
+  }
+
+  /** The name of the message that a duplicate repeats. */
+  private String original(Arrow duplicate, MessageLabel label) {
+    if (isYes(duplicate)) {
+      return YES;
+    }
+    boolean whole = duplicate.phase() != Phase.STORE || label.kind() == MessageLabel.Kind.REJECTION;
+    return whole ? plan.label(duplicate) : label.brief();
   }
 
   /** Names a reply's operation if that is complete: the bar below may be of the next one. */

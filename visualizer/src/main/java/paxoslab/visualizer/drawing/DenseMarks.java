@@ -62,8 +62,10 @@ final class DenseMarks extends Marks {
   @SuppressWarnings("EnumOrdinal") // in memory only
   private int kind(int index) {
     Phase phase = timeline.phase(index);
-    boolean lost = timeline.event(index) instanceof TraceEvent.Drop;
-    return lost ? LOST : phase == null ? LOCAL : phase.ordinal();
+    if (timeline.event(index) instanceof TraceEvent.Drop) {
+      return LOST;
+    }
+    return phase == null ? LOCAL : phase.ordinal();
   }
 
   private void draw(Bar bar, int lane, double unit) {

@@ -81,10 +81,12 @@ final class Framing {
       return strip(frame, lanes, strip, look.kept());
     }
     BitSet few = look.kept();
-    Axis axis =
-        few == null
-            ? axes.computeIfAbsent(frame.byTime(), this::axis)
-            : axis(few, look.stops() == null ? numbered(present) : look.stops());
+    Axis axis;
+    if (few == null) {
+      axis = axes.computeIfAbsent(frame.byTime(), this::axis);
+    } else {
+      axis = axis(few, look.stops() == null ? numbered(present) : look.stops());
+    }
     Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
     if (look.isForClass() && few != null) {
       Viewport whole = view.whole();
@@ -98,7 +100,9 @@ final class Framing {
     BitSet placed = few == null ? shown(present, look) : few;
     view = widened(whole(view, frame, NARROWER), placed);
     boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
-    view = timeline.size() > 0 && (ends || !view.shows(present)) ? view.endingAt(present) : view;
+    if (timeline.size() > 0 && (ends || !view.shows(present))) {
+      view = view.endingAt(present);
+    }
     if (look.kept() != null && !proof(present, look).stream().allMatch(view::shows)) {
       view = whole(view, frame, PROOF);
     }

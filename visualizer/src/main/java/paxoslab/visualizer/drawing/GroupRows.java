@@ -165,9 +165,10 @@ final class GroupRows {
     List<Move> moves = parts.moves(parts.part(object));
     List<Move> before = moves.stream().filter(move -> move.leaves() < index).toList();
     boolean left = !before.isEmpty() && before.get(before.size() - 1).to() != group;
-    return !objects.get(group).contains(object)
-        ? y(lane)
-        : y(object, group) - (left ? 0 : wide() / 2);
+    if (!objects.get(group).contains(object)) {
+      return y(lane);
+    }
+    return y(object, group) - (left ? 0 : wide() / 2);
   }
 
   /** The y coordinate of a lane's events. In a group, it is at the violation's shard. */

@@ -273,7 +273,10 @@ final class LaneHeaders extends Marks {
     double below = next;
     double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
     // The last lane ends with the diagram.
-    double beyond = look.strip() != null ? BELOW_LANE : plan.hasRuler() ? 0 : -4;
+    double beyond = BELOW_LANE;
+    if (look.strip() == null) {
+      beyond = plan.hasRuler() ? 0 : -4;
+    }
     bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
     // The object's name may be right below the lanes.
     boolean crowded = plan.hasObject() && view.laneHeight() < sketch.px(ABOVE_OBJECT);

@@ -143,7 +143,8 @@ final class OperationMarks extends Marks {
     double wide = Math.min(place.right(), end) - place.x();
     Box box = new Box(place.x(), place.y(), wide, place.height());
     sketch.box(box, 4, wrong ? theme.ground() : theme.now());
-    int ink = wrong ? theme.violation() : answered ? theme.lane() : theme.muted();
+    int usualInk = answered ? theme.lane() : theme.muted();
+    int ink = wrong ? theme.violation() : usualInk;
     sketch.frame(box, wrong ? 3 : 1, answered ? 0 : 4, ink);
     Font strong = sketch.font(15, true);
     double baseline = view.y(one.client()) + font.size() * 0.36;
@@ -154,8 +155,12 @@ final class OperationMarks extends Marks {
             : Operations.of(timeline).retrySummary(one, now);
     boolean asked = !asks && look.quiz() && timeline.lane(now) == one.client();
     double sign = sketch.px(Sizes.DISC);
-    double right =
-        asked ? Math.min(box.right(), view.x(now) - sign) : box.right() - (disc ? sign : 0);
+    double right = box.right();
+    if (asked) {
+      right = Math.min(right, view.x(now) - sign);
+    } else if (disc) {
+      right -= sign;
+    }
     double tail =
         answered ? right : beforeDiscs(one, right, sketch.width(answer, strong) + sketch.px(PAD));
     double room = tail - left;

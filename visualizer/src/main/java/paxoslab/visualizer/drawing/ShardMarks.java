@@ -251,7 +251,8 @@ final class ShardMarks extends Marks {
       String mark = doubt ? "?" : "";
       boolean tight = sketch.width(text + mark, font) > wide - sketch.px(28);
       double room = wide - sketch.px(tight ? 8 : 28) - sketch.width(mark, font);
-      double x = one.left() + sketch.px(tight ? 5 : first ? 10 : 20);
+      double indent = first ? 10 : 20;
+      double x = one.left() + sketch.px(tight ? 5 : indent);
       int calm = one.value().isEmpty() ? theme.muted() : theme.text();
       int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
       // Appended values differ at their ends.

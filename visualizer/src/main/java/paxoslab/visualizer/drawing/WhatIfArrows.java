@@ -196,17 +196,13 @@ final class WhatIfArrows extends Marks {
 
   /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
   private void stops(Arrow arrow) {
-    // Except in a manual run, its path diverges from those of the delivered messages.
-    boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
-    boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
-    next |= arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
-    outer |= arrow.phase() == Phase.STORE && !timeline.isClient(arrow.to());
-    double own = next && outer ? 1.6 : 0.4;
+
     boolean lost = arrow.isLost() || (isChosen(arrow) && look.steps().fate() == Fate.LOST);
     boolean late = !isSeen(arrow.end()) && !lost;
-    double share = look.isByHand() ? (late ? 1.25 : 1) : isChosen(arrow) ? own : next ? 1.2 : 0.5;
-    double column = view.x(arrow.start()) + share * view.columnWidth();
-    column = !isSeen(arrow.end()) ? column : Math.max(view.x(arrow.end()), column);
+    double column = view.x(arrow.start()) + columnsToStop(arrow, late) * view.columnWidth();
+    if (isSeen(arrow.end())) {
+      column = Math.max(view.x(arrow.end()), column);
+    }
     boolean cut = !late && Route.isCut(arrow, timeline);
     Point from = departurePoint(arrow, cut || late ? 0 : column);
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
@@ -221,7 +217,8 @@ final class WhatIfArrows extends Marks {
       double size = sketch.px(isChosen(arrow) ? 1.3 * CROSS : CROSS);
       sketch.add(new Mark.Cross(to, size, 0.4 * size, labelled ? theme.text() : ink(arrow)));
       labels.reserve(Box.around(to, 2 * size, 2 * size));
-      labelFate(to, Side.AFTER, !labelled ? "" : lost ? "lost" : "receiver down");
+      String fate = lost ? "lost" : "receiver down";
+      labelFate(to, Side.AFTER, labelled ? fate : "");
       if (!labelled
           && look.parts()
           && arrow.isLost()
@@ -233,6 +230,24 @@ final class WhatIfArrows extends Marks {
     if (labelled) {
       name(arrow, line, "");
     }
+  }
+
+  /**
+   * The distance in columns from the send of a lost or delayed message to the end of its arrow.
+   * Except in a manual run, its path diverges from those of the delivered messages.
+   */
+  private double columnsToStop(Arrow arrow, boolean late) {
+    if (look.isByHand()) {
+      return late ? 1.25 : 1;
+    }
+    boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
+    next |= arrow.kind() == Kind.REPLY && !arrow.isOfClient(timeline);
+    if (!isChosen(arrow)) {
+      return next ? 1.2 : 0.5;
+    }
+    boolean outer = arrow.from() == 0 || arrow.from() == timeline.peerLanes().size() - 1;
+    outer |= arrow.phase() == Phase.STORE && !timeline.isClient(arrow.to());
+    return next && outer ? 1.6 : 0.4;
   }
 
   private void clock(Point at, String fate) {
@@ -262,7 +277,10 @@ final class WhatIfArrows extends Marks {
   }
 
   private double width(Arrow arrow) {
-    return isChosen(arrow) ? 4.5 : arrow.kind() == Kind.REQUEST ? 2.5 : 2;
+    if (isChosen(arrow)) {
+      return 4.5;
+    }
+    return arrow.kind() == Kind.REQUEST ? 2.5 : 2;
   }
 
   /** Draws a line with an arrowhead. A dash length of 0 gives a solid line. */

@@ -66,7 +66,8 @@ final class WhatIfMarks extends Marks {
       Side side = at.y() > view.area().y() + view.area().height() / 2 ? Side.BELOW : Side.MIDDLE;
       Font font = sketch.font(loud ? 16 : 14, loud);
       boolean adopts = loud && !rejects;
-      int ink = adopts ? theme.words(theme.accept()) : loud ? theme.text() : theme.second();
+      int usualInk = loud ? theme.text() : theme.second();
+      int ink = adopts ? theme.words(theme.accept()) : usualInk;
       if (adopts && isInner(timeline.lane(index))) {
         labels.ahead(at, words, font, ink, 2 * TURN);
       } else {

@@ -66,7 +66,8 @@ record MermaidExporter(Timeline timeline) {
   /** A note over one lane, or over all lanes for -1. */
   private String note(int lane, String text) {
     int last = timeline.laneNames().size() - 1;
-    String over = lane >= 0 ? "n" + lane : last == 0 ? "n0" : "n0,n" + last;
+    String allLanes = last == 0 ? "n0" : "n0,n" + last;
+    String over = lane >= 0 ? "n" + lane : allLanes;
     return "Note over %s: %s".formatted(over, safe(text));
   }
 

@@ -37,8 +37,13 @@ final class PageText {
     }
     StringBuilder html = new StringBuilder();
     for (ProofPoint choice : slide.boxes()) {
-      String sign = waits ? choice.number() + ". " : slide.right() == choice.number() ? "✓ " : "";
-      add(html, waits ? "button" : sign.isEmpty() ? "p" : "h2", sign + choice.caption());
+      if (waits) {
+        add(html, "button", choice.number() + ". " + choice.caption());
+      } else if (slide.right() == choice.number()) {
+        add(html, "h2", "✓ " + choice.caption());
+      } else {
+        add(html, "p", choice.caption());
+      }
     }
     return html.toString();
   }

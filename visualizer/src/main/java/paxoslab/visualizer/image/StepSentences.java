@@ -82,10 +82,11 @@ record StepSentences(Timeline timeline, Finding finding) {
       return describeReaction(index);
     } else if (event instanceof TraceEvent.Reply reply && StoreText.isReply(reply.msg())) {
       return describeReply(reply, index);
+    } else if (event instanceof TraceEvent.Restart restart) {
+      return "%s crashes and restarts %s its memory"
+          .formatted(who, restart.memory() ? "with" : "without");
     }
-    return event instanceof TraceEvent.Restart back
-        ? "%s crashes and restarts %s its memory".formatted(who, back.memory() ? "with" : "without")
-        : caption(index);
+    return caption(index);
   }
 
   /** Describes a bug that no message shows, if it happens at this event. */
@@ -212,8 +213,8 @@ record StepSentences(Timeline timeline, Finding finding) {
   /** Describes a client's request to a server. A server of -1 means none. */
   String describeRequest(ClientOperation one, List<Arrow> tries, int server) {
     int others = tries.size() - 1;
-    String after =
-        others < 1 ? "" : ", after " + others + " other request" + (others == 1 ? "" : "s");
+    String plural = others == 1 ? "" : "s";
+    String after = others < 1 ? "" : ", after " + others + " other request" + plural;
     String whom = server < 0 ? "no server" : name(server);
     return "%s asks %s for %s%s".formatted(name(one.client()), whom, one.text(VALUE), after);
   }

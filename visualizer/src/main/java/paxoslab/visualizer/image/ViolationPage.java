@@ -215,18 +215,22 @@ public final class ViolationPage {
   /** The line is red only if it is proved to be the cause. */
   private String code(Place line) {
     Blame blame = Blame.of(finding, timeline, code).orElseThrow();
-    String why =
-        blame.isCause()
-            ? ". The marked line is the cause."
-            : blame.changed()
-                ? ". The code has changed since this run, so the marked line may not be the one that ran."
-                : blame.isRelated()
-                    ? ". The marked line is related code; the bug may be elsewhere."
-                    : ". The violation was detected at the marked line; the bug may be elsewhere.";
+    String why = meaningOfMark(blame);
     String peer = timeline.laneName(Math.max(0, finding.peer()));
     String rows = PageText.code(Snippet.of(code, line), blame.isCause() ? "bad" : "ran");
     return "<div class=\"lines\"><p class=\"where\"><b>%s</b> at %s%s</p>%s</div>"
         .formatted(escaped(line.file()), peer, why, rows);
+  }
+
+  private static String meaningOfMark(Blame blame) {
+    if (blame.isCause()) {
+      return ". The marked line is the cause.";
+    } else if (blame.changed()) {
+      return ". The code has changed since this run, so the marked line may not be the one that ran.";
+    } else if (blame.isRelated()) {
+      return ". The marked line is related code; the bug may be elsewhere.";
+    }
+    return ". The violation was detected at the marked line; the bug may be elsewhere.";
   }
 
   /** The visualizer's proof captions, each with the number of its step on this page. */

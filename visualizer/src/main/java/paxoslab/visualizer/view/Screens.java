@@ -114,7 +114,11 @@ final class Screens extends StackPane {
     presents = !presents;
     lectures = false;
     slide.quiz(false);
-    put(compares() ? shown() : presents ? slide : desk);
+    if (compares()) {
+      put(shown());
+    } else {
+      put(presents ? slide : desk);
+    }
   }
 
   /** True while a presentation uses the whole window, without controls. */

@@ -38,9 +38,10 @@ record Spotlight(PlaybackController player, Notice notice, LanesView lanes, Slid
     FollowedEvents thread = FollowedEvents.from(run.timeline(), run.index(), by).orElse(null);
     boolean again = thread != null && thread.events().equals(lit());
     on(thread == null || again ? null : thread.events());
-    notice.say(
-        thread == null
-            ? "This event has no " + by.name().toLowerCase(Locale.ROOT) + "."
-            : again ? "" : "Following " + thread.description() + "; the same key ends that.");
+    if (thread == null) {
+      notice.say("This event has no " + by.name().toLowerCase(Locale.ROOT) + ".");
+    } else {
+      notice.say(again ? "" : "Following " + thread.description() + "; the same key ends that.");
+    }
   }
 }

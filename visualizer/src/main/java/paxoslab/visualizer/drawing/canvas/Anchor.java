@@ -70,7 +70,8 @@ sealed interface Anchor {
 
     private Spot around(int[] side, Box size, Area area) {
       boolean flush = side[0] < 0 ? best == Side.LEFT : !area.leads();
-      double aside = side[1] == 0 ? radius + area.px(APART) : flush ? 0 : -radius;
+      double aboveOrBelow = flush ? 0 : -radius;
+      double aside = side[1] == 0 ? radius + area.px(APART) : aboveOrBelow;
       double x = at.x() + side[0] * (size.width() / 2 + aside);
       double y = at.y() + side[1] * (radius + size.height() / 2 + area.px(APART));
       // At either end of the lanes, keep the label at its symbol.

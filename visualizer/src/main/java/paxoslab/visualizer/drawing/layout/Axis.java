@@ -44,7 +44,12 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
   public static Axis of(Timeline timeline, BitSet kept, Set<Integer> marked) {
     double[] middles = new double[timeline.columnCount()];
     for (int i = kept.nextSetBit(0); i >= 0; i = kept.nextSetBit(i + 1)) {
-      double wide = marked.contains(i) ? MARKED : timeline.isIdle(i) ? IDLE : 1;
+      double wide = 1;
+      if (marked.contains(i)) {
+        wide = MARKED;
+      } else if (timeline.isIdle(i)) {
+        wide = IDLE;
+      }
       middles[timeline.column(i)] = Math.max(middles[timeline.column(i)], wide);
     }
     int first = kept.nextSetBit(0);

@@ -104,10 +104,16 @@ public final class Columns {
       Arrow ends = run.arrows().ending(step).findFirst().orElse(null);
       double ahead = ahead(step, ends, before);
       // Events that aren't drawn may still start a term, or heal a partition.
-      double between = before < 0 ? 0 : ahead > 0 && !manual ? end + ahead / 2 : at(before);
-      Arrays.fill(middles, before < 0 ? 0 : run.column(before) + 1, run.column(step), between);
+      if (before < 0) {
+        Arrays.fill(middles, 0, run.column(step), 0);
+      } else {
+        double between = ahead > 0 && !manual ? end + ahead / 2 : at(before);
+        Arrays.fill(middles, run.column(before) + 1, run.column(step), between);
+      }
       // An outcome is visible as a whole, so a step may be placed left of an earlier one.
-      floor = ahead > 0 || !outcome ? end + ahead : floor;
+      if (ahead > 0 || !outcome) {
+        floor = end + ahead;
+      }
       place(step, ends);
       before = step;
     }
@@ -191,7 +197,12 @@ public final class Columns {
    */
   private int origin(int step) {
     Arrow ends = run.arrows().ending(step).findFirst().orElse(null);
-    int cause = ends == null ? Origins.trigger(run, step) : ends.loopback() ? ends.start() : -1;
+    int cause = -1;
+    if (ends == null) {
+      cause = Origins.trigger(run, step);
+    } else if (ends.loopback()) {
+      cause = ends.start();
+    }
     boolean own = cause >= 0 && run.lane(cause) == run.lane(step) && !run.isClient(run.lane(step));
     return own && !manual && run.time(step) - run.time(cause) < Milestone.SIMULTANEOUS_MICROS
         ? cause
@@ -225,7 +236,10 @@ public final class Columns {
     double free = past(last, message.to(), message.rejected() && hasBands ? 0 : apart);
     boolean late = choice != null && choice.late().contains(message.start()) && message.end() >= 0;
     double soonest = Math.max(sent + (late ? PROMPT + NEXT : 1), Math.max(floor, free));
-    return soonest - sent > PROMPT ? Math.max(soonest, end + (manual ? NUMBERED : 1)) : soonest;
+    if (soonest - sent > PROMPT) {
+      return Math.max(soonest, end + (manual ? NUMBERED : 1));
+    }
+    return soonest;
   }
 
   private static double past(Map<Integer, Double> places, int lane, double apart) {

@@ -56,9 +56,13 @@ public record Pause(int before, int after) {
     long[] times = all.stream().mapToLong(one -> one.micros(timeline)).sorted().toArray();
     if (times.length > 0) {
       long usual = times.length > 1 ? times[times.length / 4] : 0;
-      long longest =
-          times[
-              Math.max(0, times.length - (any ? MAX_PAUSES + 1 : busy && asked ? 1 : MAX_PAUSES))];
+      int count = MAX_PAUSES;
+      if (any) {
+        count = MAX_PAUSES + 1;
+      } else if (busy && asked) {
+        count = 1;
+      }
+      long longest = times[Math.max(0, times.length - count)];
       long least = Math.max(LEAST, Math.max(LONG * usual, longest));
       all.removeIf(one -> one.micros(timeline) < least);
       if (all.size() >= USUAL) {

@@ -120,7 +120,10 @@ public record ViewFilter(
     WhatIfLayout strip =
         new WhatIfLayout(axis, 0, -1, new WhatIfLayout.Choice(false, false, List.of()));
     boolean bars = ShardHistory.of(run).isPresent() || (wordy && run.hasClients());
-    return bars ? whole : ALL.keeping(kept).marking(wordy ? List.of() : null).in(strip);
+    if (bars) {
+      return whole;
+    }
+    return ALL.keeping(kept).marking(wordy ? List.of() : null).in(strip);
   }
 
   public ViewFilter in(WhatIfLayout newStrip) {

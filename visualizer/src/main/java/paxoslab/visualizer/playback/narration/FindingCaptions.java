@@ -28,8 +28,10 @@ public final class FindingCaptions {
   public static String rule(Finding finding, Trace trace) {
     String title = finding.rule().equals(Rules.LESSON.id()) ? trace.header().title() : "";
     var rule = finding.ruleInWords(StoreChecks.isFor(trace.header())).orElse(null);
-    return rule == null
-        ? ""
-        : "Rule: %s (%s)".formatted(title.isEmpty() ? rule.sentence() : title + ".", rule.source());
+    if (rule == null) {
+      return "";
+    }
+    String sentence = title.isEmpty() ? rule.sentence() : title + ".";
+    return "Rule: %s (%s)".formatted(sentence, rule.source());
   }
 }

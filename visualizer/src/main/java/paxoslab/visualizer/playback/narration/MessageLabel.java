@@ -187,13 +187,18 @@ public record MessageLabel(
       String read = get.value();
       return plain(Kind.REPLY, "read " + words.apply(read == null ? null : new Value.Text(read)));
     }
-    KvResult result =
-        message instanceof GetReply get
-            ? get.result()
-            : message instanceof PutReply put ? put.result() : ((AppendReply) message).result();
-    return result == KvResult.RETRY
+    return resultOf(message) == KvResult.RETRY
         ? plain(Kind.RETRY, "retry")
         : plain(Kind.REPLY, StoreText.outcome(message));
+  }
+
+  private static KvResult resultOf(Record storeReply) {
+    if (storeReply instanceof GetReply get) {
+      return get.result();
+    } else if (storeReply instanceof PutReply put) {
+      return put.result();
+    }
+    return ((AppendReply) storeReply).result();
   }
 
   private static MessageLabel operation(String op, String key, @Nullable String written) {

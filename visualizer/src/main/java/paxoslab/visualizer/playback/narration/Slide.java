@@ -74,11 +74,12 @@ public record Slide(
           proof ? plain.boxes : choices,
           0);
     }
+    if (waits) {
+      return new Slide(note.ask(), Kind.QUESTION, null, choices, 0);
+    }
     String answer = note.answer().isEmpty() ? note.text() : note.answer();
-    return waits
-        ? new Slide(note.ask(), Kind.QUESTION, null, choices, 0)
-        : new Slide(
-            answer.isEmpty() ? plain.sentence : answer, Kind.ANSWER, null, choices, note.right());
+    String sentence = answer.isEmpty() ? plain.sentence : answer;
+    return new Slide(sentence, Kind.ANSWER, null, choices, note.right());
   }
 
   /** The slides of all stops, before and after each answer. */

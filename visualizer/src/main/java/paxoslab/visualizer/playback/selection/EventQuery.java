@@ -168,7 +168,7 @@ public record EventQuery(Timeline timeline, BitSet found) {
     double wanted = Double.parseDouble(term.group(3));
     // An operator lists the relations that it allows.
     String allowed = term.group(2).replace("!=", "<>");
-    DoublePredicate holds = is -> allowed.contains(is < wanted ? "<" : is > wanted ? ">" : "=");
+    DoublePredicate holds = is -> allowed.contains(relation(is, wanted));
     IntToDoubleFunction number =
         switch (term.group(1)) {
           case "n" -> timeline.matter()::ballot;
@@ -176,5 +176,12 @@ public record EventQuery(Timeline timeline, BitSet found) {
           default -> i -> timeline.time(i) / 1_000.0;
         };
     return i -> number.applyAsDouble(i) >= 0 && holds.test(number.applyAsDouble(i));
+  }
+
+  private static String relation(double left, double right) {
+    if (left < right) {
+      return "<";
+    }
+    return left > right ? ">" : "=";
   }
 }

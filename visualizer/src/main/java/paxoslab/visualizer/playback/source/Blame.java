@@ -35,7 +35,10 @@ public record Blame(
 
   /** The label that precedes the location. */
   public String tag() {
-    return isCause ? "Cause:" : isRelated ? "Related code:" : "Detected at:";
+    if (isCause) {
+      return "Cause:";
+    }
+    return isRelated ? "Related code:" : "Detected at:";
   }
 
   private static Blame at(Place line, Finding finding, Timeline run, RunSources code) {
@@ -45,7 +48,10 @@ public record Blame(
     boolean present = code.files().containsKey(line.file());
     // Without the line's text, only the digest of the whole solution shows that it is the same.
     boolean changed = recorded == null ? code.changed() : present && !recorded.equals(now);
-    String ran = recorded != null ? recorded : changed ? "" : now;
+    String ran = recorded;
+    if (ran == null) {
+      ran = changed ? "" : now;
+    }
     boolean cause = finding.origin().proved() && present && !changed;
     Blame single =
         new Blame(

@@ -35,14 +35,24 @@ public record EventLines(Timeline timeline) {
     }
     Optional<Place> line = Place.of(finding.line());
     boolean causeOnly = line.isEmpty() && finding.cause() != null && !finding.marks().isEmpty();
-    int at = causeOnly ? finding.marks().get(0) : finding.at();
-    at = finding.origin().event() == TraceEvent.NONE ? at : finding.origin().event();
+    int at = finding.at();
+    if (finding.origin().event() != TraceEvent.NONE) {
+      at = finding.origin().event();
+    } else if (causeOnly) {
+      at = finding.marks().get(0);
+    }
     // The same line may run again after an invariant's violation, or after the unsaved reply.
-    boolean before = Cause.UNWRITTEN.id().equals(finding.cause());
-    int last = before ? finding.at() - 1 : finding.law() != null ? finding.at() : Integer.MAX_VALUE;
+    int last = Integer.MAX_VALUE;
+    if (Cause.UNWRITTEN.id().equals(finding.cause())) {
+      last = finding.at() - 1;
+    } else if (finding.law() != null) {
+      last = finding.at();
+    }
     for (int id : finding.evidence()) {
       Optional<Place> ran = timeline.run().event(id).flatMap(event -> Place.of(event.at()));
-      at = ran.isPresent() && ran.equals(line) && id <= last ? id : at;
+      if (ran.isPresent() && ran.equals(line) && id <= last) {
+        at = id;
+      }
     }
     return timeline.indexOf(at);
   }

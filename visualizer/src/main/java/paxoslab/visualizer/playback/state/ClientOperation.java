@@ -61,8 +61,9 @@ public record ClientOperation(
 
   /** A label such as {@code append(k, "a")}, with strings cut after {@code limit} characters. */
   public String text(int limit) {
-    return !label.isEmpty()
-        ? Brief.fit(label, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit))
-        : Wording.operation(op, key, isRead() ? null : written, limit);
+    if (label.isEmpty()) {
+      return Wording.operation(op, key, isRead() ? null : written, limit);
+    }
+    return Brief.fit(label, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit));
   }
 }

@@ -146,9 +146,10 @@ public final class Operations {
   }
 
   private static Object plain(Value value) {
-    return value instanceof Value.Text text
-        ? text.text()
-        : value instanceof Value.Scalar scalar ? scalar.boxed() : value.toString();
+    if (value instanceof Value.Text text) {
+      return text.text();
+    }
+    return value instanceof Value.Scalar scalar ? scalar.boxed() : value.toString();
   }
 
   private static String text(@Nullable Value value) {

@@ -18,9 +18,10 @@ final class Records {
 
   /** The body of a lab's message; null for a Paxos message. */
   static Value.@Nullable Struct body(@Nullable Record message) {
-    return message instanceof LabRequest request
-        ? request.body()
-        : message instanceof LabReply reply ? reply.body() : null;
+    if (message instanceof LabRequest request) {
+      return request.body();
+    }
+    return message instanceof LabReply reply ? reply.body() : null;
   }
 
   /** All values of one type nested in a value at any depth, including the value itself. */

@@ -127,12 +127,13 @@ record SerialReplay(Timeline timeline) {
       return timeline.isPaxos() ? -1 : operation.result();
     }
     int sent = heard < 0 ? -1 : timeline.sent(heard);
-    return sent < 0
-        ? operation.result()
-        : replies(operation, operation.isRead() ? 0 : sent)
-            .filter(i -> timeline.lane(i) == timeline.lane(sent))
-            .findFirst()
-            .orElse(sent);
+    if (sent < 0) {
+      return operation.result();
+    }
+    return replies(operation, operation.isRead() ? 0 : sent)
+        .filter(i -> timeline.lane(i) == timeline.lane(sent))
+        .findFirst()
+        .orElse(sent);
   }
 
   /** A client's result as text; "–" for none. */

@@ -276,10 +276,11 @@ public final class DebuggerPane extends SplitPane {
     linesTab.setText("Lines that " + name + " ran");
     about.setText(step == null || !linesTab.isSelected() ? "" : when(step, event));
     nodes.setText(name + "'s variables ▾");
-    hint.setText(
-        watch == null
-            ? variables.getItems().isEmpty() ? "" : "click one to follow it"
-            : "following " + watch.path() + " at " + run.timeline().laneName(watch.node()));
+    if (watch == null) {
+      hint.setText(variables.getItems().isEmpty() ? "" : "click one to follow it");
+    } else {
+      hint.setText("following " + watch.path() + " at " + run.timeline().laneName(watch.node()));
+    }
     Styles.shown(files, linesTab.isSelected() && !sources().isEmpty());
     Styles.shown(failing, related().failing().isPresent() && !related().isFailing(at, step));
     Styles.shown(restore, related().restore().isPresent() && related().isFailing(at, step));

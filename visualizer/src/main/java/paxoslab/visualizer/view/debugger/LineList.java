@@ -141,8 +141,10 @@ final class LineList extends RowList {
     for (int i = 0; i < texts.size(); i++) {
       Place place = new Place(excerpt.file(), excerpt.first() + i);
       List<Line> executions = ran.getOrDefault(place, List.of());
-      String state =
-          executions.isEmpty() ? unfinished : isOfThisStep(executions) ? "ran" : "earlier";
+      String state = unfinished;
+      if (!executions.isEmpty()) {
+        state = isOfThisStep(executions) ? "ran" : "earlier";
+      }
       String text = texts.get(i).isBlank() ? "" : texts.get(i).substring(indent);
       unfinished = !state.isEmpty() && Excerpts.continues(text) ? state : "";
       rows.add(line(place, text, state, executions));
@@ -192,9 +194,10 @@ final class LineList extends RowList {
             + (place.equals(content.at.line()) ? " pointed" : "")
             + (place.equals(opened) || content.step == null || !state.isEmpty() ? " wraps" : "");
     Row row = Row.of(style, 0, "" + place.line(), List.of(new Span(text, "code")), notes);
-    return content.recording == null
-        ? row
-        : row.doing(() -> open(place.equals(opened) ? null : place, false));
+    if (content.recording == null) {
+      return row;
+    }
+    return row.doing(() -> open(place.equals(opened) ? null : place, false));
   }
 
   private void open(@Nullable Place place, boolean all) {

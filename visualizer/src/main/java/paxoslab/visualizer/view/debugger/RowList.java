@@ -179,7 +179,8 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
         getStyleClass().setAll(styles);
       }
       setCursor(row.action() == null ? null : Cursor.HAND);
-      arrow.setText(row.toggle() == null ? "" : row.is("open") ? "▾" : "▸");
+      String sign = row.is("open") ? "▾" : "▸";
+      arrow.setText(row.toggle() == null ? "" : sign);
       head.setText(row.head());
       Styles.shown(head, !row.head().isEmpty());
       spans.show(row);

@@ -199,7 +199,12 @@ final class VariableList extends RowList {
 
   private Row row(Watch of, Change change, int now, boolean isLatest, int depth) {
     String text = change.textWithin(of.path());
-    String when = change.event() == now ? " here" : change.event() > now ? " future" : "";
+    String when = "";
+    if (change.event() == now) {
+      when = " here";
+    } else if (change.event() > now) {
+      when = " future";
+    }
     Span what = new Span(text, change.event() == now ? "changed" : "plain");
     return Row.of(
             "detail wraps" + when + (isLatest ? " latest" : ""),

@@ -88,9 +88,8 @@ public final class Boxes extends VBox {
     Label verdict = verdict(summary, outcome.shortVerdict(without));
     textPane(answer).getChildren().add(verdict);
     answer.setAccessibleText(answer.getAccessibleText() + ": " + verdict.getText());
-    answer
-        .getStyleClass()
-        .add(summary.hasViolation() ? "fails" : summary.isHidden() ? "hides" : "holds");
+    String withoutViolation = summary.isHidden() ? "hides" : "holds";
+    answer.getStyleClass().add(summary.hasViolation() ? "fails" : withoutViolation);
     Styles.toggle(answer, "shown", shown);
     return answer;
   }
@@ -128,10 +127,8 @@ public final class Boxes extends VBox {
     for (ProofPoint point : slide.boxes()) {
       int number = point.number();
       if (slide.kind() != Slide.Kind.STATEMENT) {
-        String state =
-            slide.kind() == Slide.Kind.QUESTION
-                ? "open"
-                : slide.right() == number ? "right" : "other";
+        String revealed = slide.right() == number ? "right" : "other";
+        String state = slide.kind() == Slide.Kind.QUESTION ? "open" : revealed;
         String key = state.equals("right") ? "✓" : String.valueOf(number);
         boxes.add(choice(key, point.caption(), () -> choose.accept(number), state));
         continue;
@@ -166,10 +163,11 @@ public final class Boxes extends VBox {
   private static int source(HBox box, Blame line, boolean withText) {
     String text = withText ? line.text() : "";
     String code = (line.place() + "  " + text).strip();
-    boolean apart = code.length() > LONG && !text.isEmpty();
-    // A long line that isn't the cause would take the room of the captions.
-    boolean twice = apart && line.isCause();
-    List<String> rows = twice ? List.of(line.place(), text) : List.of(apart ? line.place() : code);
+    List<String> rows = List.of(code);
+    if (code.length() > LONG && !text.isEmpty()) {
+      // A long line that isn't the cause would take the room of the captions.
+      rows = line.isCause() ? List.of(line.place(), text) : List.of(line.place());
+    }
     rows.forEach(row -> textPane(box).getChildren().add(Styles.text(row, "source")));
     Label tag = Styles.label(line.tag(), "tag");
     tag.setMinWidth(USE_PREF_SIZE);

@@ -75,7 +75,12 @@ public final class HeadlinePane extends VBox {
     // A unit stays with its number.
     words.setText(slide.sentence().replaceAll("(?<=\\d) (?=m?s\\b)", "\u00a0"));
     int letters = slide.sentence().length();
-    String length = letters > LONG ? "long" : letters > WIDE ? "wide" : "short";
+    String length = "short";
+    if (letters > LONG) {
+      length = "long";
+    } else if (letters > WIDE) {
+      length = "wide";
+    }
     sentence
         .getStyleClass()
         .setAll("headline", slide.violation() == null ? "calm" : "wrong", length);

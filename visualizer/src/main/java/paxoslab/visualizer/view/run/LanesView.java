@@ -201,7 +201,12 @@ public final class LanesView extends CanvasView {
     boolean two = look.isOfClusters();
     double lanes = two ? HALF : Math.max(STRIP, LANE * run.timeline().peerLanes().size());
     double needs = look.strip() == null ? HIGH : lanes;
-    double room = two ? ROOM - TABLE : look.isByHand() ? HAND : ROOM;
+    double room = ROOM;
+    if (two) {
+      room = ROOM - TABLE;
+    } else if (look.isByHand()) {
+      room = HAND;
+    }
     double scale = Math.max(1, Math.min(most, Math.min(getHeight() / needs, getWidth() / room)));
     boolean byTime = window != null && window.byTime() && look.strip() == null;
     return new DrawingOptions(

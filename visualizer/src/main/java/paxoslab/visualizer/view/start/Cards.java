@@ -33,7 +33,12 @@ final class Cards extends GridPane {
   /** Four cards make a square. */
   private void arrange(double width) {
     int count = getChildren().size();
-    int columns = count <= FEW ? 1 : count == 4 || width < NARROW ? 2 : 3;
+    int columns = 3;
+    if (count <= FEW) {
+      columns = 1;
+    } else if (count == 4 || width < NARROW) {
+      columns = 2;
+    }
     ColumnConstraints share = new ColumnConstraints();
     share.setPercentWidth(100.0 / columns);
     getColumnConstraints().setAll(Collections.nCopies(columns, share));

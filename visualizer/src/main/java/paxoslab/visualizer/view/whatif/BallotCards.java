@@ -56,7 +56,12 @@ record BallotCards(Branches branches, Branch shown, @Nullable InFlight asked) {
   }
 
   private Node card(Ballot ballot, String key) {
-    String fate = ballot.isChosen() ? "chosen" : ballot.isOutbid() ? "outbid" : "";
+    String fate = "";
+    if (ballot.isChosen()) {
+      fate = "chosen";
+    } else if (ballot.isOutbid()) {
+      fate = "outbid";
+    }
     HBox title =
         new HBox(Styles.text(ballot.description(), "name"), Styles.label(fate, "fate", fate));
     Node promised = votes(ballot, Phase.PREPARE, "promises heard");

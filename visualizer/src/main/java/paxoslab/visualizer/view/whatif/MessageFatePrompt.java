@@ -232,14 +232,7 @@ final class MessageFatePrompt {
         && two.haveDiverged(shown)
         && message == null
         && (over || isFirstViolation(now))) {
-      RunSummary without = two.without(shown);
-      String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
-      heading = compares ? without.verdict() + ", but only without the rule" : heading;
-      heading = without.hasViolation() ? heading : "The clusters do different things";
-      // Until the prepared steps are over, a class follows one diagram.
-      return over
-          ? new Texts(heading, two.rule(), compares ? two.with(shown) : RunSummary.NONE, without)
-          : new Texts(heading, two.rule());
+      return divergenceTexts(two, shown, over);
     } else if (two != null && shown.number() == 0) {
       return new Texts(two.rule().replaceFirst("\\.$", ""), OPENING);
     } else if (two != null) {
@@ -248,7 +241,10 @@ final class MessageFatePrompt {
     } else if (now.isManual()) {
       String detail = String.join(" ", moment.fixed());
       ManualRunCaptions captions = ManualRunCaptions.of(shown, question);
-      String heading = violation != null ? verdict : end ? captions.heading() : run.caption();
+      String heading = verdict;
+      if (violation == null) {
+        heading = end ? captions.heading() : run.caption();
+      }
       return new Texts(heading, (captions.detail() + " " + detail).strip());
     }
     if (message == null) {
@@ -256,6 +252,24 @@ final class MessageFatePrompt {
     }
     String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
     return new Texts(question, shown.number() > 0 ? stays : CHOOSE);
+  }
+
+  /** The texts once the clusters with and without a rule have diverged. */
+  private Texts divergenceTexts(TwoClusters two, Branch shown, boolean over) {
+    RunSummary without = two.without(shown);
+    String heading;
+    if (!without.hasViolation()) {
+      heading = "The clusters do different things";
+    } else if (compares) {
+      heading = without.verdict() + ", but only without the rule";
+    } else {
+      heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
+    }
+    if (!over) {
+      // Until the prepared steps are over, a class follows one diagram.
+      return new Texts(heading, two.rule());
+    }
+    return new Texts(heading, two.rule(), compares ? two.with(shown) : RunSummary.NONE, without);
   }
 
   // ---- keys ----
@@ -276,7 +290,10 @@ final class MessageFatePrompt {
     return switch (key.getCode()) {
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
-      case TAB -> outcomeOf == null ? () -> next(key.isShiftDown() ? -1 : 1) : this::further;
+      case TAB -> {
+        int direction = key.isShiftDown() ? -1 : 1;
+        yield outcomeOf == null ? () -> next(direction) : this::further;
+      }
       case ENTER -> key.getTarget() instanceof ButtonBase ? null : this::deliverAll;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;

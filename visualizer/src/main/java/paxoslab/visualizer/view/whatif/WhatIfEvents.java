@@ -280,9 +280,12 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
   /** The index of the first event of the message's step; for a reply, of its request's step. */
   private int begin() {
     int asked = message < 0 ? -1 : run.matter().sentAt(message);
-    int cause = asked < 0 ? -1 : Origins.trigger(run, asked);
+    if (asked < 0) {
+      return run.size();
+    }
+    int cause = Origins.trigger(run, asked);
     boolean elects = cause >= 0 && ServerTable.of(run).beginsElection(cause);
-    return asked < 0 ? run.size() : run.firstOfStep(elects ? cause : asked);
+    return run.firstOfStep(elects ? cause : asked);
   }
 
   /**
