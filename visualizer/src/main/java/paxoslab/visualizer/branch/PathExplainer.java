@@ -210,25 +210,29 @@ final class PathExplainer {
       int made = proof.stream().filter(i -> !twice || i < last).reduce(Math::max).orElse(last);
       proof = Set.copyOf(List.of(made, twice ? last : made));
     }
-    Optional<Arrow> elects =
-        path.afterWait().filter(one -> ServerTable.of(run).asksForVote(one.start()));
-    Optional<Arrow> again = violation == null ? path.retry(other).or(() -> elects) : path.repeat();
-    boolean full = violation != null && !run.isPaxos() && steps.size() > 2;
-    again.filter(any -> !full).ifPresent(retry -> addRetry(steps, retry));
-    for (Arrow one : ends().toList()) {
-      if (isOwn(one) && !isIdle(one)) {
-        add(steps, one.end(), end(one));
-      } else if (violation == null
-          && !isOwn(one)
-          && !one.copy()
-          && path.rejection(one).isPresent()) {
-        add(steps, one.end(), run.laneName(one.to()) + " rejects it" + rejectionClause(one));
-      }
-    }
+    addEffects(steps, violation != null);
     Ending safe = right ? Ending.CORRECT : Ending.HIDDEN;
     Ending unsafe = twice ? Ending.TWO_VALUES : Ending.BROKEN;
     Ending ending = violation == null ? safe : unsafe;
     return RunSummary.of(title, verdict, ending, steps, proof, goal == null ? -1 : goal.index());
+  }
+
+  /** Adds the effects of the choice: a retry, the message's fate, and rejections. */
+  private void addEffects(Map<Integer, String> steps, boolean violated) {
+    Optional<Arrow> elects =
+        path.afterWait().filter(one -> ServerTable.of(run).asksForVote(one.start()));
+    Optional<Arrow> again = violated ? path.repeat() : path.retry(other).or(() -> elects);
+    boolean full = violated && !run.isPaxos() && steps.size() > 2;
+    if (!full) {
+      again.ifPresent(retry -> addRetry(steps, retry));
+    }
+    for (Arrow one : ends().toList()) {
+      if (isOwn(one) && !isIdle(one)) {
+        add(steps, one.end(), end(one));
+      } else if (!violated && !isOwn(one) && !one.copy() && path.rejection(one).isPresent()) {
+        add(steps, one.end(), run.laneName(one.to()) + " rejects it" + rejectionClause(one));
+      }
+    }
   }
 
   /**

@@ -83,77 +83,115 @@ public record WhatIfOutcome(
         explainer.withEnd(own.after(upper, divergence, !LectureStops.of(was).notes().isEmpty()));
 
     boolean missed = change.kind() == Change.Kind.DROP || change.kind() == Change.Kind.DELAY;
-    String result;
-    String detail;
-    String when = parentViolation != null || lower.hasViolation() ? "" : after.when(before);
+    Runs runs = new Runs(noted, was, is, code, missed);
+    Texts texts;
     if (lower.hasViolation()) {
-      Finding branchViolation = is.trace().failure().orElseThrow();
-      boolean again =
-          rule(was).equals(rule(is)) || (Milestone.choosesTwice(was) && Milestone.choosesTwice(is));
-      String verdict =
-          Character.toLowerCase(lower.verdict().charAt(0)) + lower.verdict().substring(1);
-      String another =
-          parentViolation == null ? "a rule is violated: " : "the bug shows in another way: ";
-
-      String still =
-          Milestone.choosesTwice(is)
-              ? "two values are still chosen"
-              : again(is, branchViolation, parentViolation);
-      List<String> stepCaptions = cause.stream().map(ProofPoint::caption).toList();
-      String made =
-          String.join(
-              "; ",
-              stepCaptions.subList(Math.max(0, stepCaptions.size() - 2), stepCaptions.size()));
-      String early = "The bug: " + made + ".";
-      when = again ? "Same bug" : "";
-      result = again ? still : another + verdict;
-      if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
-        String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
-        result = chosen + ", but " + verdict;
-        detail =
-            cause.isEmpty() ? "No second value is chosen, but the code is still wrong." : early;
-      } else {
-        String why = SOON;
-        if (!first.same()) {
-          why = cause.isEmpty() ? explainer.explainViolation() : early;
-        }
-        boolean students = again && LectureStops.of(noted).notes().isEmpty();
-        String at = students && parentViolation != null ? where(parentViolation, was, code) : "";
-        String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
-        if (why.isEmpty() && again && missed) {
-          why = ENOUGH;
-        } else if (why.isEmpty() && rest.isEmpty()) {
-          why = LIGHT;
-        }
-        detail = why + rest;
-      }
+      texts = runs.violated(lower, cause, first, explainer);
     } else if (parentViolation != null && isExpectation(parentViolation)) {
-      var waits = Operations.of(is).all().stream().filter(ClientOperation::isPending).findFirst();
-      result =
-          waits
-              .map(one -> is.laneName(one.client()) + "'s operation is still not done")
-              .orElse("the test gives no verdict");
-      when = waits.isPresent() ? "Still not done" : "No verdict";
-      detail = UNTIMED + STILL + where(parentViolation, was, code) + ".";
+      texts = runs.untimed(parentViolation);
     } else if (parentViolation != null) {
-      result = "the bug stays hidden";
-      Arrow usual = missed ? before.chosen() : null;
-      String why =
-          usual != null && usual.isHeard() ? NEEDED.formatted(was.laneName(usual.to())) : HARMLESS;
-      detail =
-          (lower.wrong().isEmpty() ? why : UNSEEN)
-              + STILL
-              + where(parentViolation, was, code)
-              + ".";
+      texts = runs.hidden(parentViolation, before, lower);
     } else {
-      result = first.same() ? "nothing changes" : result(before, after);
-      detail = explainer.reason() + (after.endsLike(before) ? "" : unharmed(was, is, question));
+      String result = first.same() ? "nothing changes" : result(before, after);
+      String detail =
+          explainer.reason() + (after.endsLike(before) ? "" : unharmed(was, is, question));
+      texts = new Texts(result, detail, after.when(before));
     }
-    String heading = change.condition() + result;
+    String heading = change.condition() + texts.result();
     Milestone goal = after.goal();
     boolean alike = goal == null ? before.goal() == null : goal.isSameAs(before.goal());
     boolean same = alike && parentViolation == null && !lower.hasViolation();
-    return new WhatIfOutcome(heading, detail.strip(), upper, lower, when, same);
+    return new WhatIfOutcome(heading, texts.detail().strip(), upper, lower, texts.when(), same);
+  }
+
+  /** An outcome's texts. {@code result} ends the heading. */
+  private record Texts(String result, String detail, String when) {}
+
+  /**
+   * Describes a parent run ({@code was}) and its branch ({@code is}), if either has a violation.
+   *
+   * @param noted the parent run, with its lecture notes if it has any
+   * @param missed true if the choice drops or delays its message
+   */
+  private record Runs(Timeline noted, Timeline was, Timeline is, RunSources code, boolean missed) {
+    /** The branch violates a rule. */
+    Texts violated(
+        RunSummary summary,
+        List<ProofPoint> cause,
+        FirstDifference first,
+        PathExplainer explainer) {
+      Finding parentViolation = was.trace().failure().orElse(null);
+      boolean again =
+          rule(was).equals(rule(is)) || (Milestone.choosesTwice(was) && Milestone.choosesTwice(is));
+      String verdict =
+          Character.toLowerCase(summary.verdict().charAt(0)) + summary.verdict().substring(1);
+      String when = again ? "Same bug" : "";
+      if (Milestone.choosesTwice(was) && !Milestone.choosesTwice(is)) {
+        String chosen = Milestone.chosen(is).map("only "::concat).orElse("nothing is chosen");
+        String detail =
+            cause.isEmpty()
+                ? "No second value is chosen, but the code is still wrong."
+                : bug(cause);
+        return new Texts(chosen + ", but " + verdict, detail, when);
+      }
+
+      String why = SOON;
+      if (!first.same()) {
+        why = cause.isEmpty() ? explainer.explainViolation() : bug(cause);
+      }
+      boolean students = again && LectureStops.of(noted).notes().isEmpty();
+      String at = students && parentViolation != null ? where(parentViolation, was, code) : "";
+      String rest = at.isEmpty() ? "" : " The code is wrong" + at + ".";
+      if (why.isEmpty() && again && missed) {
+        why = ENOUGH;
+      } else if (why.isEmpty() && rest.isEmpty()) {
+        why = LIGHT;
+      }
+
+      String result;
+      if (!again && parentViolation == null) {
+        result = "a rule is violated: " + verdict;
+      } else if (!again) {
+        result = "the bug shows in another way: " + verdict;
+      } else if (Milestone.choosesTwice(is)) {
+        result = "two values are still chosen";
+      } else {
+        result = again(is, is.trace().failure().orElseThrow(), parentViolation);
+      }
+      return new Texts(result, why + rest, when);
+    }
+
+    /** The parent missed a bound or an expectation, which the test doesn't check in a branch. */
+    Texts untimed(Finding parentViolation) {
+      String detail = UNTIMED + STILL + where(parentViolation, was, code) + ".";
+      for (ClientOperation operation : Operations.of(is).all()) {
+        if (operation.isPending()) {
+          String result = is.laneName(operation.client()) + "'s operation is still not done";
+          return new Texts(result, detail, "Still not done");
+        }
+      }
+      return new Texts("the test gives no verdict", detail, "No verdict");
+    }
+
+    /** Only the parent violates a rule. */
+    Texts hidden(Finding parentViolation, PathToMilestone before, RunSummary summary) {
+      Arrow usual = missed ? before.chosen() : null;
+      String why = HARMLESS;
+      if (!summary.wrong().isEmpty()) {
+        why = UNSEEN;
+      } else if (usual != null && usual.isHeard()) {
+        why = NEEDED.formatted(was.laneName(usual.to()));
+      }
+      String detail = why + STILL + where(parentViolation, was, code) + ".";
+      return new Texts("the bug stays hidden", detail, "");
+    }
+  }
+
+  /** Describes a bug by the last two steps of its proof. */
+  private static String bug(List<ProofPoint> cause) {
+    List<String> captions = cause.stream().map(ProofPoint::caption).toList();
+    List<String> lastTwo = captions.subList(Math.max(0, captions.size() - 2), captions.size());
+    return "The bug: " + String.join("; ", lastTwo) + ".";
   }
 
   /**

@@ -71,14 +71,20 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     Point at = ring.place(lane);
     double radius = ring.radius(lane);
     String operation = nodes.get(lane).role();
-    boolean busy = !operation.isEmpty();
-    pen.fill(Box.around(at, 2 * radius, 1.6 * radius), 6, busy ? theme.text() : theme.now());
-    pen.text(run.laneName(lane), at, Pen.LABEL, busy ? theme.ground() : theme.second(), Pen.CENTRE);
-    String text = busy ? pen.fit(operation, Pen.TEXT, WIDEST_CAPTION) : "client";
+    Box box = Box.around(at, 2 * radius, 1.6 * radius);
     boolean left = at.x() < ring.area.x() + ring.area.width() / 2;
     Point caption = ring.caption(lane).plus(left ? -radius : radius, 0);
-    pen.text(
-        text, caption, busy ? Pen.TEXT : Pen.SMALL, theme.second(), left ? Pen.LEFT : Pen.RIGHT);
+    double align = left ? Pen.LEFT : Pen.RIGHT;
+    if (operation.isEmpty()) {
+      pen.fill(box, 6, theme.now());
+      pen.text(run.laneName(lane), at, Pen.LABEL, theme.second(), Pen.CENTRE);
+      pen.text("client", caption, Pen.SMALL, theme.second(), align);
+    } else {
+      pen.fill(box, 6, theme.text());
+      pen.text(run.laneName(lane), at, Pen.LABEL, theme.ground(), Pen.CENTRE);
+      pen.text(
+          pen.fit(operation, Pen.TEXT, WIDEST_CAPTION), caption, Pen.TEXT, theme.second(), align);
+    }
   }
 
   private void server(int lane) {

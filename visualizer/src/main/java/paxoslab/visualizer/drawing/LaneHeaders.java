@@ -300,17 +300,14 @@ final class LaneHeaders extends Marks {
       sketch.fitted(firstColumn, baseline, width - firstColumn, words.text(), font, words.ink());
     }
     if (instance >= 0) {
-      AcceptorState state = Acceptors.of(timeline).at(now, instance, lane);
-      String gone = state.fate() == Fate.FORGOTTEN && words == null ? "forgotten" : "";
-      String fate =
-          state.chosen() == null
-              ? gone
-              : "learned " + ValueLabel.of(state.chosen(), VALUE, timeline);
+      String fate = fate(Acceptors.of(timeline).at(now, instance, lane), words != null);
       boolean many =
           holdings instanceof StateTable.DoneAndMin && Acceptors.of(timeline).manyInstances();
       if (second && !fate.isEmpty() && !look.parts() && !many) {
         // Below a column it would read as a part of that, and beside "crashed" as one phrase.
-        next += stopped && next + sketch.px(LINE) <= bottom ? sketch.px(LINE) : 0;
+        if (stopped && next + sketch.px(LINE) <= bottom) {
+          next += sketch.px(LINE);
+        }
         double x = stopped && next == below ? firstColumn : left;
         sketch.fitted(x, next, width - x, fate, sketch.font(14, true), plan.chosenInk(instance));
         next += sketch.px(LINE);
@@ -322,13 +319,23 @@ final class LaneHeaders extends Marks {
     }
     if (second && plan.present() >= protocol.listsDiskFrom(lane, plan::isKept)) {
       // The disk's lines also have a label below the name.
-      next += crashed && next == below ? sketch.px(LINE) : 0;
+      if (crashed && next == below) {
+        next += sketch.px(LINE);
+      }
       held(lane);
     } else if (second && !stopped && !look.isForClass() && look.strip() == null) {
       String written = Disks.of(timeline).unreported(moment.index(), lane);
 
       line("wrote", written, false, theme.text());
     }
+  }
+
+  /** A remark on the instance's outcome at one peer; "" for none. */
+  private String fate(AcceptorState state, boolean hasStatus) {
+    if (state.chosen() != null) {
+      return "learned " + ValueLabel.of(state.chosen(), VALUE, timeline);
+    }
+    return state.fate() == Fate.FORGOTTEN && !hasStatus ? "forgotten" : "";
   }
 
   private Optional<RowStatus> rowStatus(int lane) {

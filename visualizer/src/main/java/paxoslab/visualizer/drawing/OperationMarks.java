@@ -129,7 +129,6 @@ final class OperationMarks extends Marks {
   private void bar(ClientOperation one) {
     Box place = box(one);
     labels.reserve(place.grown(-sketch.px(6)));
-    boolean wrong = isWrong(one);
     boolean answered = isCompleted(one);
     Font font = sketch.font(15, false);
     String words = one.text(LETTERS);
@@ -142,17 +141,8 @@ final class OperationMarks extends Marks {
     double end = answered ? place.right() : Math.max(plan.until(place.right()), least);
     double wide = Math.min(place.right(), end) - place.x();
     Box box = new Box(place.x(), place.y(), wide, place.height());
-    sketch.box(box, 4, wrong ? theme.ground() : theme.now());
-    int usualInk = answered ? theme.lane() : theme.muted();
-    int ink = wrong ? theme.violation() : usualInk;
-    sketch.frame(box, wrong ? 3 : 1, answered ? 0 : 4, ink);
-    Font strong = sketch.font(15, true);
-    double baseline = view.y(one.client()) + font.size() * 0.36;
+    outline(box, isWrong(one), answered);
     int now = plan.present();
-    String answer =
-        answered
-            ? ObjectHistory.answer(timeline, one)
-            : Operations.of(timeline).retrySummary(one, now);
     boolean asked = !asks && look.quiz() && timeline.lane(now) == one.client();
     double sign = sketch.px(Sizes.DISC);
     double right = box.right();
@@ -161,23 +151,47 @@ final class OperationMarks extends Marks {
     } else if (disc) {
       right -= sign;
     }
-    double tail =
-        answered ? right : beforeDiscs(one, right, sketch.width(answer, strong) + sketch.px(PAD));
+    captions(one, words, font, left, right);
+  }
+
+  private void outline(Box box, boolean wrong, boolean completed) {
+    double dash = completed ? 0 : 4;
+    if (wrong) {
+      sketch.box(box, 4, theme.ground());
+      sketch.frame(box, 3, dash, theme.violation());
+    } else {
+      sketch.box(box, 4, theme.now());
+      sketch.frame(box, 1, dash, completed ? theme.lane() : theme.muted());
+    }
+  }
+
+  /** Draws a bar's label at its left end, and its result or its retries at its right end. */
+  private void captions(ClientOperation one, String words, Font font, double left, double right) {
+    boolean answered = isCompleted(one);
+    Font strong = sketch.font(15, true);
+    double baseline = view.y(one.client()) + font.size() * 0.36;
+    String answer;
+    double tail;
+    if (answered) {
+      answer = ObjectHistory.answer(timeline, one);
+      tail = right;
+    } else {
+      answer = Operations.of(timeline).retrySummary(one, plan.present());
+      tail = beforeDiscs(one, right, sketch.width(answer, strong) + sketch.px(PAD));
+    }
     double room = tail - left;
     // A long result is cut to its end. The label gets at least half of the bar.
     double rest = room - Math.min(room / 2, sketch.width(words, font)) - sketch.px(2 * PAD);
     // A pending operation's remark is shown in full or not at all.
     boolean whole = answered || sketch.width(answer, strong) <= rest;
     String shownResult = answer.equals("–") || !whole ? "" : fit(answer, strong, rest);
-    double taken =
-        shownResult.isEmpty() ? 0 : sketch.width(shownResult, strong) + sketch.px(2 * PAD);
-    sketch.fitted(
-        left,
-        baseline,
-        shownResult.isEmpty() ? right - left : room - taken,
-        words,
-        font,
-        theme.text());
+    double taken = 0;
+    double labelRoom = right - left;
+    if (!shownResult.isEmpty()) {
+      taken = sketch.width(shownResult, strong) + sketch.px(2 * PAD);
+      labelRoom = room - taken;
+    }
+    sketch.fitted(left, baseline, labelRoom, words, font, theme.text());
     sketch.words(tail - taken + sketch.px(PAD), baseline, shownResult, strong, theme.text());
   }
 

@@ -233,34 +233,41 @@ final class ShardMarks extends Marks {
         sketch.line(
             new Point(one.left(), y - half), new Point(one.left(), y + half), 1.5, theme.muted());
       }
-      boolean first = one.left() <= view.area().x();
-      String text = (first ? object + " = " : "") + '"' + one.value() + '"';
-      boolean doubt = !isReported(object, one);
-      String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
-      // Concurrent writes may allow a client other results as well.
-      if (isContradicted(one, all)
-          && Findings.expectsOnly('"' + one.value() + '"', timeline.trace())
-          && sketch.width(should, font) <= wide - sketch.px(8)) {
-        text = should;
-        doubt = false;
-      } else if (doubt && one.from() < 0 && !one.wrong()) {
-        // Before the first write there is nothing to guess.
-        text = object;
-        doubt = false;
-      }
-      String mark = doubt ? "?" : "";
-      boolean tight = sketch.width(text + mark, font) > wide - sketch.px(28);
-      double room = wide - sketch.px(tight ? 8 : 28) - sketch.width(mark, font);
-      double indent = first ? 10 : 20;
-      double x = one.left() + sketch.px(tight ? 5 : indent);
-      int calm = one.value().isEmpty() ? theme.muted() : theme.text();
-      int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
-      // Appended values differ at their ends.
-      String labelled = first ? text : sketch.fitEnd(text, font, room);
-      labelled = sketch.fit(labelled.isEmpty() && !doubt ? text : labelled, font, room);
-      if (room >= 0) {
-        sketch.words(x, y + font.size() * 0.36, labelled + mark, font, ink);
-      }
+      valueLabel(object, one, all, font);
+    }
+  }
+
+  /** Labels one period of an object's value. A question mark means that it is unconfirmed. */
+  private void valueLabel(String object, Held one, List<Held> all, Font font) {
+    double y = rows.y(object, one.group());
+    double wide = one.right() - one.left();
+    boolean first = one.left() <= view.area().x();
+    String text = (first ? object + " = " : "") + '"' + one.value() + '"';
+    boolean doubt = !isReported(object, one);
+    String should = (first ? object + " " : "") + "should be \"" + one.value() + '"';
+    // Concurrent writes may allow a client other results as well.
+    if (isContradicted(one, all)
+        && Findings.expectsOnly('"' + one.value() + '"', timeline.trace())
+        && sketch.width(should, font) <= wide - sketch.px(8)) {
+      text = should;
+      doubt = false;
+    } else if (doubt && one.from() < 0 && !one.wrong()) {
+      // Before the first write there is nothing to guess.
+      text = object;
+      doubt = false;
+    }
+    String mark = doubt ? "?" : "";
+    boolean tight = sketch.width(text + mark, font) > wide - sketch.px(28);
+    double room = wide - sketch.px(tight ? 8 : 28) - sketch.width(mark, font);
+    double indent = first ? 10 : 20;
+    double x = one.left() + sketch.px(tight ? 5 : indent);
+    int calm = one.value().isEmpty() ? theme.muted() : theme.text();
+    int ink = past(one.from(), one.wrong() ? theme.violation() : calm);
+    // Appended values differ at their ends.
+    String labelled = first ? text : sketch.fitEnd(text, font, room);
+    labelled = sketch.fit(labelled.isEmpty() && !doubt ? text : labelled, font, room);
+    if (room >= 0) {
+      sketch.words(x, y + font.size() * 0.36, labelled + mark, font, ink);
     }
   }
 

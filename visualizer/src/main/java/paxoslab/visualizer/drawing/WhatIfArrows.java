@@ -196,7 +196,6 @@ final class WhatIfArrows extends Marks {
 
   /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
   private void stops(Arrow arrow) {
-
     boolean lost = arrow.isLost() || (isChosen(arrow) && look.steps().fate() == Fate.LOST);
     boolean late = !isSeen(arrow.end()) && !lost;
     double column = view.x(arrow.start()) + columnsToStop(arrow, late) * view.columnWidth();

@@ -136,17 +136,10 @@ public final class ViolationPage {
     EventLines places = new EventLines(timeline);
     int bugIndex = places.of(finding);
     int asked = Math.max(1, step(bugIndex));
-    // A message from a lab's server is only the effect of a bug elsewhere.
-    boolean unblamed =
-        timeline.matter().asked(Math.max(0, bugIndex)) instanceof LabRequest
-            && !places.isBlamed(finding)
-            && bugIndex >= 0;
-    boolean found = finding.blamed().map(Finding.Step::line).isPresent();
-    TraceEvent bugEvent = unblamed && !found ? timeline.event(bugIndex) : null;
-    boolean innocent =
-        bugEvent instanceof TraceEvent.Send || bugEvent instanceof TraceEvent.DeliverReply;
-    Place line =
-        Place.of(finding.line()).filter(at -> !innocent && code.text(at).isPresent()).orElse(null);
+    Place line = null;
+    if (!isOnlyEffect(bugIndex, places)) {
+      line = Place.of(finding.line()).filter(at -> code.text(at).isPresent()).orElse(null);
+    }
     StringBuilder html = new StringBuilder("<ol>\n");
     for (int i = 0; i < steps.size(); i++) {
       ViolationSteps.Frame step = steps.get(i);
@@ -158,7 +151,9 @@ public final class ViolationPage {
           "<li class=\"frame\"><p class=\"line1\"><span class=\"step%s\">%d</span>%s</p>"
               .formatted(step.proves() ? " red" : "", i + 1, words));
       html.append("<figure>" + stepDiagram(step, states.after(i)) + "</figure>");
-      html.append(i + 1 == asked && line != null ? code(line) : "");
+      if (i + 1 == asked && line != null) {
+        html.append(code(line));
+      }
       html.append("</li>\n");
     }
     // If the line isn't shown, the question refers to its step.
@@ -168,6 +163,18 @@ public final class ViolationPage {
             : Question.of(finding, timeline.run(), "step " + asked);
     String asking = "<p class=\"quiet asking\">Ask yourself</p>\n<p class=\"asks\">%s</p>\n";
     return html + "</ol>\n" + (question.isEmpty() ? "" : asking.formatted(escaped(question)));
+  }
+
+  /** True for a message of a lab's server that is only the effect of a bug elsewhere. */
+  private boolean isOnlyEffect(int index, EventLines places) {
+    if (index < 0 || !(timeline.matter().asked(index) instanceof LabRequest)) {
+      return false;
+    }
+    if (places.isBlamed(finding) || finding.blamed().map(Finding.Step::line).isPresent()) {
+      return false;
+    }
+    TraceEvent event = timeline.event(index);
+    return event instanceof TraceEvent.Send || event instanceof TraceEvent.DeliverReply;
   }
 
   /**

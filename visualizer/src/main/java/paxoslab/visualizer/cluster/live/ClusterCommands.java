@@ -69,7 +69,9 @@ public final class ClusterCommands {
     for (int lane : run().peerLanes()) {
       NodeState node = Protocol.of(run()).node(player.now().index(), lane);
       if (session().cluster().mayCrash(lane)) {
-        first = first == NONE ? lane : first;
+        if (first == NONE) {
+          first = lane;
+        }
         if (node.leads() && !node.down() && node.number() > highest) {
           leader = lane;
           highest = node.number();

@@ -185,7 +185,9 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
     }
     int client = cluster.servers();
     for (int other = client; other < open.length; other++) {
-      client = open[other] < open[client] ? other : client;
+      if (open[other] < open[client]) {
+        client = other;
+      }
     }
     return LiveStep.request(client, text.strip());
   }

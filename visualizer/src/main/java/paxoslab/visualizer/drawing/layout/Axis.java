@@ -63,12 +63,16 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
 
     // A message sent at the last event needs room.
     double after = last >= 0 && timeline.carries(last) != null ? 1 : 0;
-    after = MissedDeadline.of(timeline).isEmpty() ? after : MARKED;
+    if (!MissedDeadline.of(timeline).isEmpty()) {
+      after = MARKED;
+    }
     // So does the last step's label, if it is long.
     boolean numbered = last >= 0 && marked.contains(last);
     boolean hasLongLabel =
         numbered && EventLabels.inShort(timeline.event(last), timeline).length() > LONG_LABEL;
-    after += hasLongLabel ? MARKED : 0;
+    if (hasLongLabel) {
+      after += MARKED;
+    }
     double length = last < 0 ? 0 : middles[timeline.column(last)] + after;
     return new Axis(timeline, middles, length, Pause.among(kept, timeline, false));
   }

@@ -76,11 +76,12 @@ public final class EventLabels {
       return (Replies.isOk(reply.msg()) ? "accepts " : "rejects ") + ballot;
     }
     String value = promise.va() == null ? "" : ValueLabel.of(promise.va(), VALUE, timeline);
+    if (Acceptors.isLoss(reply, timeline)) {
+      return "promises " + ballot + ", forgets " + value;
+    } else if (!Acceptors.isDishonest(reply, timeline)) {
+      return "promises " + ballot;
+    }
     String reports = promise.na() < 0 ? value : (promise.na() + " " + value).strip();
-    String reported = reports.isEmpty() ? "nothing" : reports;
-    String wrong = Acceptors.isDishonest(reply, timeline) ? ", reports " + reported : "";
-    return "promises "
-        + ballot
-        + (Acceptors.isLoss(reply, timeline) ? ", forgets " + value : wrong);
+    return "promises " + ballot + ", reports " + (reports.isEmpty() ? "nothing" : reports);
   }
 }

@@ -33,12 +33,15 @@ record PeersRelevance(Timeline timeline) implements Relevance {
     for (Arrow arrow : timeline.arrows()) {
       TraceEvent left = timeline.event(arrow.start());
       boolean votes = arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
-      boolean drawn =
-          left instanceof TraceEvent.Reply reply
-              ? (!arrow.loopback() || arrow.rejected())
-                  && Replies.isOfAcceptor(reply.msg())
-                  && shown.get(Math.max(0, timeline.indexOf(reply.cause())))
-              : asking.get(timeline.column(arrow.start())) && (votes || !arrow.loopback());
+      boolean drawn;
+      if (left instanceof TraceEvent.Reply reply) {
+        drawn =
+            (!arrow.loopback() || arrow.rejected())
+                && Replies.isOfAcceptor(reply.msg())
+                && shown.get(Math.max(0, timeline.indexOf(reply.cause())));
+      } else {
+        drawn = asking.get(timeline.column(arrow.start())) && (votes || !arrow.loopback());
+      }
       if (drawn) {
         arrow.addTo(shown);
       }

@@ -227,7 +227,9 @@ final class CompareView extends BorderPane {
       // After a long run, the question still needs room for its label.
       double least = byHand ? 0 : Math.min(1.6, place / 6);
       double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
-      ahead += byHand && axis.at(message) + 2 < place ? 1 : 0; // It overtakes those just sent.
+      if (byHand && axis.at(message) + 2 < place) {
+        ahead += 1; // It overtakes those just sent.
+      }
       // After a violation, an older message waits until it has passed the violation's symbol.
       boolean waits = showsViolation && axis.at(message) < place;
       place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));

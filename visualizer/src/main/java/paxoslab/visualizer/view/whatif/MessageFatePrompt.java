@@ -125,16 +125,7 @@ final class MessageFatePrompt {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(violation));
       boxes.addAll(Boxes.of(slide, run, false, branches.window::goTo, answer -> {}));
     } else if (end && violation == null && now.isManual()) {
-      // Use letter keys, so that repeatedly pressing the deliver digit stops here.
-      Node idle =
-          over
-              ? offer("R", "Start again", branches::restart)
-              : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
-      boxes.addAll(shown.number() == 0 ? cards.all(1) : List.of(idle));
-      Stream<DisabledRule> rules =
-          over ? DisabledRule.all(ProjectRoot.ofProcess()).stream() : Stream.empty();
-      String two = "Two values need a violated rule: switch one off";
-      rules.limit(1).forEach(one -> boxes.add(offer("B", two, () -> branches.without(one.rule()))));
+      boxes.addAll(idleOffers(shown, cards, over));
     }
     // A violation in only one of two clusters doesn't end the run.
     boolean shows = words.lower().hasViolation() || (message == null && isFirstViolation(now));
@@ -154,6 +145,23 @@ final class MessageFatePrompt {
     // A prepared step shows its message like one that is asked about.
     boolean ahead = message != null || asked().filter(one -> one.has(next)).isPresent();
     draw(shown, run.timeline().indexOf(ahead ? asked : decided), ahead, both);
+  }
+
+  /** The boxes of a manual run that has no message to ask about. */
+  private List<Node> idleOffers(Branch shown, BallotCards cards, boolean over) {
+    // Use letter keys, so that repeatedly pressing the deliver digit stops here.
+    Node idle =
+        over
+            ? offer("R", "Start again", branches::restart)
+            : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
+    List<Node> boxes = new ArrayList<>(shown.number() == 0 ? cards.all(1) : List.of(idle));
+    if (over) {
+      String text = "Two values need a violated rule: switch one off";
+      DisabledRule.all(ProjectRoot.ofProcess()).stream()
+          .findFirst()
+          .ifPresent(one -> boxes.add(offer("B", text, () -> branches.without(one.rule()))));
+    }
+    return boxes;
   }
 
   /** Shows the run to compare with, or leaves it. */

@@ -41,11 +41,16 @@ record OutcomeScreen(
       WhatIfOutcome its = old ? outcome : known.get(end);
       boxes.add(its == null ? box : Boxes.tried(box, its, old, here && old == before));
     }
-    String heading = before ? outcome.without() : outcome.heading();
-    String detail = before ? "The other choices show what else can happen." : outcome.detail();
-    RunScreen run = before ? view.compared() : branches.window.run();
-    view.showTexts(
-        new Texts(heading, detail), run.timeline().trace().failure().orElse(null), boxes);
+    Texts texts;
+    RunScreen run;
+    if (before) {
+      texts = new Texts(outcome.without(), "The other choices show what else can happen.");
+      run = view.compared();
+    } else {
+      texts = new Texts(outcome.heading(), outcome.detail());
+      run = branches.window.run();
+    }
+    view.showTexts(texts, run.timeline().trace().failure().orElse(null), boxes);
     view.headline.stress(before ? "" : change.condition(), outcome.summary(before).outcome() >= 0);
     Styles.toggle(view.headline, "hides", outcome.summary(before).isHidden());
     view.drawOutcome(shown.timeline().indexOf(change.message()), change.kind(), outcome, before);

@@ -328,13 +328,16 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
   /** The last steps up to an event; only the numbered ones if there are any. */
   BitSet before(int now, List<Integer> numbered) {
     BitSet kept = numbered.isEmpty() ? until(now) : Selection.of(run).alone(numbered);
-    // A short run is drawn whole, as in its lecture.
-    int steps = first(kept, 2 * ASKED) == 0 ? 2 * ASKED : ASKED;
-    kept.clear(0, message < 0 || !numbered.isEmpty() ? 0 : Math.min(first(kept, steps), begin()));
     if (!numbered.isEmpty()) {
       kept.or(run.arrows().events(a -> a.start() == message));
-      BitSet causes = Selection.of(run).only(Evidence.of(run).numbers().keySet());
-      kept.or(run.isPaxos() ? kept : Selection.of(run).steps().orElse(causes));
+      if (!run.isPaxos()) {
+        BitSet causes = Selection.of(run).only(Evidence.of(run).numbers().keySet());
+        kept.or(Selection.of(run).steps().orElse(causes));
+      }
+    } else if (message >= 0) {
+      // A short run is drawn whole, as in its lecture.
+      int steps = first(kept, 2 * ASKED) == 0 ? 2 * ASKED : ASKED;
+      kept.clear(0, Math.min(first(kept, steps), begin()));
     }
     // Earlier losses, and what a server sends itself, would compete with the question.
     kept.andNot(run.arrows().events(Arrow::loopback));
@@ -345,10 +348,11 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
     addRequest(kept, message);
     kept.or(run.arrows().events(a -> a.isHeard() && a.end() <= now && isInChosenRound(a)));
     addTimeouts(kept);
-    // A reply to a client needs the majority that preceded it.
-    IntStream causes =
-        message < 0 ? IntStream.empty() : Selection.of(run).withReplies(List.of(message)).stream();
-    causes.filter(i -> i >= begin() && !run.isPaxos()).forEach(kept::set);
+    if (message >= 0 && !run.isPaxos()) {
+      // A reply to a client needs the majority that preceded it.
+      BitSet causes = Selection.of(run).withReplies(List.of(message));
+      causes.stream().filter(i -> i >= begin()).forEach(kept::set);
+    }
     // A rejection whose request isn't visible would explain nothing.
     Stream<Integer> rejections = run.arrows().stream().filter(Arrow::rejected).map(Arrow::start);
     rejections
