@@ -51,7 +51,7 @@ public record WhatIfOutcome(
   private static final String LIGHT = "The code is wrong, and this order of messages shows it.";
 
   /**
-   * The consequence of the change that created a branch.
+   * The outcome of the change that created a branch.
    *
    * @param noted the parent run, with its lecture notes if it has any
    */

@@ -1,14 +1,14 @@
 /**
- * What if: at any event of a run, lets a message arrive now, or late, or never, and plays on from
- * there with the solution's real code. The branches of a run form a tree, and each is a trace that
- * can be saved and played again.
+ * What-if runs: delivers, delays or drops a message at any event of a run, and continues from there
+ * with the solution's real code. The branches of a run form a tree, and each is a trace that can be
+ * saved and replayed.
  *
- * <p>A branch is played from the beginning, with the choices of the run that it leaves, of which
- * those about one message are changed; so it is the same up to there, and what is new in it takes
- * the default: no loss, a millisecond on its way.
+ * <p>A branch runs from the beginning with its parent's choices, except those about one message, so
+ * the two are identical up to that message. New messages get the default: no loss, and a latency of
+ * a millisecond.
  *
- * <p>Runs by hand begin with peers that were just created; each thing that somebody does there
- * makes a branch, so that it can be taken back.
+ * <p>A manual run begins with new peers. Each action of the user creates a branch, so that it can
+ * be undone.
  *
  * <p>Needs no screen.
  *
@@ -22,7 +22,7 @@
  * <pre>{@code
  * WhatIf whatIf = WhatIf.of(trace, SolutionFinder.find("reference", root));
  * InFlight message = whatIf.original().at(17).waiting().get(0);
- * Branch branch = whatIf.play(whatIf.original(), message.ends().get(1));
+ * Branch branch = whatIf.branchFrom(whatIf.original(), message.fates().get(1));
  * TraceWriter.write(Path.of("branch.jsonl"), branch.trace());
  * }</pre>
  */

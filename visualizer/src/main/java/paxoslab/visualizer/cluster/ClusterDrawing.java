@@ -25,7 +25,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * events. It scales with the frame. Draw it once, and then use it for hit testing.
  */
 public final class ClusterDrawing {
-  /** The size at which it is drawn without scaling. */
+  /** The frame size, in pixels, that needs no scaling. */
   private static final double WIDTH = 1200;
 
   private static final double HEIGHT = 560;
@@ -44,7 +44,7 @@ public final class ClusterDrawing {
   private final List<NodeState> nodes;
   private final @Nullable LogTerms log;
   private final @Nullable Finding violation;
-  private final Map<Box, ClusterHeadlines.Item> newsRows = new HashMap<>();
+  private final Map<Box, ClusterHeadlines.Item> headlineRows = new HashMap<>();
   private @Nullable Drawn drawn;
 
   private record Drawn(double scale, Ring ring, MessageMarks messages) {}
@@ -54,7 +54,7 @@ public final class ClusterDrawing {
    *
    * @param server the selected server, or -1
    * @param message the index of the event that sent the selected message, or -1
-   * @param advice a line below the headline
+   * @param advice a line below the headline that suggests what to do next
    * @param violation shown from the moment of the run's violation
    */
   public record Overlay(int server, int message, String advice, @Nullable ViolationText violation) {
@@ -121,7 +121,7 @@ public final class ClusterDrawing {
           ClusterHeadlines.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
       String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();
       headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
-      news(pen, past, rest);
+      headlineList(pen, past, rest);
     } else {
       violation(pen, text, overlay.advice(), width - 2 * MARGIN, rest);
     }
@@ -146,7 +146,7 @@ public final class ClusterDrawing {
     pen.text(pen.fit(advice, Pen.TEXT, width), below, Pen.TEXT, pen.theme.muted(), Pen.LEFT);
   }
 
-  private void news(Pen pen, List<ClusterHeadlines.Item> past, Box area) {
+  private void headlineList(Pen pen, List<ClusterHeadlines.Item> past, Box area) {
     int rows = Math.max(0, (int) (area.height() / LINE));
     Point at = new Point(area.x() + 60, area.y() + LINE / 2);
     for (ClusterHeadlines.Item item : past.subList(Math.max(0, past.size() - rows), past.size())) {
@@ -155,7 +155,7 @@ public final class ClusterDrawing {
       Font font = new Font(16, item.fault());
       int ink = item.fault() ? pen.theme.text() : pen.theme.second();
       pen.text(pen.fit(item.text(), font, area.right() + 12 - at.x()), at, font, ink, Pen.LEFT);
-      newsRows.put(new Box(area.x(), at.y() - LINE / 2, area.width(), LINE), item);
+      headlineRows.put(new Box(area.x(), at.y() - LINE / 2, area.width(), LINE), item);
       at = at.plus(0, LINE);
     }
   }
@@ -180,7 +180,9 @@ public final class ClusterDrawing {
     }
   }
 
-  /** Draws as many lines as fit below a height, and returns the height of the next line. */
+  /**
+   * Draws as many lines as fit below {@code top}, and returns the y coordinate of the next line.
+   */
   private static double paragraph(Pen pen, String text, Font font, int ink, Box area, double top) {
     int rows = (int) ((area.bottom() - top) / LEADING + 0.5);
     if (text.isEmpty() || rows < 1) {
@@ -205,7 +207,10 @@ public final class ClusterDrawing {
   public Optional<ClusterHeadlines.Item> newsAt(double x, double y) {
     double scale = drawn == null ? 1 : drawn.scale();
     Box point = Box.around(new Point(x / scale, y / scale), 0.1, 0.1);
-    return newsRows.keySet().stream().filter(point::overlaps).findFirst().map(newsRows::get);
+    return headlineRows.keySet().stream()
+        .filter(point::overlaps)
+        .findFirst()
+        .map(headlineRows::get);
   }
 
   /** The message at a point of the frame, if it is still in flight. */

@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** The events of a run that deserve a headline: faults, and the protocol's progress. */
+/** Finds the events of a run that get a headline: faults, and the protocol's progress. */
 public final class ClusterHeadlines {
   private final Timeline run;
   private final Protocol protocol;
@@ -28,7 +28,12 @@ public final class ClusterHeadlines {
   /** The ballots and log positions whose recovery has been reported. */
   private final Set<List<Integer>> recovered = new HashSet<>();
 
-  /** A sentence about an event; a fault is caused by the user or the test. */
+  /**
+   * A headline for the event with this index.
+   *
+   * @param fault true for a crash, restart, partition, heal or loss, which the user or the test
+   *     causes
+   */
   public record Item(int index, String text, boolean fault) {}
 
   /** The items in the order of their events. */
@@ -79,7 +84,7 @@ public final class ClusterHeadlines {
     return protocol.node(index, lane).log().stream().filter(cell -> !cell.text().isEmpty()).count();
   }
 
-  /** Such as {@code accept 4 from s0 to s1}. */
+  /** Describes a message, as in {@code accept 4 from s0 to s1}. */
   public static String describe(Arrow arrow, Timeline run) {
     return "%s from %s to %s"
         .formatted(

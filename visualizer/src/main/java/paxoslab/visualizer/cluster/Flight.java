@@ -4,10 +4,10 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * A message on its way across the ring. Times are virtual microseconds.
+ * The animation of one message across the ring. Times are virtual microseconds.
  *
  * @param end when it arrives or is lost; infinite if the run ends first
- * @param crossing the time that it would need for the whole way without stopping
+ * @param crossing the time that it would need to reach its receiver without pausing
  * @param routine true for a heartbeat or the like, which is drawn smaller and moves faster
  */
 public record Flight(Arrow arrow, double start, double end, double crossing, boolean routine) {
@@ -40,7 +40,10 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
     return end - start > crossing;
   }
 
-  /** True while it stands still halfway. One that the end of the run cuts short isn't late. */
+  /**
+   * True while it pauses halfway. A message that is in flight when the run ends counts only once it
+   * is overdue.
+   */
   boolean isWaiting(double now) {
     boolean late = Double.isFinite(end) || now - start > crossing;
     return late && waits() && share(now) == HALF && now < end;
@@ -51,7 +54,7 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
     return dies() ? end + HALF * crossing : end;
   }
 
-  /** The time at which it is easiest to read. */
+  /** The time at which it is halfway, where its label is easiest to read. */
   double middle() {
     return Math.min(end, start + HALF * crossing);
   }

@@ -18,11 +18,11 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
   private static final double NARROWEST = 62;
   private static final double WIDEST = 128;
 
-  /** Draws the table from the top of an area, with rows up to a height, and returns its bottom. */
-  double draw(Box area, double highestRow) {
+  /** Draws the table at the top of an area, and returns the y coordinate of its bottom. */
+  double draw(Box area, double maxRowHeight) {
     List<Integer> servers = run.peerLanes();
     long groups = servers.stream().map(run::group).distinct().count();
-    double row = Math.min(highestRow, (area.height() - LEGEND - groups * HEAD) / servers.size());
+    double row = Math.min(maxRowHeight, (area.height() - LEGEND - groups * HEAD) / servers.size());
     int columns = Math.max(1, (int) ((area.width() - NAMES) / cellWidth()));
     double width = (area.width() - NAMES) / columns;
     double left = area.x() + NAMES;
@@ -42,7 +42,7 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
     return y + LEGEND;
   }
 
-  /** Wide enough for the last entries, within limits: a store's operations are long. */
+  /** A width that fits the last entries. It is capped because a store's operations are long. */
   private double cellWidth() {
     double widest = NARROWEST;
     for (NodeState node : nodes) {

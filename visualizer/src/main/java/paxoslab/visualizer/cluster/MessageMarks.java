@@ -22,7 +22,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * outlined for a reply. If that place is taken, the label moves aside, then gets shorter.
  */
 final class MessageMarks {
-  /** Messages keep this far to the right, so that the two directions of a link stay apart. */
+  /** An arrow's offset to the right of its link, so that the two directions stay apart. */
   private static final double LANE = 7;
 
   /** The vertical offsets that a label tries, in multiples of its height. */
@@ -30,7 +30,7 @@ final class MessageMarks {
 
   private static final double[] NO_SHIFT = {0};
 
-  /** A click may miss a message by this much. */
+  /** A click within this many pixels of an arrowhead selects the message. */
   private static final double REACH = 24;
 
   private final Timeline run;
@@ -81,13 +81,15 @@ final class MessageMarks {
     }
   }
 
-  /** Draws the labels and crosses, which lie over the nodes, as the arrows lie under them. */
+  /**
+   * Draws the labels and crosses. Call it after drawing the nodes, because they cover only arrows.
+   */
   void drawLabels(int selected) {
     for (Placed message : placed) {
       if (message.label() != null) {
         label(message.flight(), message.label(), message.flight().arrow().start() == selected);
       }
-      if (isDead(message.flight())) {
+      if (isCrossedOut(message.flight())) {
         boolean quiet = message.flight().routine();
         int ink = quiet ? pen.theme.muted() : pen.theme.text();
         pen.cross(message.tip(), quiet ? 7 : 10, quiet ? 2.5 : 4, ink);
@@ -109,7 +111,7 @@ final class MessageMarks {
     return onLabel ? 0 : message.tip().distance(point);
   }
 
-  private boolean isDead(Flight flight) {
+  private boolean isCrossedOut(Flight flight) {
     return flight.dies() && now.micros() >= flight.end() && !flight.isInFlight(now);
   }
 
@@ -142,7 +144,7 @@ final class MessageMarks {
     Label label = null;
     for (String text : texts) {
       label = labelBehind(flight, text + suffix, from, tip);
-      Optional<Label> moved = free(label, tip, flight.routine() ? NO_SHIFT : SHIFTS);
+      Optional<Label> moved = findRoom(label, tip, flight.routine() ? NO_SHIFT : SHIFTS);
       if (moved.isPresent()) {
         return new Placed(flight, from, tip, moved.get());
       }
@@ -151,7 +153,7 @@ final class MessageMarks {
     return new Placed(flight, from, tip, needsLabel ? label : null);
   }
 
-  /** Until the arrow is longer than the label, the label waits beside the sender. */
+  /** Places a label behind the arrowhead, or beside the sender while the arrow is too short. */
   private Label labelBehind(Flight flight, String text, Point from, Point tip) {
     double width = pen.width(text, font(flight)) + 18;
     double height = font(flight).size() + 9;
@@ -164,7 +166,7 @@ final class MessageMarks {
     return new Label(text, new Box(x, centre.y() - height / 2, width, height));
   }
 
-  private Optional<Label> free(Label label, Point tip, double[] shifts) {
+  private Optional<Label> findRoom(Label label, Point tip, double[] shifts) {
     Box box = label.box();
     for (double shift : shifts) {
       Box moved = new Box(box.x(), box.y() + shift * box.height(), box.width(), box.height());
@@ -194,9 +196,9 @@ final class MessageMarks {
     double size = headSize(flight);
     double angle = message.from().angleTo(message.tip());
     Point neck = Pen.ahead(message.tip(), angle, -size);
-    boolean stopped = isDead(flight) || flight.isWaiting(now.micros());
+    boolean stopped = isCrossedOut(flight) || flight.isWaiting(now.micros());
     pen.line(message.from(), neck, flight.routine() ? 1.5 : 3, stopped ? 5 : 0, ink(flight));
-    if (!isDead(flight)) {
+    if (!isCrossedOut(flight)) {
       Point right = Pen.beside(neck, angle, size / 2);
       pen.triangle(right, message.tip(), Pen.beside(neck, angle, -size / 2), ink(flight));
     }
@@ -211,7 +213,7 @@ final class MessageMarks {
     }
     int colour = ink(flight);
     int ink;
-    if (flight.routine() || isDead(flight)) {
+    if (flight.routine() || isCrossedOut(flight)) {
       pen.outline(box, corner, 1, colour);
       ink = theme.second();
     } else if (flight.arrow().kind() == Arrow.Kind.REPLY) {

@@ -12,7 +12,7 @@ final class Pace {
   /** Virtual microseconds per screen second while nothing moves. */
   private static final double WAITING = 200_000;
 
-  /** In screen seconds. */
+  /** The longest that a period without movement lasts, in screen seconds. */
   private static final double LONGEST_WAIT = 2;
 
   /** The virtual times at which the speed changes, and the screen second of each. */

@@ -9,7 +9,9 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 
-/** Collects the marks of a frame. Its callers use the pixels of a 1280 by 720 window. */
+/**
+ * Collects the marks of a frame, and scales them. Coordinates are pixels of a 1280 by 720 window.
+ */
 final class Pen {
   static final double LEFT = 0;
   static final double CENTRE = 0.5;
@@ -36,7 +38,7 @@ final class Pen {
     return new Point(point.x() * scale, point.y() * scale);
   }
 
-  /** Whole sizes only, because the toolkit caches glyphs by size. */
+  /** Rounds to a whole size, because the toolkit caches glyphs by size. */
   private Font scaled(Font font) {
     return new Font(Math.max(1, Math.round(font.size() * scale)), font.bold());
   }
@@ -77,7 +79,7 @@ final class Pen {
             at.x(), at.y(), box.width() * scale, box.height() * scale, corner * scale, ink));
   }
 
-  /** A border around the background colour. */
+  /** Draws a box with a border, filled with the background colour. */
   void outline(Box box, double corner, double border, int ink) {
     fill(box, corner, ink);
     fill(box.grown(-border), Math.max(0, corner - border), theme.ground());

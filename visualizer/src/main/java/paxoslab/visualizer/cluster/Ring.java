@@ -9,7 +9,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 
-/** Places the servers on a ring, or each group on a ring of its own, and the clients outside. */
+/** Places the servers on a ring, or each group on its own ring, and the clients outside. */
 final class Ring {
   private static final double CLIENT = 22;
   private static final double CLIENT_COLUMN = 64;
@@ -75,7 +75,7 @@ final class Ring {
     }
   }
 
-  /** Clockwise from the top, but two stand side by side. */
+  /** Places points clockwise from the top, except that two are side by side. */
   private static Point onRing(Point centre, double radius, int place, int count) {
     double first = count == 2 ? Math.PI : -Math.PI / 2;
     return Pen.ahead(centre, first + 2 * Math.PI * place / count, count == 1 ? 0 : radius);

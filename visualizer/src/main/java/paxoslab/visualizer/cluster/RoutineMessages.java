@@ -36,20 +36,21 @@ final class RoutineMessages {
     MessageLabel label = Protocol.of(run).label(arrow);
     List<Object> link = List.of(arrow.from(), arrow.to(), arrow.kind(), label.kind());
     Previous previous = byLink.put(link, new Previous(label.text(), arrow.isHeard()));
-    // The first copy that arrives is news to its receiver.
+    // The first retry that arrives is new to its receiver.
     boolean repeats =
         previous != null
             && previous.label().equals(label.text())
             && (previous.arrived() || !arrow.isHeard());
-    boolean dull;
+    boolean redundant;
     if (arrow.kind() == Arrow.Kind.REQUEST) {
-      dull = repeats && isPeriodic(arrow);
+      redundant = repeats && isPeriodic(arrow);
     } else {
       int request = Math.max(0, run.matter().sentAt(arrow.start()));
-      dull = !arrow.rejected() && (heartbeats.get(request) || (repeats && routine.get(request)));
+      redundant =
+          !arrow.rejected() && (heartbeats.get(request) || (repeats && routine.get(request)));
     }
     heartbeats.set(arrow.start(), label.kind() == Kind.HEARTBEAT);
-    routine.set(arrow.start(), dull || ALWAYS.contains(label.kind()));
+    routine.set(arrow.start(), redundant || ALWAYS.contains(label.kind()));
     return routine.get(arrow.start());
   }
 

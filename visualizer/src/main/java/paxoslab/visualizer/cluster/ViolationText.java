@@ -11,7 +11,8 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.FindingText;
 
 /**
- * The cluster view's text on the violation that ends a run, limited by the course's hint setting.
+ * The cluster view's explanation of the violation that ends a run, limited by the course's hint
+ * setting.
  */
 public record ViolationText(String headline, List<Section> sections) {
   /** A heading with a paragraph, which may be empty. */

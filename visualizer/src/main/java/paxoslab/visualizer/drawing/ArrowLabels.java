@@ -144,7 +144,8 @@ final class ArrowLabels extends Marks {
   }
 
   /**
-   * Between a phone's narrow columns, a ballot's label may stand at a rival, so it names its own.
+   * A prefix that names a ballot's proposer, because between a phone's narrow columns the label may
+   * be nearer to another one; else "".
    */
   String sender(Arrow arrow) {
     boolean ballot =

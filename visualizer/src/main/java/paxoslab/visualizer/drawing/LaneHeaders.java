@@ -63,7 +63,9 @@ final class LaneHeaders extends Marks {
 
   static final int VALUE = 14;
 
-  /** The distance by which such a line may overlap the lanes, which start with free space. */
+  /**
+   * The distance by which a line of the header may overlap the lanes, which start with free space.
+   */
   private static final double BESIDE = 16;
 
   /** The spacing of the lines below a name. */

@@ -23,7 +23,7 @@ public record Palette(Timeline run, Theme theme) {
     if (term >= 0) {
       return number(term);
     }
-    // Where no colour means a phase, one is free to make a duplicate stand out.
+    // A protocol without phases leaves the accept colour free to highlight duplicates.
     return arrow.copy() && !protocol.hasPhases() ? theme.accept() : theme.phase(phase);
   }
 

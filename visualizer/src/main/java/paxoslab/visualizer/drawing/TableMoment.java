@@ -26,8 +26,8 @@ record TableMoment(int index, String legendNote) {
     }
     BitSet kept = plan.look().kept();
     if (holdings.hasBallots() && MissedDeadline.endsAt(now, run) && kept != null) {
-      // The rounds of a missed deadline go on after its proof, so ballots are as drawn. Without
-      // an event of the table's instance, that may have begun after all of these.
+      // Rounds continue after the proof of a missed deadline, so show the ballots as of the last
+      // drawn event. If no drawn event is of the table's instance, it may have begun later.
       boolean drawn =
           kept.stream().anyMatch(i -> Acceptors.of(run).instance(i) == holdings.instance());
       return drawn ? after(kept.length() - 1, "ballots", plan) : present;

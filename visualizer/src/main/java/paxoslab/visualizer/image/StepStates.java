@@ -55,7 +55,7 @@ final class StepStates {
     Set<List<Object>> proof = new HashSet<>();
     for (ViolationSteps.Frame frame : frames) {
       int own = timeline.lane(frame.index());
-      see(frame);
+      advanceTo(frame);
       // Find the changes made by this event alone, not by its causes.
       int at = frame.index();
       Map<String, String> changed = own < 0 ? new HashMap<>() : held(at, at, own);
@@ -105,7 +105,7 @@ final class StepStates {
    * Advances the peers to a step. In a Paxos run each peer advances only as far as it has been
    * shown, and in other runs all advance together.
    */
-  private void see(ViolationSteps.Frame frame) {
+  private void advanceTo(ViolationSteps.Frame frame) {
     if (!timeline.isPaxosAlone()) {
       timeline.peerLanes().forEach(lane -> lastShown.put(lane, timeline.lastOfStep(frame.index())));
       return;

@@ -56,7 +56,7 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
         .reduce(run.lastOfStep(index), Math::max);
   }
 
-  /** The view of the slide at an event. The first note's holds before that note as well. */
+  /** The view of the slide at an event. The first note's view also applies before that note. */
   public Notes.View view(int index) {
     Notes.View view = Notes.View.DIAGRAM;
     int until = noted.isEmpty() ? index : Math.max(index, noted.firstKey());

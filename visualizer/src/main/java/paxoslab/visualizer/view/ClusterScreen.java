@@ -99,7 +99,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   // ---- live runs ----
 
-  /** Starts new servers, and lets time pass. */
+  /** Starts new servers, and begins playing. */
   void start(LiveSession.Setup setup) {
     work.submit(
         "Starting the servers of lab " + setup.lab() + " …",
@@ -163,7 +163,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     return liveDiagram != null && window.run().playhead() == liveDiagram.playhead();
   }
 
-  /** Continues a saved run with the present code, at a virtual time or else at its end. */
+  /** Continues a saved run with the current code, at a virtual time or else at its end. */
   private void resume(Trace trace, double micros) {
     long end = Math.max(LiveScript.end(trace.choiceValues()), lastTime(trace));
     work.submit(
@@ -190,7 +190,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     saved = session.choices();
   }
 
-  /** Writes a run to a new file, and returns the notice about that. */
+  /** Writes a run to a new file, and returns the notice for the user. */
   private String write(LiveSession session, long until) {
     String id = session.cluster().test().id();
     Path file = settings.file(id + "-1.jsonl");
@@ -255,7 +255,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
       window.showDiagram(index, debugger);
       return;
     }
-    // The player's trace includes the future, which the diagram would give away.
+    // The player's trace includes the future, which the diagram would reveal.
     long seen = (long) player.seen();
     work.submit(
         "Preparing the diagram …",

@@ -22,19 +22,20 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 
 /**
- * Grows a space-time diagram beat by beat. In a beat, the messages that travel together move along
- * their lines with their labels, also those whose label has no room in the finished diagram.
+ * Animates a space-time diagram between two slides, as a sequence of beats. In one beat, a group of
+ * concurrent messages moves along its arrows. Each shows its label, even if that has no room in the
+ * finished diagram.
  */
 final class DiagramTransition implements Transition {
   private static final double BEAT = 1.0;
 
-  /** A step without messages has nothing to read. */
+  /** In seconds. A beat without messages is shorter, because there is nothing to read. */
   private static final double QUIET_BEAT = 0.4;
 
-  /** A longer way is played faster, or a class would wait. */
+  /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
   private static final double LONGEST = 16;
 
-  /** A message rests at its end for the remainder of its beat. */
+  /** The fraction of a beat in which messages move. They then rest at their ends. */
   private static final double MOVING = 0.8;
 
   private final Timeline run;
@@ -43,11 +44,11 @@ final class DiagramTransition implements Transition {
   private final List<Beat> beats = new ArrayList<>();
   private final Memo<List<Object>, DiagramLayout> layouts = new Memo<>();
 
-  /** Some messages, over the diagram of the event with this index. */
+  /** Messages that move together, drawn over the diagram at the event with this index. */
   private record Beat(int index, List<Arrow> arrows) {}
 
   /**
-   * The way between two events.
+   * Plans the animation between two events.
    *
    * @param kept the indexes of the events that the lecture draws
    * @param slides lays out the slide at an event
@@ -94,12 +95,12 @@ final class DiagramTransition implements Transition {
     return arrow.end() < 0 ? to : Math.min(arrow.end(), to);
   }
 
-  /** True if a message is under way with the first, and doesn't take much longer. */
+  /** True if a message is in flight together with the first, and doesn't arrive much later. */
   private boolean travelsWith(Arrow other, Arrow first) {
     long arrival = run.time(end(first));
-    long patience = Math.max(Milestone.SIMULTANEOUS_MICROS, arrival - run.time(first.start()));
+    long tolerance = Math.max(Milestone.SIMULTANEOUS_MICROS, arrival - run.time(first.start()));
     boolean left = other.start() < end(first) || other.start() <= run.lastOfStep(first.start());
-    return left && run.time(end(other)) - arrival <= patience;
+    return left && run.time(end(other)) - arrival <= tolerance;
   }
 
   private DiagramLayout layout(DrawingOptions frame, int index) {
@@ -125,8 +126,8 @@ final class DiagramTransition implements Transition {
       Arrow arrow = route.arrow();
       if (beats.get(now).arrows.contains(arrow)) {
         moving.add(route);
-      } else if (end(arrow) > beats.get(now).index && isPlayed(arrow, now)) {
-        // The diagram below hasn't come to its arrival yet.
+      } else if (end(arrow) > beats.get(now).index && hasMoved(arrow, now)) {
+        // The underlying diagram doesn't include its arrival yet.
         sketch.add(new Mark.Path(route.points(), sketch.px(2), 0, palette.arrow(arrow)));
       }
     }
@@ -145,7 +146,7 @@ final class DiagramTransition implements Transition {
     return sketch.finish();
   }
 
-  private boolean isPlayed(Arrow arrow, int now) {
+  private boolean hasMoved(Arrow arrow, int now) {
     return beats.subList(0, now).stream().anyMatch(beat -> beat.arrows.contains(arrow));
   }
 

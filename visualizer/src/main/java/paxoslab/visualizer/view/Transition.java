@@ -9,25 +9,25 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 
-/** The way from one slide to the next, as a film of any size. */
+/** The animation from one slide to the next. It can be drawn at any size. */
 sealed interface Transition permits DiagramTransition, Transition.OfCluster {
-  /** How long it takes; 0 if nothing moves. */
+  /** The duration; 0 if nothing moves. */
   double seconds();
 
   Drawing draw(DrawingOptions frame, double second);
 
-  /** The cluster view between two events, by their indexes. */
+  /** Animates the cluster view between the events with these indexes. */
   record OfCluster(Timeline run, int from, int to) implements Transition {
-    /** A longer way is played faster, or a class would wait. */
+    /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
     private static final double LONGEST = 20;
 
-    /** The share of its way that an arriving message has left, so that it stays in sight. */
+    /** An arriving message stops short by this fraction of its path, so that it stays visible. */
     private static final double BEFORE_ARRIVAL = 0.1;
 
     /**
-     * The moment of a slide: the state right after an event, with the messages of that step
-     * halfway, where their labels and their losses can be seen. If it sends none, the message that
-     * it receives is just arriving.
+     * The moment at which a slide rests: the state right after an event, with the messages of that
+     * step halfway, where their labels and their losses can be seen. If it sends none, the message
+     * that it receives is just arriving.
      */
     static Moment rest(Timeline run, int index) {
       Motion motion = Motion.of(run);
@@ -66,7 +66,7 @@ sealed interface Transition permits DiagramTransition, Transition.OfCluster {
       Motion motion = Motion.of(run);
       Moment at =
           motion.atSecond(motion.secondsAt(rest(run, from)) + length() * second / seconds());
-      // Later events of the same time would give an answer away.
+      // Later events at the same virtual time would reveal an answer.
       Moment now = new Moment(at.micros(), Math.max(from, Math.min(at.index(), to)));
       return new ClusterDrawing(run, now, frame, CanvasPainter.measure()).slide();
     }

@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * The user's selection in a live run, and the commands that apply to it. A command returns "" if it
- * was given, and otherwise the reason why it is impossible.
+ * was accepted, and otherwise the reason why it is impossible.
  */
 public final class ClusterCommands {
   private static final int NONE = -1;
@@ -42,7 +42,7 @@ public final class ClusterCommands {
     return player.session().orElseThrow();
   }
 
-  /** The steps up to now. Each frame asks several times, so a session is parsed only once. */
+  /** The steps up to now. Each frame calls this several times, so a session is parsed only once. */
   private LiveScript script() {
     if (!session().equals(parsed)) {
       parsed = session();
@@ -58,7 +58,7 @@ public final class ClusterCommands {
     if (server != NONE) {
       return server;
     }
-    // Each frame asks several times.
+    // Cached, because each frame calls this several times.
     return run().cached(List.of(ClusterCommands.class, player.now().index()), this::leader);
   }
 
@@ -142,7 +142,8 @@ public final class ClusterCommands {
       return name() + " has crashed. Select another peer.";
     }
     try {
-      return take(session().request(text, server(), run(), player.now().index(), player.micros()));
+      return addStep(
+          session().request(text, server(), run(), player.now().index(), player.micros()));
     } catch (IllegalArgumentException e) {
       return String.valueOf(e.getMessage());
     }
@@ -166,9 +167,9 @@ public final class ClusterCommands {
     }
     server = server();
     if (isDown()) {
-      return take(LiveStep.restart(server));
+      return addStep(LiveStep.restart(server));
     }
-    return take(
+    return addStep(
         session().cluster().mayRestart(server) ? LiveStep.crash(server) : LiveStep.kill(server));
   }
 
@@ -179,15 +180,15 @@ public final class ClusterCommands {
     if (!isolated.remove(server)) {
       isolated.add(server);
     }
-    return take(isolated.isEmpty() ? LiveStep.heal() : LiveStep.cutOff(isolated));
+    return addStep(isolated.isEmpty() ? LiveStep.heal() : LiveStep.cutOff(isolated));
   }
 
-  private String take(LiveStep step) {
+  private String addStep(LiveStep step) {
     player.branch(session().with(step, player.micros(), run().trace()), true);
     return "";
   }
 
-  /** Drops the selected message, or else delays it by a second. */
+  /** Drops the selected message, or delays it by a second if {@code drop} is false. */
   public String interfere(boolean drop) {
     Flight flight = message().orElse(null);
     if (flight == null) {
@@ -222,7 +223,7 @@ public final class ClusterCommands {
     return state + suggestion();
   }
 
-  /** Leads a newcomer through a request, a crash and a partition. */
+  /** Guides a new user through a request, a crash and a partition. */
   private String suggestion() {
     List<LiveScript.Planned> steps = script().steps();
     if (steps.isEmpty()) {

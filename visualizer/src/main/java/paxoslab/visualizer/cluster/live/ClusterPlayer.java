@@ -29,7 +29,7 @@ public final class ClusterPlayer {
   /** While a command is computed, messages slow down with this time constant, in seconds. */
   private static final double COASTING = 0.7;
 
-  /** A step passes this much virtual time if only routine messages are ahead. */
+  /** A step advances this many virtual microseconds if only routine messages are ahead. */
   private static final long QUIET_STEP = 100_000;
 
   private static final double SLOWEST = 0.25;
@@ -97,7 +97,7 @@ public final class ClusterPlayer {
     return now;
   }
 
-  /** The virtual time of a command that is given now. */
+  /** The playhead's virtual time, at which a new command takes effect. */
   public long micros() {
     return (long) now.micros();
   }
@@ -175,7 +175,7 @@ public final class ClusterPlayer {
     goTo(Math.min(next, pauseAt));
   }
 
-  /** Goes to a virtual time, or as near as the run is known. */
+  /** Moves to a virtual time, but not past the computed part of the run. */
   public void goTo(double micros) {
     double limit = isBehind() ? validUntil : run.end();
     show(run.motion().atTime(Math.max(0, Math.min(micros, limit))));
@@ -191,18 +191,18 @@ public final class ClusterPlayer {
     now = moment;
     seen = Math.max(seen, now.micros());
     playing &= !isAtEnd();
-    if (!endsHere() && run.end() - now.micros() < AHEAD / 2.0) {
+    if (!isComplete() && run.end() - now.micros() < AHEAD / 2.0) {
       compute();
     }
     host.changed();
   }
 
-  private boolean endsHere() {
+  private boolean isComplete() {
     return !isBehind() && (session == null || run.timeline().trace().failure().isPresent());
   }
 
   private boolean isAtEnd() {
-    return endsHere() && now.micros() >= run.end();
+    return isComplete() && now.micros() >= run.end();
   }
 
   /** Pauses at the next or previous headline or message, skipping routine messages. */
@@ -218,7 +218,10 @@ public final class ClusterPlayer {
         });
   }
 
-  /** Plays up to the next headline, or jumps back to the previous one: a remote's two keys. */
+  /**
+   * Plays up to the next headline, or jumps back to the previous one. A presenter's remote has only
+   * these two keys.
+   */
   public void turnPage(boolean forwards) {
     whenComputed(
         () -> {
@@ -262,9 +265,9 @@ public final class ClusterPlayer {
   }
 
   /**
-   * Continues from the present with another session.
+   * Continues from the playhead with another session.
    *
-   * @param coasts true if the messages on the screen may move on until it is computed
+   * @param coasts true if the messages on the screen may keep moving until the new run is computed
    */
   void branch(LiveSession next, boolean coasts) {
     undo.push(new Branch(session().orElseThrow(), micros(), seen));

@@ -28,8 +28,9 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * A live cluster with the user's commands so far, as the choices of a trace. Each command returns a
- * new session, and discards the commands after its time. Times are virtual microseconds.
+ * A live cluster and the user's commands so far, which are stored as the choices of a trace. Each
+ * command returns a new session, and discards the commands after its time. Times are virtual
+ * microseconds.
  */
 public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Long> choices) {
   private static final long SEED = 1;
@@ -44,7 +45,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
   }
 
   /**
-   * The servers to start. A null is the default.
+   * The servers to start. A null component selects its default.
    *
    * @param solution by default the student's code, or the reference if that is still the stub
    * @param base the solution whose consensus the servers run on
@@ -72,7 +73,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
   }
 
   /**
-   * The session that made a saved run.
+   * Recreates the session of a saved run.
    *
    * @param solution replaces the one that the trace names
    * @throws SolutionException if the solution can't be used

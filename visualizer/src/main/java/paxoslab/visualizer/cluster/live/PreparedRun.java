@@ -24,7 +24,7 @@ import paxoslab.visualizer.playback.source.RunSources;
 /**
  * A run whose analyses are all computed, so that no frame has to wait for one.
  *
- * @param end the virtual microsecond up to which it is known
+ * @param end the virtual microsecond up to which it has been computed
  * @param violation null if it has none
  */
 public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText violation) {

@@ -1,5 +1,6 @@
 /**
- * Plays the cluster view without a screen: the playhead, and the user's commands in a live run.
+ * The state of the cluster view, which needs no screen: the playhead, and the user's commands in a
+ * live run.
  *
  * <p>Imports {@code cli.common}, {@code course}, {@code diagnose}, {@code explore}, {@code lab},
  * {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code

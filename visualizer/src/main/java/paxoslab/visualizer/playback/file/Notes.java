@@ -60,13 +60,13 @@ public final class Notes {
   }
 
   /**
-   * The words for an event of a lecture.
+   * A lecturer's note on one event.
    *
    * @param text empty for a mere bookmark
    * @param ask a question for the class, or empty
    * @param choices answers to choose from; there may be none
-   * @param right the number of the right one, from 1; 0 if none is
-   * @param answer what to say when somebody has guessed, or empty
+   * @param right the number of the correct choice, from 1; 0 if none is
+   * @param answer the text that is shown once the question is answered, or empty
    * @param marks the ids of the events that the answer points to; a class then sees only what led
    *     to them and to this event
    * @param view what the slides show from this note on; null keeps the view of the note before

@@ -28,7 +28,10 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 import paxoslab.wire.ValueText;
 
-/** The protocol of any other lab, as its {@code Lab} declares leaders, columns and logs. */
+/**
+ * The protocol of an installed lab, built from the leaders, columns and logs that its {@code Lab}
+ * declares.
+ */
 final class LabProtocol extends Protocol {
   private static final int SUMMARY_VALUE = 8;
 
@@ -55,32 +58,36 @@ final class LabProtocol extends Protocol {
     Roles.Role role = Roles.of(run).at(index, lane);
     ServerTable table = ServerTable.ofReplication(run);
     String state = role.number() < 0 ? "" : role.time() + " " + role.number();
-    String words = Roles.of(run).title(index, lane);
-    for (int place = 1; place < table.heads().size() && words.isEmpty(); place++) {
+    String title = Roles.of(run).title(index, lane);
+    for (int place = 1; place < table.heads().size() && title.isEmpty(); place++) {
       String cell = table.at(index, lane, place);
       if (!cell.equals(StateTable.NOTHING) && !cell.equals(StateTable.UNKNOWN)) {
-        words = table.heads().get(place) + " " + cell;
+        title = table.heads().get(place) + " " + cell;
       }
     }
     return new NodeState(
-        state, words, role.number(), role.leads(), down, cells(table.log(), index, lane));
+        state, title, role.number(), role.leads(), down, cells(table.log(), index, lane));
   }
 
   private List<NodeState.Cell> cells(ServerLog log, int index, int lane) {
     int inSnapshot = log.inSnapshot(index, lane);
-    int sure = Math.max(inSnapshot, log.committed(index, lane));
+    int committed = Math.max(inSnapshot, log.committed(index, lane));
     List<NodeState.Cell> cells = new ArrayList<>();
     for (ServerLog.Entry entry : log.at(index, lane)) {
       String text = entry.text().isEmpty() ? "\"\"" : command(entry.text());
       if (entry.isHole()) {
         text = cells.size() < inSnapshot ? "…" : "";
       }
-      cells.add(new NodeState.Cell(text, entry.number(), entry.chosen() || cells.size() < sure));
+      cells.add(
+          new NodeState.Cell(text, entry.number(), entry.chosen() || cells.size() < committed));
     }
     return cells;
   }
 
-  /** A service's log holds its clients' requests as strings; a class reads the operations. */
+  /**
+   * The readable operation for a log entry, because a service logs its clients' requests as
+   * strings.
+   */
   private String command(String entry) {
     return run.cached(LabProtocol.class, this::commands).getOrDefault(entry, entry);
   }
@@ -98,7 +105,7 @@ final class LabProtocol extends Protocol {
     return commands;
   }
 
-  private String words(ServerLog.Update update) {
+  private String describe(ServerLog.Update update) {
     String command = command(update.entry());
     return command.equals(update.entry())
         ? update.label()
@@ -176,7 +183,7 @@ final class LabProtocol extends Protocol {
     return paxos != null || ServerTable.ofReplication(run).log().hasSlots();
   }
 
-  /** A log of slots has the two phases of Paxos. */
+  /** Maps the messages of a protocol with slots, such as Multi-Paxos, to the phases of Paxos. */
   @Override
   public Phase phase(Arrow arrow) {
     ServerTable table = ServerTable.ofReplication(run);
@@ -232,7 +239,7 @@ final class LabProtocol extends Protocol {
     ServerLog.Update update = table.log().update(index, lane);
     boolean commits = role.leads() && update.action() == ServerLog.Action.COMMITS;
     return commits || update.action() == ServerLog.Action.REPLACES
-        ? name + ": " + words(update)
+        ? name + ": " + describe(update)
         : "";
   }
 }

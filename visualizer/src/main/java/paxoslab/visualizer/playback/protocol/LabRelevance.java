@@ -18,7 +18,10 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.WrongValue;
 
-/** A lab's state is inferred from messages and disks, so its diagrams need more of them. */
+/**
+ * Selects the events for a diagram of an installed lab. Its state is inferred from messages and
+ * disks, so the diagram needs more of those.
+ */
 record LabRelevance(Timeline timeline) implements Relevance {
   /** Maximum number of messages for which a correct run is drawn in full. */
   private static final int READABLE = 40;
@@ -31,7 +34,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
 
   @Override
   public Optional<BitSet> fixed() {
-    return ShardHistory.of(timeline).map(this::ofParts);
+    return ShardHistory.of(timeline).map(this::shardEvents);
   }
 
   /** Draws every message of a short, correct run, because it demonstrates the protocol. */
@@ -98,7 +101,10 @@ record LabRelevance(Timeline timeline) implements Relevance {
         : messages.stream().flatMapToInt(a -> IntStream.of(a.start(), a.end()));
   }
 
-  /** A server counts replies, but may respond only later, when its disk or a timer wakes it. */
+  /**
+   * The replies that a server counted. It may reply to the client only later, when its disk or a
+   * timer wakes it.
+   */
   @Override
   public List<Integer> awaitedReplies(Collection<Integer> events, BitSet matters) {
     List<Integer> heard = new ArrayList<>();
@@ -119,7 +125,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
   }
 
   /** The events that every diagram shows when shards move between groups. */
-  private BitSet ofParts(ShardHistory history) {
+  private BitSet shardEvents(ShardHistory history) {
     BitSet shown = new BitSet();
     for (ClientOperation one : history.operations()) {
       shown.set(one.call());

@@ -25,12 +25,12 @@ import paxoslab.wire.Value;
 
 /** Single-decree Paxos, with one instance for each position of the log: alone, or below a store. */
 abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, StoreProtocol {
-  /** A test may start an instance with any number; later ones get no cell. */
+  /** Higher instances get no cell, because a test may start an instance with any number. */
   private static final int MAX_INSTANCES = 2_000;
 
   private static final int DISK_VALUE = 36;
 
-  /** By the index of a call of start that opens new instances, how many are open then. */
+  /** The number of instances so far, by the event index of each call of {@code start}. */
   private final NavigableMap<Integer, Integer> opened = new TreeMap<>(Map.of(-1, 0));
 
   /** The indexes of the first report of each decision. */

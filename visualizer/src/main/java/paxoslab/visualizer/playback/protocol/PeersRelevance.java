@@ -8,9 +8,12 @@ import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 
-/** A Paxos diagram shows whole rounds, because a reader counts their votes. */
+/**
+ * Selects the events for a diagram of Paxos. It shows whole rounds, because a reader counts their
+ * votes.
+ */
 record PeersRelevance(Timeline timeline) implements Relevance {
-  /** Three steps of one acceptor show its bug. */
+  /** True for three or more steps of one acceptor, which are enough to show its bug. */
   @Override
   public boolean isSelfContained(Evidence proof) {
     boolean own = proof.numbers().keySet().stream().map(timeline::lane).distinct().count() == 1;

@@ -20,8 +20,8 @@ import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.StateTable;
 
 /**
- * The protocol of a run: the one object from which the space-time diagram and the cluster view get
- * state and labels. Events are given by index, and nodes by lane.
+ * Provides a run's protocol-specific state and labels to the space-time diagram and the cluster
+ * view. Events are given by index, and nodes by lane.
  */
 public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
   final Timeline run;
@@ -46,7 +46,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
 
   // ---- state ----
 
-  /** A node right after an event. */
+  /** A node's state right after an event. */
   public final NodeState node(int index, int lane) {
     boolean down = isDown(index, lane);
     if (!run.isClient(lane)) {
@@ -112,7 +112,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
     return "";
   }
 
-  /** The index from which a diagram of some events lists a server's disk. */
+  /** The first event index at which a diagram of the {@code drawn} events lists a server's disk. */
   public abstract int listsDiskFrom(int lane, IntPredicate drawn);
 
   /**
@@ -128,7 +128,8 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
   }
 
   /**
-   * The milestones by which two runs are compared; {@code usual} is the instance without a name.
+   * The milestones by which two runs are compared; their texts don't name the instance {@code
+   * usual}.
    */
   public List<Milestone> milestones(int usual) {
     return Milestone.ofService(run, usual);
@@ -159,7 +160,11 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
   /** The participle for a client that has a result, as in "c0 should have read this". */
   public abstract String received();
 
-  /** Such as {@code "#2 "}; "" if a label needn't name its instance, as there are not many. */
+  /**
+   * A label's prefix, such as {@code "#2 "}; "" if the label needn't name its instance.
+   *
+   * @param many true if the run has several instances
+   */
   public String instancePrefix(int instance, boolean many) {
     return "#" + instance + " ";
   }
@@ -169,7 +174,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
     return "%s knows that instance #%d chose %s".formatted(who, instance, value);
   }
 
-  /** The name of the messages that a diagram hides until the user asks; empty if it hides none. */
+  /** The name of the messages that a diagram hides by default; empty if it hides none. */
   public Optional<String> hiddenMessages() {
     return Optional.empty();
   }

@@ -24,7 +24,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return false;
   }
 
-  /** The events that stand for folded messages. */
+  /** The decisions that a diagram shows in place of the hidden messages. */
   default BitSet decisions() {
     return new BitSet();
   }
@@ -52,7 +52,7 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
   /** Adjusts the set of causes. Folded events may stay only if they are in the second set. */
   default void adjustCauses(BitSet causes, BitSet captioned) {}
 
-  /** Some events with the rest of their rounds of requests. */
+  /** The given events, and the other messages of their rounds. */
   default BitSet withRounds(BitSet shown) {
     return shown;
   }
@@ -62,7 +62,9 @@ public sealed interface Relevance permits PeersRelevance, StoreRelevance, LabRel
     return IntStream.empty();
   }
 
-  /** The replies that servers received before they replied to a client among the events' causes. */
+  /**
+   * For each reply to a client among the events' causes, the replies that its server had awaited.
+   */
   default List<Integer> awaitedReplies(Collection<Integer> events, BitSet matters) {
     return List.of();
   }

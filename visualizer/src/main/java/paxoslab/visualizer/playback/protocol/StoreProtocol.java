@@ -19,7 +19,7 @@ import paxoslab.visualizer.playback.state.StateTable;
  * Paxos messages are folded unless one of them proves the violation.
  */
 final class StoreProtocol extends PaxosProtocol {
-  /** A value may hold an append twice. */
+  /** The characters shown of a value: enough for an append that was applied twice. */
   private static final int SUMMARY_VALUE = 10;
 
   private final boolean foldable;

@@ -9,7 +9,11 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.wire.Messages;
 
-/** A store's diagram shows why its clients wait, and perhaps only the decisions of its Paxos. */
+/**
+ * Selects the events for a diagram of a store on Paxos, which shows why its clients wait.
+ *
+ * @param folded true to show only the decisions of Paxos, and none of its messages
+ */
 record StoreRelevance(Timeline timeline, boolean folded) implements Relevance {
   @Override
   public boolean isFolded(Arrow arrow) {

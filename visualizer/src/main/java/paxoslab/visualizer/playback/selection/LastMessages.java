@@ -36,7 +36,7 @@ final class LastMessages {
         finding.peer() >= 0
             ? List.of(finding.peer())
             : finding.facts().nodes().stream().filter(node -> run.killedAt(node) > end).toList();
-    // Such a violation is at the run's latest event, whatever that is.
+    // A violation without a peer or evidence is attached to the run's latest event.
     boolean anywhere = finding.peer() < 0 && finding.evidence().isEmpty();
     // The node of that event is drawn too, and would seem silent until then.
     Predicate<Integer> counts = node -> named.contains(node) || (anywhere && node == run.lane(end));

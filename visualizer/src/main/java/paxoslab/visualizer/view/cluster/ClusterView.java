@@ -28,7 +28,10 @@ import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The screen of the cluster view: one player's ring, with its controls above and below. */
+/**
+ * The screen of the cluster view: the ring of one {@link ClusterPlayer}, with controls above and
+ * below.
+ */
 public final class ClusterView extends BorderPane {
   /** After a stall, the run continues where it was instead of jumping ahead. */
   private static final double LONGEST_FRAME_SECONDS = 0.2;
@@ -93,7 +96,7 @@ public final class ClusterView extends BorderPane {
           player.goTo(track().microsAt(e.getX(), track.getWidth()));
         });
     track.setOnMouseDragged(track.getOnMousePressed());
-    // Another screen has replaced it.
+    // Pause when another screen replaces this one.
     parentProperty().addListener((o, was, is) -> player.pause());
     update();
   }

@@ -10,7 +10,7 @@ public interface ClusterWindow {
   /** True for a saved live run that the user is only watching. */
   boolean canResume(ClusterPlayer player);
 
-  /** Lets the user give commands in such a run. */
+  /** Lets the user give commands in a saved live run. */
   void resume();
 
   /** Writes the live run to a new file. */

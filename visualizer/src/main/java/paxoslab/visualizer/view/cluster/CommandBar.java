@@ -112,7 +112,7 @@ final class CommandBar extends StackPane {
   }
 
   private void send() {
-    give(
+    execute(
         () -> {
           String problem = commands.request(typed.getText());
           if (problem.isEmpty()) {
@@ -124,26 +124,26 @@ final class CommandBar extends StackPane {
   }
 
   private void request() {
-    give(() -> commands.request(session().usualRequest(player.micros())));
+    execute(() -> commands.request(session().usualRequest(player.micros())));
   }
 
   private void crash() {
-    give(commands::crashOrRestart);
+    execute(commands::crashOrRestart);
   }
 
   private void isolate() {
-    give(commands::isolateOrHeal);
+    execute(commands::isolateOrHeal);
   }
 
   private void pick() {
-    give(commands::selectNextMessage);
+    execute(commands::selectNextMessage);
   }
 
   private void interfere(boolean drops) {
-    give(() -> commands.interfere(drops));
+    execute(() -> commands.interfere(drops));
   }
 
-  private void give(Supplier<String> command) {
+  private void execute(Supplier<String> command) {
     player.whenComputed(
         () ->
             window.say(

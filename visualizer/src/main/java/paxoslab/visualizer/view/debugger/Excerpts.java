@@ -76,7 +76,7 @@ final class Excerpts {
     return !text.isEmpty() && !text.startsWith("/*") && !text.startsWith("*");
   }
 
-  /** True if the statement on this line of Java goes on in the next. */
+  /** True if the statement on this line of Java continues on the next. */
   static boolean continues(String line) {
     String code = line.replaceFirst("(^|\\s)//.*", "").strip();
     return !code.isEmpty() && ";{}:".indexOf(code.charAt(code.length() - 1)) < 0;

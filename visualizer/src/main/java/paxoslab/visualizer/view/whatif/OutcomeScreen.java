@@ -16,9 +16,9 @@ import paxoslab.visualizer.view.widgets.Styles;
 
 /**
  * The screen after a what-if's choice. It shows one run at a time, at lecture size. The options
- * stay above it, and each one that was tried shows its outcome and leads there.
+ * stay above it. Each one that was tried shows its outcome, and a click opens its run.
  *
- * @param tried by parent run, the consequence of each option tried
+ * @param tried by parent run, the outcome of each option tried
  */
 record OutcomeScreen(
     MessageFatePrompt prompt, Branches branches, Map<Branch, Map<Change, WhatIfOutcome>> tried) {

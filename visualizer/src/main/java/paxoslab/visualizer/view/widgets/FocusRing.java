@@ -10,8 +10,8 @@ import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 
 /**
- * A frame around whichever control has the keyboard, from a press of Tab until the next click. One
- * frame above all controls needs no rule in the style sheet for each kind and state.
+ * A frame around the focused control, shown from a press of Tab until the next click. It lies above
+ * all controls, so the style sheet needs no focus rule for each kind of control.
  */
 public final class FocusRing extends Region {
   private final Runnable follow = this::follow;
@@ -26,7 +26,7 @@ public final class FocusRing extends Region {
         key -> {
           if (key.getCode() == KeyCode.TAB) {
             ring.on = true;
-            // A control without a style for its focus would cause no new frame.
+            // Focusing a control that has no focus style wouldn't trigger a repaint.
             Platform.requestNextPulse();
           }
         });
@@ -62,7 +62,7 @@ public final class FocusRing extends Region {
     setVisible(false);
   }
 
-  /** Moves to the control that has the keyboard. */
+  /** Moves to the focused control. */
   public void follow() {
     Node owner = on ? getScene().getFocusOwner() : null;
     setVisible(owner != null);
