@@ -1,11 +1,13 @@
 package paxoslab.visualizer.cluster.live;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.bundle.StubCheck;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.runner.LessonMethod;
@@ -47,7 +49,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
   /**
    * The servers to start. A null component selects its default.
    *
-   * @param solution by default the student's code, or the reference if that is still the stub
+   * @param solution by default the student's code, or the reference if the stub is untouched
    * @param base the solution whose consensus the servers run on
    */
   public record Setup(
@@ -61,15 +63,17 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
   public static LiveSession start(Setup setup, Path root) {
     Assignment assignment = Assignment.of(setup.lab(), root);
     LiveCluster cluster = LiveCluster.of(assignment, setup.servers());
-    String name = setup.solution() != null ? setup.solution() : usualSolution(assignment, root);
+    String name = setup.solution() != null ? setup.solution() : defaultSolution(assignment, root);
     return new LiveSession(cluster, assignment.solution(name, setup.base(), root), Map.of());
   }
 
-  private static String usualSolution(Assignment assignment, Path root) {
-    boolean stub =
-        assignment.sources(SKELETON, false, root).files().values().stream()
-            .anyMatch(source -> source.contains("not implemented yet"));
-    return stub && SolutionFinder.hasDurable(root) ? REFERENCE : SKELETON;
+  /** Chooses as Maven's tests do: the user's code, unless a checkout's stub is untouched. */
+  static String defaultSolution(Assignment assignment, Path root) {
+    if (!SolutionFinder.hasDurable(root)) {
+      return SKELETON; // A student's tree has no reference.
+    }
+    Collection<String> sources = assignment.sources(SKELETON, false, root).files().values();
+    return sources.stream().allMatch(StubCheck::isStub) ? REFERENCE : SKELETON;
   }
 
   /**
