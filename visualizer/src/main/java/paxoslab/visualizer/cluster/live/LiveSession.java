@@ -1,11 +1,13 @@
 package paxoslab.visualizer.cluster.live;
 
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.bundle.StubCheck;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.runner.LessonMethod;
@@ -28,8 +30,9 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * A live cluster with the user's commands so far, as the choices of a trace. Each command returns a
- * new session, and discards the commands after its time. Times are virtual microseconds.
+ * A live cluster and the user's commands so far, which are stored as the choices of a trace. Each
+ * command returns a new session, and discards the commands after its time. Times are virtual
+ * microseconds.
  */
 public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Long> choices) {
   private static final long SEED = 1;
@@ -44,9 +47,9 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
   }
 
   /**
-   * The servers to start. A null is the default.
+   * The servers to start. A null component selects its default.
    *
-   * @param solution by default the student's code, or the reference if that is still the stub
+   * @param solution by default the student's code, or the reference if the stub is untouched
    * @param base the solution whose consensus the servers run on
    */
   public record Setup(
@@ -60,19 +63,21 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
   public static LiveSession start(Setup setup, Path root) {
     Assignment assignment = Assignment.of(setup.lab(), root);
     LiveCluster cluster = LiveCluster.of(assignment, setup.servers());
-    String name = setup.solution() != null ? setup.solution() : usualSolution(assignment, root);
+    String name = setup.solution() != null ? setup.solution() : defaultSolution(assignment, root);
     return new LiveSession(cluster, assignment.solution(name, setup.base(), root), Map.of());
   }
 
-  private static String usualSolution(Assignment assignment, Path root) {
-    boolean stub =
-        assignment.sources(SKELETON, false, root).files().values().stream()
-            .anyMatch(source -> source.contains("not implemented yet"));
-    return stub && SolutionFinder.hasDurable(root) ? REFERENCE : SKELETON;
+  /** Chooses as Maven's tests do: the user's code, unless a checkout's stub is untouched. */
+  static String defaultSolution(Assignment assignment, Path root) {
+    if (!SolutionFinder.hasDurable(root)) {
+      return SKELETON; // A student's tree has no reference.
+    }
+    Collection<String> sources = assignment.sources(SKELETON, false, root).files().values();
+    return sources.stream().allMatch(StubCheck::isStub) ? REFERENCE : SKELETON;
   }
 
   /**
-   * The session that made a saved run.
+   * Recreates the session of a saved run.
    *
    * @param solution replaces the one that the trace names
    * @throws SolutionException if the solution can't be used
@@ -185,7 +190,9 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
     }
     int client = cluster.servers();
     for (int other = client; other < open.length; other++) {
-      client = open[other] < open[client] ? other : client;
+      if (open[other] < open[client]) {
+        client = other;
+      }
     }
     return LiveStep.request(client, text.strip());
   }

@@ -8,9 +8,12 @@ import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 
-/** A Paxos diagram shows whole rounds, because a reader counts their votes. */
+/**
+ * Selects the events for a diagram of Paxos. It shows whole rounds, because a reader counts their
+ * votes.
+ */
 record PeersRelevance(Timeline timeline) implements Relevance {
-  /** Three steps of one acceptor show its bug. */
+  /** True for three or more steps of one acceptor, which are enough to show its bug. */
   @Override
   public boolean isSelfContained(Evidence proof) {
     boolean own = proof.numbers().keySet().stream().map(timeline::lane).distinct().count() == 1;
@@ -33,12 +36,15 @@ record PeersRelevance(Timeline timeline) implements Relevance {
     for (Arrow arrow : timeline.arrows()) {
       TraceEvent left = timeline.event(arrow.start());
       boolean votes = arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT;
-      boolean drawn =
-          left instanceof TraceEvent.Reply reply
-              ? (!arrow.loopback() || arrow.rejected())
-                  && Replies.isOfAcceptor(reply.msg())
-                  && shown.get(Math.max(0, timeline.indexOf(reply.cause())))
-              : asking.get(timeline.column(arrow.start())) && (votes || !arrow.loopback());
+      boolean drawn;
+      if (left instanceof TraceEvent.Reply reply) {
+        drawn =
+            (!arrow.loopback() || arrow.rejected())
+                && Replies.isOfAcceptor(reply.msg())
+                && shown.get(Math.max(0, timeline.indexOf(reply.cause())));
+      } else {
+        drawn = asking.get(timeline.column(arrow.start())) && (votes || !arrow.loopback());
+      }
       if (drawn) {
         arrow.addTo(shown);
       }

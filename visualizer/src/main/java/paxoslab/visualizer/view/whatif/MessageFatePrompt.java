@@ -125,16 +125,7 @@ final class MessageFatePrompt {
       Slide slide = Slide.of(run.timeline(), run.index(), Optional.of(violation));
       boxes.addAll(Boxes.of(slide, run, false, branches.window::goTo, answer -> {}));
     } else if (end && violation == null && now.isManual()) {
-      // Use letter keys, so that repeatedly pressing the deliver digit stops here.
-      Node idle =
-          over
-              ? offer("R", "Start again", branches::restart)
-              : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
-      boxes.addAll(shown.number() == 0 ? cards.all(1) : List.of(idle));
-      Stream<DisabledRule> rules =
-          over ? DisabledRule.all(ProjectRoot.ofProcess()).stream() : Stream.empty();
-      String two = "Two values need a violated rule: switch one off";
-      rules.limit(1).forEach(one -> boxes.add(offer("B", two, () -> branches.without(one.rule()))));
+      boxes.addAll(idleOffers(shown, cards, over));
     }
     // A violation in only one of two clusters doesn't end the run.
     boolean shows = words.lower().hasViolation() || (message == null && isFirstViolation(now));
@@ -154,6 +145,23 @@ final class MessageFatePrompt {
     // A prepared step shows its message like one that is asked about.
     boolean ahead = message != null || asked().filter(one -> one.has(next)).isPresent();
     draw(shown, run.timeline().indexOf(ahead ? asked : decided), ahead, both);
+  }
+
+  /** The boxes of a manual run that has no message to ask about. */
+  private List<Node> idleOffers(Branch shown, BallotCards cards, boolean over) {
+    // Use letter keys, so that repeatedly pressing the deliver digit stops here.
+    Node idle =
+        over
+            ? offer("R", "Start again", branches::restart)
+            : offer("J", "Let time pass, until a peer times out", branches::passToNextTimeout);
+    List<Node> boxes = new ArrayList<>(shown.number() == 0 ? cards.all(1) : List.of(idle));
+    if (over) {
+      String text = "Two values need a violated rule: switch one off";
+      DisabledRule.all(ProjectRoot.ofProcess()).stream()
+          .findFirst()
+          .ifPresent(one -> boxes.add(offer("B", text, () -> branches.without(one.rule()))));
+    }
+    return boxes;
   }
 
   /** Shows the run to compare with, or leaves it. */
@@ -232,14 +240,7 @@ final class MessageFatePrompt {
         && two.haveDiverged(shown)
         && message == null
         && (over || isFirstViolation(now))) {
-      RunSummary without = two.without(shown);
-      String heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
-      heading = compares ? without.verdict() + ", but only without the rule" : heading;
-      heading = without.hasViolation() ? heading : "The clusters do different things";
-      // Until the prepared steps are over, a class follows one diagram.
-      return over
-          ? new Texts(heading, two.rule(), compares ? two.with(shown) : RunSummary.NONE, without)
-          : new Texts(heading, two.rule());
+      return divergenceTexts(two, shown, over);
     } else if (two != null && shown.number() == 0) {
       return new Texts(two.rule().replaceFirst("\\.$", ""), OPENING);
     } else if (two != null) {
@@ -248,7 +249,10 @@ final class MessageFatePrompt {
     } else if (now.isManual()) {
       String detail = String.join(" ", moment.fixed());
       ManualRunCaptions captions = ManualRunCaptions.of(shown, question);
-      String heading = violation != null ? verdict : end ? captions.heading() : run.caption();
+      String heading = verdict;
+      if (violation == null) {
+        heading = end ? captions.heading() : run.caption();
+      }
       return new Texts(heading, (captions.detail() + " " + detail).strip());
     }
     if (message == null) {
@@ -256,6 +260,24 @@ final class MessageFatePrompt {
     }
     String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
     return new Texts(question, shown.number() > 0 ? stays : CHOOSE);
+  }
+
+  /** The texts once the clusters with and without a rule have diverged. */
+  private Texts divergenceTexts(TwoClusters two, Branch shown, boolean over) {
+    RunSummary without = two.without(shown);
+    String heading;
+    if (!without.hasViolation()) {
+      heading = "The clusters do different things";
+    } else if (compares) {
+      heading = without.verdict() + ", but only without the rule";
+    } else {
+      heading = "Without the rule, " + without.verdict().toLowerCase(Locale.ROOT);
+    }
+    if (!over) {
+      // Until the prepared steps are over, a class follows one diagram.
+      return new Texts(heading, two.rule());
+    }
+    return new Texts(heading, two.rule(), compares ? two.with(shown) : RunSummary.NONE, without);
   }
 
   // ---- keys ----
@@ -276,7 +298,10 @@ final class MessageFatePrompt {
     return switch (key.getCode()) {
       case LEFT -> branches.isByHand() ? null : () -> move(-1);
       case RIGHT -> branches.isByHand() ? null : () -> move(1);
-      case TAB -> outcomeOf == null ? () -> next(key.isShiftDown() ? -1 : 1) : this::further;
+      case TAB -> {
+        int direction = key.isShiftDown() ? -1 : 1;
+        yield outcomeOf == null ? () -> next(direction) : this::further;
+      }
       case ENTER -> key.getTarget() instanceof ButtonBase ? null : this::deliverAll;
       case J -> branches.isByHand() ? branches::passToNextTimeout : null;
       case S -> branches.isByHand() ? branches.tools::ask : null;
