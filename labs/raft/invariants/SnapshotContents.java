@@ -112,16 +112,33 @@ final class SnapshotContents {
     }
   }
 
-  /** Applies the committed entries; false if messages haven't shown all up to an index. */
-  private boolean knows(Moment now, int index) {
-    if (index >= states.size()) {
-      for (Place place : logs.upTo(logs.lastCommitted(now))) {
+  /** Applies the committed entries; false if messages haven't shown all that a snapshot covers. */
+  private boolean knows(Moment now, Place last) {
+    int index = last.index();
+    if (index > 0 && (index >= states.size() || !states.get(index).place().equals(last))) {
+      // An entry that followers acknowledged isn't committed if its leader lost it in a crash. So
+      // two entries at one index may both seem committed, and the snapshot may name either.
+      boolean plausible = entries.has(last) && logs.isOnMajority(now, last);
+      for (Place place : logs.upTo(plausible ? last : logs.lastCommitted(now))) {
+        if (place.index() < states.size() && !states.get(place.index()).place().equals(place)) {
+          undoFrom(place.index());
+        }
         if (place.index() == states.size() && entries.has(place)) {
           apply(place, entries.entry(place));
         }
       }
     }
     return index > 0 && index < states.size();
+  }
+
+  private void undoFrom(int index) {
+    while (states.size() > index) {
+      After undone = states.remove(states.size() - 1);
+      if (undone.counts()) {
+        done.remove(List.of(undone.entry().clientId(), undone.entry().opId()));
+      }
+    }
+    text.setLength(states.get(index - 1).length());
   }
 
   private void apply(Place place, Entry entry) {
@@ -134,7 +151,8 @@ final class SnapshotContents {
   private void judge(Moment now, Snapshot snapshot) {
     int index = snapshot.lastIncludedIndex();
     List<Taken> before = taken.getOrDefault(now.node(), List.of());
-    if (!knows(now, index) || before.stream().anyMatch(its -> its.snapshot().equals(snapshot))) {
+    if (!knows(now, new Place(index, snapshot.lastIncludedTerm()))
+        || before.stream().anyMatch(its -> its.snapshot().equals(snapshot))) {
       return;
     }
     String made = "%s created a snapshot up to entry %d ".formatted(now.node(), index);

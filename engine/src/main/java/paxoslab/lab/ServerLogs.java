@@ -317,6 +317,7 @@ public final class ServerLogs<O> {
 
   /**
    * The commit index: the last entry that a majority acknowledged to the leader that created it.
+   * This is an upper bound, because it counts the leader's own copy, which a crash may have lost.
    */
   public int committed(Moment now) {
     return lastCommitted(now).index();

@@ -104,6 +104,18 @@ class OnAnyLogTest {
     }
   }
 
+  /** With this seed, a follower acknowledges entries that its leader then loses in a crash. */
+  @Test
+  void aSnapshotMayCoverEntriesThatReplacedAcknowledgedOnes() {
+    InstalledLab kv = Labs.find("kv", PROJECT);
+    Solution reference =
+        SolutionCompiler.compile(store()).onPeersOf(kv.carrier(InstalledLab.REFERENCE, PROJECT));
+    try (CarrierPool pool = new CarrierPool()) {
+      SeedRun run = new LessonRunner(reference, pool).run(FaultyRun.lesson(kv, "J11"), 428);
+      assertThat(run.failure()).isEmpty();
+    }
+  }
+
   /** The first failure of the store's lessons with these ids; null if they pass. */
   private static @Nullable Finding failure(Solution store, Solution raft, String ids) {
     try (CarrierPool pool = new CarrierPool()) {
