@@ -150,7 +150,8 @@ record TermCheck(TermWorld world, TermGrading grading, TermPlatform platform, bo
     for (Line line : sheet.lines()) {
       Map<String, Integer> all = world.expected(line.who());
       int points = isTotal ? sum(all) : all.getOrDefault(grading.labs.get(lab), 0);
-      String expected = points == 0 ? "" : String.valueOf(isTotal ? points : 3 * points);
+      int scaled = isTotal ? points : 3 * points;
+      String expected = points == 0 ? "" : String.valueOf(scaled);
       String id = platform.id(sheet.lab(), line.who());
       String grade = grades.getOrDefault(id, "");
       if (!grade.equals(expected)

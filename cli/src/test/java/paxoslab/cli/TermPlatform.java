@@ -54,12 +54,6 @@ public enum TermPlatform {
       boolean isExtended = line.excuse() == Excuse.EXTENSION;
       String later = line.isGarbled() ? GARBLED : time(due.plusDays(1), MOODLES_TIME);
       String own = line.excuse() == Excuse.OVERRIDE ? later : time(due, MOODLES_TIME);
-      String submitted =
-          line.time() == null
-              ? "-"
-              : line.isGarbled() && line.excuse() == Excuse.NONE
-                  ? GARBLED
-                  : time(line.time(), MOODLES_TIME);
       return "Participant %d,%s,%s,\"Submitted for grading%s -  - \",%s%s,%d.00,Yes,\"%s\",-,"
           .formatted(
               moodles(sheet.lab(), line.who()),
@@ -69,7 +63,17 @@ public enum TermPlatform {
               hasOverrides(sheet) ? ",\"" + own + "\",," : "",
               sheet.hasGroups() ? line.group() + "," : "",
               sheet.lab() == TermWorld.TOTAL ? 7000 : 3000,
-              submitted);
+              submitted(line));
+    }
+
+    private String submitted(Line line) {
+      if (line.time() == null) {
+        return "-";
+      }
+      if (line.isGarbled() && line.excuse() == Excuse.NONE) {
+        return GARBLED;
+      }
+      return time(line.time(), MOODLES_TIME);
     }
 
     private boolean hasOverrides(Sheet sheet) {

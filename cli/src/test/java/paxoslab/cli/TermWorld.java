@@ -49,9 +49,10 @@ public final class TermWorld {
 
     /** Why being late costs nothing, on a platform that has extensions. */
     Excuse excuse() {
-      return !isLate() || points % 5 == 0
-          ? Excuse.NONE
-          : lab % 2 == 0 ? Excuse.EXTENSION : Excuse.OVERRIDE;
+      if (!isLate() || points % 5 == 0) {
+        return Excuse.NONE;
+      }
+      return lab % 2 == 0 ? Excuse.EXTENSION : Excuse.OVERRIDE;
     }
 
     /** Half an hour before or after the due date, by the course's clocks. */
@@ -302,11 +303,12 @@ public final class TermWorld {
 
   private Line line(int who, int lab) {
     Optional<Work> work = work(lab, who);
+    String letter = who % 2 == 0 ? "u" : "g";
     return new Line(
         who,
         name.get(who),
         mail.get(who),
-        (hasSameId(who) ? "" : who % 2 == 0 ? "u" : "g") + (100 + who / 2),
+        (hasSameId(who) ? "" : letter) + (100 + who / 2),
         work.map(Work::group).orElse(""),
         work.map(Work::time).orElse(null),
         work.map(Work::excuse).orElse(Excuse.NONE),

@@ -104,10 +104,14 @@ final class ReportAccuracy {
     ChangedLines changes = ChangedLines.between(correct, fault.apply(correct));
     String where = named(broken, lesson).map(Finding::where).orElse(null);
     OptionalInt distance = changes.distance(where);
-    String line =
-        distance.isPresent()
-            ? String.valueOf(distance.getAsInt())
-            : where == null ? AccuracyPage.NO_LINE : AccuracyPage.OTHER_FILE;
+    String line;
+    if (distance.isPresent()) {
+      line = String.valueOf(distance.getAsInt());
+    } else if (where == null) {
+      line = AccuracyPage.NO_LINE;
+    } else {
+      line = AccuracyPage.OTHER_FILE;
+    }
     return new Row(fault.name(), changes.isOmission(), lesson, line, mistakes(broken, lesson));
   }
 

@@ -120,12 +120,13 @@ public final class TermGrading implements WorkerCommands.Maker {
       write(download, one, "paxoslab.student", "PaxosPeer", "");
       for (Work work : one.work().earlier()) {
         // Some have improved their earlier labs, too late, and some have broken them.
-        int mine = one.work().points();
-        write(
-            download,
-            one,
-            work.lab(),
-            mine % 3 == 0 ? work.points() + 500 : mine % 3 == 1 ? 0 : work.points());
+        int points =
+            switch (one.work().points() % 3) {
+              case 0 -> work.points() + 500;
+              case 1 -> 0;
+              default -> work.points();
+            };
+        write(download, one, work.lab(), points);
       }
       int next = one.work().lab() + 1;
       if (next < labs.size()

@@ -38,12 +38,7 @@ public final class Verdicts {
       return job.notRun(submission, Status.NEEDS_A_LOOK, reason);
     }
     String code = String.join("\n", sources.files().values());
-    String refusal =
-        code.contains("<b>")
-            ? "does not compile\n  PaxosPeer.java:1: illegal start of type"
-            : code.contains("System.exit")
-                ? "PaxosPeer.java:69: new Thread is forbidden; use env.spawn (and 1 more)"
-                : "";
+    String refusal = refusal(code);
     if (!refusal.isEmpty()) {
       return job.notRun(submission, Status.REFUSED, refusal);
     }
@@ -55,6 +50,17 @@ public final class Verdicts {
       parts.add(part(plan, passed, parts));
     }
     return graded(job, submission, sources, parts);
+  }
+
+  /** Why the grader would reject this code; empty if it would run it. */
+  private static String refusal(String code) {
+    if (code.contains("<b>")) {
+      return "does not compile\n  PaxosPeer.java:1: illegal start of type";
+    }
+    if (code.contains("System.exit")) {
+      return "PaxosPeer.java:69: new Thread is forbidden; use env.spawn (and 1 more)";
+    }
+    return "";
   }
 
   private static GradeResult graded(

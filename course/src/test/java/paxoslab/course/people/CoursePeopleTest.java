@@ -99,8 +99,9 @@ class CoursePeopleTest {
   void recordsAreOnePersonOnlyIfNothingContradictsIt(String first, String second, String outcome) {
     staffs(first);
     boolean isOne = staffs(second).equals(staffs(first));
+    String apart = people.open().isEmpty() ? "two" : "asked";
 
-    assertThat(isOne ? "one" : people.open().isEmpty() ? "two" : "asked").isEqualTo(outcome);
+    assertThat(isOne ? "one" : apart).isEqualTo(outcome);
   }
 
   @ParameterizedTest

@@ -291,10 +291,12 @@ class WrongReadExplainerTest {
   /** A client is called and asks a server; returns the event of the request's arrival. */
   private int calls(int client, Request<?> request, int server) {
     after(1);
-    Value text =
-        request instanceof AppendArgs a
-            ? new Value.Text(a.value())
-            : request instanceof PutArgs p ? new Value.Text(p.value()) : null;
+    Value text = null;
+    if (request instanceof AppendArgs append) {
+      text = new Value.Text(append.value());
+    } else if (request instanceof PutArgs put) {
+      text = new Value.Text(put.value());
+    }
     add(new Call(id(), now, client, name(request), id(), text, "k", NONE));
     int send = add(new TraceEvent.Send(id(), now, id(), client, server, request, NONE, null));
     after(1);

@@ -194,9 +194,13 @@ class ChecksPageTest {
   }
 
   private static Optional<Record> message(TraceEvent event) {
-    return event instanceof TraceEvent.Send send
-        ? Optional.of((Record) send.msg())
-        : event instanceof TraceEvent.Reply reply ? Optional.of(reply.msg()) : Optional.empty();
+    if (event instanceof TraceEvent.Send send) {
+      return Optional.of((Record) send.msg());
+    }
+    if (event instanceof TraceEvent.Reply reply) {
+      return Optional.of(reply.msg());
+    }
+    return Optional.empty();
   }
 
   @Test

@@ -116,9 +116,12 @@ class SlotLogTest {
 
   /** A hole is "_", and a chosen value ends with "!". */
   private static List<String> slots(ServerLog log, int lane) {
-    return log.at(Integer.MAX_VALUE, lane).stream()
-        .map(entry -> entry.isHole() ? "_" : entry.text() + (entry.chosen() ? "!" : ""))
-        .toList();
+    List<String> slots = new ArrayList<>();
+    for (var entry : log.at(Integer.MAX_VALUE, lane)) {
+      String mark = entry.chosen() ? "!" : "";
+      slots.add(entry.isHole() ? "_" : entry.text() + mark);
+    }
+    return slots;
   }
 
   @Test
