@@ -90,7 +90,7 @@ class CourseBundleTest {
     assertThat(files.get("docs/student/rules.md"))
         .contains("## stable\n")
         .doesNotContain("## kv-once");
-    assertThat(files.get("handout.md")).contains("## 4.").doesNotContain("[15 Part D");
+    assertThat(files.get("handout.md")).contains("## 4.").doesNotContain("crashes.md");
     assertNothingNames(
         files, "kv-|\\bKv|\\ba store|store\\.\\w|part [BCD]\\b|\\braft|--lab counter");
   }

@@ -74,7 +74,7 @@ class QuietChecksTest {
     assertThat(run.findings().get(0).peer()).isEqualTo(1);
     assertThat(run.findings().get(0).text())
         .isEqualTo("p1 replies to updateDoneSeqs with ok = false, so p0 keeps sending it done(0).");
-    assertThat(Verdict.of(run.findings().get(0), run.trace())).doesNotContain("p1 keeps sending");
+    assertThat(Verdict.of(run.findings().get(0), run.trace())).contains("p1", "acknowledge");
   }
 
   private void refuseNews(int times) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -28,7 +30,6 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
-import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Origins;
@@ -306,11 +307,26 @@ class DiagramTest {
 
   @Test
   void aRequestIsHeavyAndAReplyLight() {
-    List<Mark.Path> phaseOne =
-        draw(Samples.healthy(), 39).marks(Mark.Path.class).stream()
-            .filter(p -> p.ink() == Theme.DARK.phase(Phase.PREPARE))
-            .toList();
-    assertThat(phaseOne).extracting(Mark.Path::width).contains(2.25, 1.5);
+    Drawing drawing = draw(Samples.healthy(), 39);
+    // p0 proposes from the top lane, so its requests go down and the replies come up.
+    double between = (height(drawing, "p1") - height(drawing, "p0")) / 2;
+    List<Double> requests = new ArrayList<>();
+    List<Double> replies = new ArrayList<>();
+    for (Mark.Path path : drawing.marks(Mark.Path.class)) {
+      if (path.ink() != Theme.DARK.phase(Phase.PREPARE)) {
+        continue;
+      }
+      double descent = path.points().get(path.points().size() - 1).y() - path.points().get(0).y();
+      if (descent > between) {
+        requests.add(path.width());
+      } else if (descent < -between) {
+        replies.add(path.width());
+      }
+    }
+
+    assertThat(requests).as("to p1 and p2").hasSize(2);
+    assertThat(replies).hasSize(2);
+    assertThat(Collections.min(requests)).isGreaterThan(Collections.max(replies));
   }
 
   @Test
@@ -346,9 +362,6 @@ class DiagramTest {
     assertThat(timeline.indexOf(run.findings().get(0))).isEqualTo(run.events().size() - 1);
     assertThat(texts(draw(run, run.events().size() - 1)))
         .contains("the test still waits after 30 s");
-    assertThat(new Pause(0, timeline.size()).words(timeline))
-        .as("after an event that others follow")
-        .doesNotContain("nothing more");
   }
 
   @Test

@@ -192,14 +192,20 @@ class RaftProofsTest {
   void aPictureHasTheLabelsOfItsOwnFindingAndNoBystanders() {
     play("another-entry-is-answered", "T15", 8);
 
-    assertThat(run.trace().findings())
-        .as("another law labels the same answer")
-        .hasSizeGreaterThan(1);
+    List<String> otherLabels =
+        run.trace().findings().stream()
+            .filter(other -> !other.equals(finding))
+            .flatMap(other -> other.steps().stream())
+            .map(Finding.Step::label)
+            .filter(label -> !label.isEmpty())
+            .toList();
+    assertThat(otherLabels).as("another invariant labels the same reply").isNotEmpty();
     assertThat(drawn())
         .contains("s0", "s2")
         .anyMatch(words -> words.startsWith("says that"))
         .anyMatch(words -> words.startsWith("not shown: s1, s3, s4"))
-        .doesNotContain("s3", "commits too early");
+        .doesNotContain("s3")
+        .doesNotContainAnyElementsOf(otherLabels);
   }
 
   @Test
