@@ -7,15 +7,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
+import paxoslab.api.PrepareArgs;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.rules.Severity;
+import paxoslab.sim.Choices;
+import paxoslab.sim.Losses;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Value;
 
 /** On scenarios of notes alone, each of which a choice calls forth or leaves out. */
 class ShrinkerTest {
@@ -54,6 +57,13 @@ class ShrinkerTest {
     return new Finding(rule, severity, 0, 0, "It broke.", List.of(), null);
   }
 
+  private static RunResult run(
+      Map<String, Long> choices, List<TraceEvent> events, List<Finding> findings) {
+    List<Choice> made = new ArrayList<>();
+    choices.forEach((key, value) -> made.add(new Choice(key, value)));
+    return new RunResult(new Trace(HEADER, made, events, findings), List.of());
+  }
+
   private static RunResult everything(Experiment experiment) {
     Map<String, Long> all = new java.util.LinkedHashMap<>();
     for (int i = 0; i < 30; i++) {
@@ -68,20 +78,21 @@ class ShrinkerTest {
 
   /**
    * Five cycles of 200 numbered messages. The run fails if cycle 4 loses its last message, and the
-   * seed loses all. As in a swarm, skipping a cycle changes the numbers of later messages.
+   * seed loses all of that cycle's. As in a swarm, skipping a cycle changes the numbers of later
+   * messages, so the recorded losses miss them.
    */
   private record Cycles(String rule) implements Experiment {
     @Override
     public RunResult play(Map<String, Long> choices, int mostEvents) {
-      return run(choices, choices::containsKey);
+      return run(choices, false);
     }
 
     @Override
     public RunResult redraw(Map<String, Long> choices, int mostEvents) {
-      return run(choices, key -> true);
+      return run(choices, true);
     }
 
-    private RunResult run(Map<String, Long> choices, Predicate<String> loses) {
+    private RunResult run(Map<String, Long> choices, boolean redrawn) {
       List<Choice> made = new ArrayList<>();
       List<String> parts = new ArrayList<>();
       List<TraceEvent> events = new ArrayList<>();
@@ -93,13 +104,15 @@ class ShrinkerTest {
         }
         parts.add(part);
         for (int i = 0; i < 200; i++) {
-          if (loses.test("drop/" + events.size())) {
-            made.add(new Choice("drop/" + events.size(), 1));
+          String drop = "drop/" + events.size();
+          if (redrawn ? cycle == 4 : choices.containsKey(drop)) {
+            made.add(new Choice(drop, 1));
           }
           events.add(new TraceEvent.Note(events.size(), events.size(), part));
         }
       }
-      boolean fails = parts.contains("skip/cycle/4") && loses.test("drop/" + (events.size() - 1));
+      Choice lastLost = new Choice("drop/" + (events.size() - 1), 1);
+      boolean fails = parts.contains("skip/cycle/4") && made.contains(lastLost);
       Trace trace = new Trace(HEADER, made, events, fails ? List.of(finding(rule)) : List.of());
       return new RunResult(trace, List.of(), List.of(parts), null);
     }
@@ -123,6 +136,91 @@ class ShrinkerTest {
     ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
     assertThat(told(shrunk)).containsExactlyElementsOf(needed);
     assertThat(shrunk.complete()).isTrue();
+  }
+
+  @Test
+  void aChoiceThatOnlyAnOmittedStepNeededIsResetToo() {
+    Experiment experiment =
+        scenario(
+            happens -> {
+              boolean disturbed = happens.contains("s2") && !happens.contains("a1");
+              return happens.contains("s9") && !disturbed ? "promise-kept" : "";
+            });
+
+    assertThat(told(Shrinker.shrink(experiment, everything(experiment)))).containsExactly("s9");
+  }
+
+  @Test
+  void aPeerFallsSilentRightAfterTheLastMessageThatTheViolationNeeds() {
+    String silent = Choices.SILENT + "/0";
+    Experiment experiment =
+        (choices, most) -> {
+          long until = choices.getOrDefault(silent, Long.MAX_VALUE);
+          List<TraceEvent> events = new ArrayList<>();
+          for (long time = 0; time <= 1_000 && time < until; time += 100) {
+            events.add(new TraceEvent.Note(events.size(), time, "sends"));
+          }
+          boolean fails = until > 700 && events.size() <= most;
+          return run(choices, events, fails ? List.of(finding("promise-kept")) : List.of());
+        };
+
+    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.play(Map.of(), Integer.MAX_VALUE));
+
+    assertThat(shrunk.trace().choices()).containsExactly(new Choice(silent, 701));
+  }
+
+  @Test
+  void messagesThatTheViolationDoesNotNeedAreLost() {
+    List<TraceEvent> sends = new ArrayList<>();
+    for (int id = 0; id < 3; id++) {
+      sends.add(
+          new TraceEvent.Send(id, 0, id, 0, 1, new PrepareArgs(0, id), TraceEvent.NONE, null));
+    }
+    List<String> losses = Losses.of(sends).stream().map(Losses.Loss::key).toList();
+    Experiment experiment =
+        (choices, most) -> {
+          List<TraceEvent> events = new ArrayList<>(sends);
+          for (int id = 0; id < 3; id++) {
+            if (!choices.containsKey(losses.get(id))) {
+              events.add(new TraceEvent.Deliver(events.size(), 0, id, 0, 1, id));
+            }
+          }
+          boolean fails = !choices.containsKey(losses.get(1));
+          return run(choices, events, fails ? List.of(finding("promise-kept")) : List.of());
+        };
+
+    ShrinkResult shrunk = Shrinker.shrink(experiment, experiment.play(Map.of(), Integer.MAX_VALUE));
+
+    assertThat(shrunk.trace().choiceValues()).containsOnlyKeys(losses.get(0), losses.get(2));
+  }
+
+  @Test
+  void aBoundMustKeepItsCauseButAnInvariantNeedNot() {
+    assertThat(causeAfterShrinking("rpc-budget")).isEqualTo("original");
+    assertThat(causeAfterShrinking("promise-kept")).isEqualTo("other");
+  }
+
+  /** The rule is violated in every run, but for another cause once the only choice is reset. */
+  private static String causeAfterShrinking(String rule) {
+    Experiment experiment =
+        (choices, most) -> {
+          String cause = choices.containsKey("a0") ? "original" : "other";
+          return run(choices, List.of(), List.of(finding(rule).because(cause)));
+        };
+    RunResult failing = experiment.play(Map.of("a0", 1L), Integer.MAX_VALUE);
+    return Shrinker.shrink(experiment, failing).trace().failure().orElseThrow().cause();
+  }
+
+  @Test
+  void longValuesAddToThePriceOfARun() {
+    assertThat(priceOfProposing("v")).isEqualTo(1);
+    assertThat(priceOfProposing("v".repeat(12_800))).isEqualTo(101);
+  }
+
+  private static long priceOfProposing(String text) {
+    Value value = new Value.Text(text);
+    TraceEvent call = new TraceEvent.Call(0, 0, 0, "start", 0, value, null, TraceEvent.NONE, null);
+    return Shrinker.price(run(Map.of(), List.of(call), List.of()).trace());
   }
 
   @Test
@@ -153,6 +251,18 @@ class ShrinkerTest {
     Experiment experiment = scenario(happens -> "rpc-budget");
     ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
     assertThat(told(shrunk)).as("no fault is left, every step is").hasSize(30).contains("s0");
+  }
+
+  @Test
+  void aBoundKeepsItsStepsInARunThatHasPartsToo() {
+    Experiment plain = scenario(happens -> "rpc-budget");
+    Experiment withParts =
+        (choices, most) -> {
+          RunResult run = plain.play(choices, most);
+          return new RunResult(run.trace(), run.steps(), List.of(List.of("skip/cycle/0")), null);
+        };
+
+    assertThat(told(Shrinker.shrink(withParts, everything(withParts)))).hasSize(30);
   }
 
   @Test

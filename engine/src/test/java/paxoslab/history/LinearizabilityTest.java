@@ -21,12 +21,18 @@ class LinearizabilityTest {
 
   private static void assertLinearizable(Operation... operations) {
     assertThat(check(operations).outcome()).isEqualTo(Outcome.LINEARIZABLE);
+    assertThat(outcomeAlone(operations)).isEqualTo(Outcome.LINEARIZABLE);
   }
 
   private static NotLinearizable failure(Operation... operations) {
     HistoryVerdict verdict = check(operations);
     assertThat(verdict.outcome()).isEqualTo(Outcome.NOT_LINEARIZABLE);
+    assertThat(outcomeAlone(operations)).isEqualTo(Outcome.NOT_LINEARIZABLE);
     return verdict.failures().get(0);
+  }
+
+  private static Outcome outcomeAlone(Operation... operations) {
+    return Linearizability.outcome(store(List.of(operations)), SearchLimits.DEFAULT);
   }
 
   private static Operation get(int client, String key, String value, long invoked, long completed) {
@@ -376,6 +382,13 @@ class LinearizabilityTest {
     NotLinearizable failure = failure(put, append, first, get(3, "x", "a", 5, 6));
 
     assertThat(failure.prefix()).containsExactly(put, append, first);
+  }
+
+  @Test
+  void thePrefixOfTheVeryFirstGetHasTheWritesBeforeIt() {
+    Operation put = put(1, "x", "a", 0, 1);
+
+    assertThat(failure(put, get(2, "x", "", 2, 3)).prefix()).containsExactly(put);
   }
 
   @Test

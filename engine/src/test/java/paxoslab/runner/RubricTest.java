@@ -1,6 +1,7 @@
 package paxoslab.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
@@ -60,6 +61,15 @@ class RubricTest {
   void lessonThatNoClassHasIsRefused() {
     assertThatThrownBy(() -> rubric(GOOD).requireAll(List.of("B01")))
         .hasMessage("r.json: names tests that no class has: A01");
+  }
+
+  @Test
+  void rubricMayCoverFewerTestsThanTheClassesHave() {
+    Rubric rubric = rubric(GOOD);
+
+    assertThat(rubric.knows("A01")).isTrue();
+    assertThat(rubric.knows("B01")).isFalse();
+    assertThatCode(() -> rubric.requireAll(List.of("A01", "B01"))).doesNotThrowAnyException();
   }
 
   @Test

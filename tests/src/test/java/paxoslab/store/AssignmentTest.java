@@ -1,12 +1,18 @@
 package paxoslab.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.runner.LessonMethod;
+import paxoslab.solution.SolutionException;
 import paxoslab.trace.Header;
 
 class AssignmentTest {
@@ -39,5 +45,34 @@ class AssignmentTest {
   @Test
   void runThatTheReferenceMadeWithoutADiskIsPlayedAgainWithoutOne() {
     assertThat(reference(recorded("reference", Header.REAL))).isEqualTo("reference");
+  }
+
+  @Test
+  void aNameSelectsAPartInEitherCaseOrALab() {
+    assertThat(Assignment.of("d", ROOT)).isEqualTo(Assignment.of(Part.D));
+    assertThat(Assignment.of("B", ROOT).name()).isEqualTo("B");
+    assertThat(Assignment.of("counter", ROOT).name()).isEqualTo("counter");
+    assertThatThrownBy(() -> Assignment.of("C", ROOT))
+        .isInstanceOf(SolutionException.class)
+        .hasMessageContainingAll("A, B, D", "counter");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void eachTestOfAPartBelongsToItAndIsFoundFromAnyPart(Part part) {
+    List<LessonMethod> tests = Assignment.of(part).lessons();
+    assertThat(tests).isNotEmpty().allMatch(test -> Part.of(test) == part);
+
+    LessonMethod last = tests.get(tests.size() - 1);
+    String typed = last.id().toLowerCase(Locale.ROOT);
+    assertThat(Assignment.of(Part.A).lesson(typed, ROOT)).contains(last);
+  }
+
+  @Test
+  void aLabFindsOnlyItsOwnTests() {
+    Assignment counter = Assignment.of("counter", ROOT);
+
+    assertThat(counter.lesson("z04", ROOT)).map(LessonMethod::id).contains("Z04");
+    assertThat(counter.lesson("A01", ROOT)).isEmpty();
   }
 }

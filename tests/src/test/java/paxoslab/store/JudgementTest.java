@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import paxoslab.check.TraceBuilder;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.FaultyRun;
+import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
@@ -42,5 +44,27 @@ class JudgementTest {
     assertThat(judged(run, noted))
         .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin.source")
         .isEqualTo(noted);
+  }
+
+  @Test
+  void paxosViolationIsFoundAmongTheRecordedOnesInTheOrderOfEvents() {
+    TraceBuilder peers = TraceBuilder.peers(3).start(0, "a").start(2, "b");
+    Trace run = peers.prepare(0, 1, 3).prepare(2, 1, 5).accept(0, 1, 3, "a").trace();
+    List<Finding> found = judged(run, List.of());
+    assertThat(found).extracting(Finding::rule).contains("promise-kept");
+
+    Finding earlier = new Finding("promise-kept", Severity.HARD, 0, 0, "Earlier.", List.of(), null);
+
+    assertThat(judged(run, List.of(earlier))).startsWith(earlier).containsAll(found);
+  }
+
+  @Test
+  void violationThatNeedsTheEndOfTheRunIsNotClaimedOfATruncatedOne() {
+    // The peer's next event could still be a min() that justifies this status.
+    Trace run = TraceBuilder.peers(3).forgotten(0).trace();
+    Assignment paxos = Assignment.of(Part.A);
+
+    assertThat(paxos.judge(run, true)).extracting(Finding::rule).containsExactly("forgotten-stays");
+    assertThat(paxos.judge(run, false)).isEmpty();
   }
 }
