@@ -70,6 +70,27 @@ class DateColumnTest {
   }
 
   @Test
+  void aMorningHourNeedsNoLeadingZero() {
+    assertThat(DateColumn.in("Saturday, 10 October 2026, 3:07 AM", BERLIN))
+        .contains(Instant.parse("2026-10-10T01:07:00Z"));
+  }
+
+  @Test
+  void aDateWithoutATimeIsUnread() {
+    assertThat(DateColumn.of(List.of("2026-10-10"), BERLIN).unread()).containsExactly(0);
+  }
+
+  @Test
+  void aDateWithDotsHasTheDayFirstAndOneWithSlashesHasEitherOrder() {
+    LocalDateTime september = LocalDateTime.parse("2026-09-10T08:00");
+    LocalDateTime october = LocalDateTime.parse("2026-10-09T08:00");
+
+    assertThat(DateColumn.local("10.09.2026 08:00", true)).contains(september);
+    assertThat(DateColumn.local("10/09/2026 08:00", false)).contains(september);
+    assertThat(DateColumn.local("10/09/2026 08:00", true)).contains(october);
+  }
+
+  @Test
   void anotherRowTellsWhetherTheMonthComesFirst() {
     assertThat(DateColumn.of(List.of("10/09/2026 08:00", "10/13/2026 08:00"), BERLIN).moments())
         .startsWith(Instant.parse("2026-10-09T06:00:00Z"));

@@ -103,4 +103,18 @@ class StageSumTest {
         .content()
         .endsWith(",ada@u,1,2,4,7\r\n");
   }
+
+  @Test
+  void idsInTheSavedRostersTellNamesakesApart() throws IOException {
+    Path first = stage("week1", "x1,Jane Doe,,1,1,5\r\nx2,Jane Doe,,2,2,5\r\n");
+    Path second = stage("week2", "y1,Jane Doe,,20,20,50\r\ny2,Jane Doe,,10,10,50\r\n");
+    Files.writeString(
+        first.resolve(".roster.csv"), "submission,name,id\nx1,Jane Doe,s71\nx2,Jane Doe,s72\n");
+    Files.writeString(
+        second.resolve(".roster.csv"), "submission,name,id\ny1,Jane Doe,s72\ny2,Jane Doe,s71\n");
+
+    assertThat(sum(new ResultFolder(second), List.of(first, second)))
+        .content()
+        .contains("Jane Doe,,1,10,11", "Jane Doe,,2,20,22");
+  }
 }

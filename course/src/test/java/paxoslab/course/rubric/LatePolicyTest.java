@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
+import paxoslab.course.Student;
 
 class LatePolicyTest {
   private static final Instant DUE = Instant.parse("2026-10-01T21:59:00Z");
@@ -53,5 +54,39 @@ class LatePolicyTest {
     assertThat(new LatePolicy(0, 0, 3, 0).closes(DUE, 0)).isEqualTo(DUE.plus(Duration.ofDays(3)));
     assertThat(new LatePolicy(0, 100, 9, 15).closes(DUE, 0)).isEqualTo(DUE.plusSeconds(15 * 60));
     assertThat(LatePolicy.NONE.closes(DUE, 0)).isEqualTo(DUE);
+  }
+
+  @Test
+  void aPenaltyNeverTakesMoreThanWasEarned() {
+    assertThat(new LatePolicy(0, 40, 99, 0).remains(655, 3, 0)).isZero();
+  }
+
+  @Test
+  void eitherAPercentageOrALimitMakesLatenessCost() {
+    assertThat(new LatePolicy(0, 1, Integer.MAX_VALUE, 0).costs()).isTrue();
+    assertThat(new LatePolicy(0, 0, 3, 0).costs()).isTrue();
+    assertThat(new LatePolicy(2, 0, Integer.MAX_VALUE, 15).costs()).isFalse();
+  }
+
+  @Test
+  void aStudentsOwnFreeDaysReplaceTheCourses() {
+    assertThat(policy.freeDaysOf(Student.of("ada"))).isEqualTo(1);
+    assertThat(policy.freeDaysOf(withFreeDays(3))).isEqualTo(3);
+    assertThat(policy.freeDaysOf(withFreeDays(0))).isZero();
+  }
+
+  private static Student withFreeDays(int days) {
+    return new Student("ada", "Ada", "", "", "", "", "", null, null, days, "");
+  }
+
+  @Test
+  void theDescriptionHasOnlyTheTermsThatApply() {
+    assertThat(new LatePolicy(2, 10, 5, 0).inWords())
+        .containsSubsequence("2 days", "further", "10 %", "5 days");
+    assertThat(new LatePolicy(0, 10, Integer.MAX_VALUE, 0).inWords())
+        .contains("10 %")
+        .doesNotContain("further", "days");
+    assertThat(new LatePolicy(0, 0, 5, 0).inWords()).contains("5 days").doesNotContain("%");
+    assertThat(LatePolicy.NONE.inWords()).isEmpty();
   }
 }

@@ -1,5 +1,6 @@
 package paxoslab.course.scores;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
@@ -37,9 +40,12 @@ class PointChangeTest {
   @TempDir private Path root;
 
   private Map<Student, List<PointChange>> changes(String student) throws IOException {
-    Path table = Files.writeString(root.resolve("roster.csv"), ROSTER);
-    Files.writeString(
-        root.resolve("changes.csv"), "Submission;POINTS;reason\n" + student + ";+2,5;talked\n");
+    return changes(ROSTER, student + ";+2,5;talked\n");
+  }
+
+  private Map<Student, List<PointChange>> changes(String students, String rows) throws IOException {
+    Path table = Files.writeString(root.resolve("roster.csv"), students);
+    Files.writeString(root.resolve("changes.csv"), "Submission;POINTS;reason\n" + rows);
     CoursePeople people = new CoursePeople();
     people.people(List.of(Student.of("", "Ann Archer", "ann@x")));
     Roster roster =
@@ -80,5 +86,49 @@ class PointChangeTest {
         .hasMessageContaining("Cy Young has handed in nothing");
     assertThatThrownBy(() -> changes("Mary-Alee"))
         .hasMessageContaining("there is no submission or student Mary-Alee");
+  }
+
+  @Test
+  void nameThatTwoMembersOfATeamShareIsRejected() {
+    String namesakes = ROSTER + "Team 7_701,Bob Roe,roe@x,\n";
+
+    assertThatThrownBy(() -> changes(namesakes, "Bob Roe;1;talked\n"))
+        .hasMessageContainingAll("changes.csv:2", "bob@x", "roe@x");
+  }
+
+  @Test
+  void everyRowCountsWithItsSign() throws IOException {
+    String rows = "bob@x;15;a bonus\nbob@x;-2.50;copied\nbob@x;\u22121;late\n";
+
+    assertThat(changes(ROSTER, rows).values())
+        .flatMap(all -> all.stream().map(PointChange::signed).toList())
+        .containsExactly("+15", "\u22122.5", "\u22121");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"bob@x;ten;talked", "bob@x;1.234;talked", "bob@x;;talked", "bob@x;5;"})
+  void rowWithoutValidPointsOrAReasonIsRejected(String row) {
+    assertThatThrownBy(() -> changes(ROSTER, row + "\n"))
+        .isInstanceOf(CourseException.class)
+        .hasMessageContaining("changes.csv:2");
+  }
+
+  @Test
+  void missingFileIsCreatedWithItsColumns() throws IOException {
+    assertThat(PointChange.in(new ResultFolder(root), Roster.EMPTY, new CoursePeople(), ""))
+        .isEmpty();
+
+    assertThat(root.resolve("changes.csv")).content(UTF_8).contains("student,points,reason,by");
+  }
+
+  @Test
+  void joinedFilesKeepEveryRowInTheUsualColumns() throws IOException {
+    Path first =
+        Files.writeString(root.resolve("1.csv"), "Submission;POINTS;reason\nann;-2;late\n");
+    Path second =
+        Files.writeString(root.resolve("2.csv"), "by,reason,points,student\nta,help,+1,bob\n");
+
+    assertThat(new String(PointChange.together(List.of(first, second)), UTF_8).lines())
+        .containsExactly("\uFEFFstudent,points,reason,by", "ann,-2,late,", "bob,+1,help,ta");
   }
 }
