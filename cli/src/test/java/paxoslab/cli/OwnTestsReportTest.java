@@ -3,13 +3,19 @@ package paxoslab.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,6 +26,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import paxoslab.junit.Lesson;
 
 class OwnTestsReportTest {
+  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+
   @TempDir private Path folder;
 
   static class Students {
@@ -50,15 +58,32 @@ class OwnTestsReportTest {
     void withoutCluster() {}
   }
 
+  static class TenFailures {
+    @TestFactory
+    Stream<DynamicTest> fromAFile() {
+      URI file = URI.create("classpath:/ballots.csv");
+      return IntStream.range(0, 10)
+          .mapToObj(row -> dynamicTest("row " + row, file, () -> assertEquals(-1, row)));
+    }
+  }
+
+  private OwnTestsReport report(boolean underMaven) {
+    return new OwnTestsReport(folder, new PrintStream(printed, true, UTF_8), underMaven);
+  }
+
   private String run(boolean underMaven, Class<?>... classes) {
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    return run(report(underMaven), classes);
+  }
+
+  private String run(OwnTestsReport report, Class<?>... classes) {
+    printed.reset();
     LauncherFactory.create(
             LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
         .execute(
             LauncherDiscoveryRequestBuilder.request()
                 .selectors(DiscoverySelectors.selectClasses(classes))
                 .build(),
-            new OwnTestsReport(folder, new PrintStream(printed, true, UTF_8), underMaven));
+            report);
     return printed.toString(UTF_8);
   }
 
@@ -66,7 +91,7 @@ class OwnTestsReportTest {
   void failuresAreListedWithTheirLinesAndMessages() {
     assertThat(run(true, Students.class, BrokenSetup.class))
         .contains("2 passed, 2 failed", "but was: <8>", "IllegalStateException: no peer")
-        .containsPattern("Students.*ballots.*OwnTestsReportTest\\.java:\\d+");
+        .containsPattern("Students\\.ballots \\[2].*OwnTestsReportTest\\.java:\\d+");
   }
 
   @Test
@@ -77,5 +102,30 @@ class OwnTestsReportTest {
   @Test
   void nothingIsPrintedOutsideMaven() {
     assertThat(run(false, Students.class)).isEmpty();
+  }
+
+  @Test
+  void aDynamicTestIsNamedAfterItsFactory() {
+    assertThat(run(true, TenFailures.class)).contains("10 failed", "TenFailures.fromAFile row 9");
+  }
+
+  @Test
+  void tenFailuresAreListedAndTheRestCounted() {
+    assertThat(run(true, TenFailures.class)).doesNotContain(" more ");
+
+    String twelve = run(true, TenFailures.class, Students.class, BrokenSetup.class);
+
+    assertThat(twelve).contains("12 failed", " 2 more ");
+    assertThat(twelve.lines()).filteredOn(line -> line.contains("FAIL")).hasSize(10);
+  }
+
+  @Test
+  void aSecondTestPlanRepeatsNothingOfTheFirst() {
+    OwnTestsReport report = report(true);
+    run(report, Students.class, WrongSignature.class);
+
+    assertThat(run(report, BrokenSetup.class))
+        .contains("0 passed, 1 failed")
+        .doesNotContain("Error: ");
   }
 }

@@ -2,8 +2,11 @@ package paxoslab.cli.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedWriter;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.Writer;
 import org.junit.jupiter.api.Test;
 
 /** Reports on a terminal of fewer than 80 columns. */
@@ -49,6 +52,54 @@ class NarrowWriterTest {
   void aLineThatIsLessIndentedBeginsSomethingNew() {
     String full = "    " + "word ".repeat(14) + "last";
     assertThat(NarrowWriter.fit(full + "\n  Next one", 40)).endsWith("last\n  Next one");
+  }
+
+  @Test
+  void onlyALineThatHadNoRoomForTheNextWordIsJoinedWithIt() {
+    String words = "word ".repeat(13);
+
+    assertThat(NarrowWriter.fit(words + "fullest\nnext", 40)).endsWith("fullest next");
+    assertThat(NarrowWriter.fit(words + "fuller\nnext", 40)).endsWith("fuller\nnext");
+  }
+
+  @Test
+  void aRowGivesUpItsGapBeforeItIsWrapped() {
+    // The rule leaves the table no blank column.
+    String rule = "-".repeat(38) + "\n";
+    String title = "A01  A title of some length";
+    String table = rule + title + " ".repeat(10) + "5 / 5";
+
+    assertThat(NarrowWriter.fit(table, 38)).isEqualTo(rule + title + "      5 / 5");
+    assertThat(NarrowWriter.fit(table, 34)).isEqualTo(rule + title + "  5 / 5");
+    assertThat(NarrowWriter.fit(table, 33))
+        .isEqualTo(rule + title + "\n" + " ".repeat(28) + "5 / 5");
+  }
+
+  @Test
+  void aPathThatIsWiderThanTheTerminalStaysWhole() {
+    String path = "target/lab/results/grades.csv";
+
+    assertThat(NarrowWriter.fit("see " + path + " for more", 12).lines())
+        .containsExactly("see", path, "for more");
+  }
+
+  @Test
+  void ofANoticeOnlyTheFirstLineIsWrapped() {
+    String code = "    int promised = Math.max(promised, ballot);";
+
+    assertThat(NarrowWriter.notice("Note: this line never runs\n" + code, 15).lines())
+        .containsExactly("Note: this line", "  never runs", code);
+  }
+
+  @Test
+  void flushingReachesTheScreen() throws IOException {
+    StringWriter screen = new StringWriter();
+    Writer out = new NarrowWriter(new BufferedWriter(screen), 20);
+
+    out.write("running A01");
+    out.flush();
+
+    assertThat(screen).hasToString("running A01");
   }
 
   @Test

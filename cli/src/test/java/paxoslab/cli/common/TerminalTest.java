@@ -32,6 +32,18 @@ class TerminalTest {
   }
 
   @Test
+  void textIsPrintedOnceWhetherItIsFlushedOrTheWriterIsClosed() {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (PrintWriter out = new PrintWriter(WINDOWS.writer(bytes))) {
+      out.print("one");
+      out.flush();
+      out.print(" two");
+    }
+
+    assertThat(bytes.toString(CP437)).isEqualTo("one two");
+  }
+
+  @Test
   void aUtf8TerminalGetsTheTextAsItIs() {
     String text = "s0 → s2 … §4 ./lab why 1\n  curl localhost:8000/a";
 

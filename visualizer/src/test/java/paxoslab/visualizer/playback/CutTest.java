@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.GetArgs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -76,5 +78,62 @@ class CutTest {
     b.partition("0 1 2 | ");
 
     assertThat(new Timeline(b.build()).cuts()).isEmpty();
+  }
+
+  @Test
+  void aOneWayCutNamesItsSenderFirst() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    b.partition("2 > 0");
+    Timeline run = new Timeline(b.build());
+    Cut cut = run.cuts().get(0);
+
+    assertThat(cut.named(run, lane -> true)).containsExactly(2, 0);
+    assertThat(cut.words(run, lane -> true)).containsSubsequence("p2", "reach", "p0");
+  }
+
+  @Test
+  void aPeerThatNoGroupNamesIsAThirdSide() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    b.partition("0 | 1");
+    Timeline run = new Timeline(b.build());
+    Cut cut = run.cuts().get(0);
+
+    assertThat(cut.sides(run)).doesNotHaveDuplicates();
+    assertThat(cut.cutOff(run)).isEmpty();
+    assertThat(cut.words(run, lane -> true).split("\\|"))
+        .satisfiesExactly(
+            side -> assertThat(side).contains("p0"),
+            side -> assertThat(side).contains("p1"),
+            side -> assertThat(side).contains("p2"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0 3 4 | 1 2", "1 2 | 0 3 4"})
+  void theSideWithFewerServersIsCutOffHoweverManyClientsItHas(String groups) {
+    TraceBuilder b = TraceBuilder.store("T", "test", 3, 2);
+    b.partition(groups);
+    Timeline run = new Timeline(b.build());
+    Cut cut = run.cuts().get(0);
+
+    assertThat(cut.cutOff(run)).containsExactly(0, 3, 4);
+    assertThat(cut.words(run, lane -> lane < 3)).as("only drawn lanes").startsWith("s0 is");
+    assertThat(cut.named(run, lane -> lane == 1)).as("unless none is").containsExactly(0, 3, 4);
+  }
+
+  @Test
+  void onlyAMessageBetweenAFreeClientAndTheCutOffSideIsAnException() {
+    assertThat(wordsWhileDelivering(5, 1)).contains("not from clients");
+    assertThat(wordsWhileDelivering(1, 5)).contains("not from clients");
+    assertThat(wordsWhileDelivering(5, 2)).as("to the majority").doesNotContain("clients");
+    assertThat(wordsWhileDelivering(0, 1)).as("within the minority").doesNotContain("clients");
+  }
+
+  /** Lane 5 is a client that the partition doesn't name. */
+  private static String wordsWhileDelivering(int from, int to) {
+    TraceBuilder b = TraceBuilder.store("T", "test", 5, 1);
+    b.partition("0 1 | 2 3 4");
+    b.deliver(b.send(from, to, new GetArgs("k", "c0", 1), -1));
+    Timeline run = new Timeline(b.build());
+    return run.cuts().get(0).words(run, lane -> true);
   }
 }

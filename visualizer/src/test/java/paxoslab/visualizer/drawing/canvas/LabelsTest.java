@@ -51,6 +51,7 @@ class LabelsTest {
 
     List<Mark.Words> rows = written();
     assertThat(rows).hasSize(2);
+    assertThat(rows.get(1).left().y() - rows.get(0).left().y()).isGreaterThanOrEqualTo(FONT.size());
     assertThat(box(rows.get(0)).x()).isEqualTo(box(rows.get(1)).x()).isGreaterThan(115);
   }
 
@@ -74,7 +75,18 @@ class LabelsTest {
   }
 
   @Test
-  void theMostImportantWordComesFirstAndOneWithoutRoomIsLeftOut() {
+  void ofLabelsForOnePlaceTheMostImportantIsWritten() {
+    List<Point> place = List.of(new Point(100, 100));
+    labels.near(place, "low", FONT, 1, 1);
+    labels.near(place, "high", FONT, 1, 3);
+    labels.near(place, "middle", FONT, 1, 2);
+
+    assertThat(written()).extracting(Mark.Words::text).containsExactly("high");
+    assertThat(labels.written()).extracting(Labels.Written::text).containsExactly("high");
+  }
+
+  @Test
+  void aLabelWithoutRoomIsLeftOut() {
     Line first = line(60, 100, 130, 100);
     Line second = line(60, 104, 130, 104);
     labels.reserve(new Box(0, 0, SIDE, 90));
@@ -207,5 +219,50 @@ class LabelsTest {
     }
     labels.near(List.of(new Point(100, 150)), "first", FONT, 1, 2);
     assertThat(written()).extracting(Mark.Words::text).containsExactly("first");
+  }
+
+  @Test
+  void aSymbolMayHideItsOwnMessageAndALaneButNoOtherMessage() {
+    Box symbol = new Box(95, 95, 10, 10);
+    Line own = line(50, 50, 150, 150);
+    line(0, 100, SIDE, 100);
+    line(0, 0, 20, 60);
+    assertThat(labels.isClear(symbol, own)).isTrue();
+
+    line(150, 50, 50, 150);
+    assertThat(labels.isClear(symbol, own)).isFalse();
+  }
+
+  @Test
+  void aLabelOnItsMessageHidesTheLineBehindIt() {
+    labels.on(List.of(line(0, 40, SIDE, 40)), "prepare 3", FONT, 1, 0);
+    Box text = box(written().get(0));
+
+    assertThat(sketch.finish().marks(Mark.Box.class))
+        .singleElement()
+        .satisfies(
+            ground -> {
+              assertThat(ground.ink()).isEqualTo(Theme.DARK.ground());
+              assertThat(ground.x()).isLessThanOrEqualTo(text.x());
+              assertThat(ground.x() + ground.width()).isGreaterThanOrEqualTo(text.right());
+            });
+  }
+
+  @Test
+  void aRoleIsWrittenInsideItsRibbonInTheFirstTextThatFits() {
+    Box ribbon = new Box(60, 90, 60, 20);
+    labels.reserve(new Box(0, 0, SIDE, ribbon.y()));
+    labels.reserve(new Box(0, ribbon.bottom(), SIDE, SIDE));
+    labels.reserve(new Box(0, 0, ribbon.x(), SIDE));
+    labels.reserve(new Box(ribbon.right(), 0, SIDE, SIDE));
+    List<Labels.RoleText> texts =
+        List.of(
+            new Labels.RoleText("leads with 2 of 3 votes", "s0 leads with 2 of 3 votes", true),
+            new Labels.RoleText("leads", "s0 leads"));
+    labels.role(line(0, 100, SIDE, 100), ribbon, List.of(), 2, texts, FONT, 1);
+
+    assertThat(written()).extracting(Mark.Words::text).containsExactly("leads");
+    Box label = labels.written().get(0).box();
+    assertThat(label.y() + label.height() / 2).isEqualTo(100);
   }
 }
