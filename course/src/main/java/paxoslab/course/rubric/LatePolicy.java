@@ -46,7 +46,8 @@ public record LatePolicy(
       terms.add("each%s day costs %d %%".formatted(freeDays > 0 ? " further" : "", percentPerDay));
     }
     if (mostDays < NONE.mostDays) {
-      terms.add("what is more than %d days late earns nothing".formatted(mostDays));
+      String days = mostDays == 1 ? "one day" : mostDays + " days";
+      terms.add("work that is more than " + days + " late earns nothing");
     }
     return terms.isEmpty() ? "" : "Late work: " + String.join("; ", terms) + ".";
   }
