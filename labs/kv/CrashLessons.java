@@ -89,7 +89,7 @@ class CrashLessons {
       id = "J11",
       splitFrom = "J10",
       points = 3,
-      seeds = 8,
+      seeds = 12,
       title = "A majority recovers from random faults")
   void swarm(@Servers(value = 1, clients = 3) Service<Store> store) {
     Swarm.of(store).withCrashes().play();

@@ -56,7 +56,7 @@ class CrashLessons {
       id = "W19",
       splitFrom = "W17",
       points = 2,
-      seeds = 5,
+      seeds = 10,
       title = "A majority recovers from random faults")
   void swarm(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
     Swarm.of(store).withCrashes().play();

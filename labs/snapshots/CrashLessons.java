@@ -106,7 +106,7 @@ class CrashLessons {
       id = "U11",
       splitFrom = "U10",
       points = 3,
-      seeds = 15,
+      seeds = 24,
       title = "A majority recovers from random faults")
   void swarm(
       @Servers(
