@@ -107,7 +107,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
     return put ? request.PUT(BodyPublishers.ofString(value)).build() : request.build();
   }
 
-  /** The first round warms up; in the others each service has its turn. */
+  /** The first round warms up; only the others are measured. */
   private List<Figure> measure(List<Service> services, int clients)
       throws InterruptedException, ExecutionException {
     for (int round = 0; round < ROUNDS; round++) {

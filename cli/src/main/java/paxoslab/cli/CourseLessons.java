@@ -75,8 +75,8 @@ final class CourseLessons {
   }
 
   /**
-   * The ungraded tests in {@code lessons/src}. Only those of the graded lab run, because the
-   * student may not have begun the others.
+   * The ungraded tests in {@code lessons/src}. Only the graded lab's tests run, because the student
+   * may not have begun the others.
    */
   @TestFactory
   List<DynamicTest> ownTests() throws IOException {

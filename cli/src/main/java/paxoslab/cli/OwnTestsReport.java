@@ -75,7 +75,7 @@ public final class OwnTestsReport implements TestExecutionListener {
     }
   }
 
-  /** The method or class of a test; a dynamic test has that of its factory. */
+  /** The method or class of a test; for a dynamic test, its factory method. */
   private @Nullable TestSource sourceOf(TestIdentifier test) {
     TestSource source = test.getSource().orElse(null);
     if (source instanceof MethodSource || source instanceof ClassSource || running == null) {
@@ -89,7 +89,10 @@ public final class OwnTestsReport implements TestExecutionListener {
         || method.getJavaMethod().isAnnotationPresent(Lesson.class);
   }
 
-  /** A report already has each {@link AssertionFailedError}, except those of own tests. */
+  /**
+   * Records a simulated test's outcome. Another report already shows each {@link
+   * AssertionFailedError}, unless it comes from one of the student's own tests.
+   */
   private void simulated(MethodSource method, @Nullable Throwable failure, boolean isTest) {
     boolean isOwn =
         isTest

@@ -95,7 +95,8 @@ public record Autograder(SortedMap<String, byte[]> files) {
   }
 
   /**
-   * The same with the reference of the base that a lab's servers run on, as bare classes.
+   * This autograder plus the reference solution of the consensus protocol that a lab's servers run
+   * on, as class files without sources.
    *
    * @param lab null for part B
    */

@@ -28,7 +28,7 @@ public record ExcludedLabFiles(List<String> begins) {
     begins = List.copyOf(begins);
   }
 
-  /** The same, and the sources of the Paxos tests with these ids. */
+  /** These exclusions, plus the sources of the Paxos tests with these ids. */
   public ExcludedLabFiles withTests(List<String> ids) {
     List<String> all = new ArrayList<>(begins);
     ids.forEach(id -> all.add(TestSources.FOLDER + "#" + id));

@@ -40,7 +40,7 @@ public final class FileTexts {
 
   /** All decodings of a file that could reveal copied source code; each keeps the line numbers. */
   static List<String> readings(byte[] content) {
-    // A shell may append one encoding to another, and then the file's first bytes mislead.
+    // A shell may append text in another encoding, so the first bytes don't settle the encoding.
     String bytewise = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
     return Stream.of(of(content), bytewise)
         .distinct()

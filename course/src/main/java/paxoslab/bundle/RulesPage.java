@@ -18,7 +18,10 @@ final class RulesPage {
   private static final List<RuleEntry> ANSWERS =
       List.of(LabRules.ONCE, LabRules.LINEARIZABLE, LabRules.PROGRESS);
 
-  /** They are about methods and instances that only a Paxos peer has. */
+  /**
+   * The rules that other labs' pages omit, because only a Paxos peer has these methods and
+   * instances.
+   */
   private static final List<RuleEntry> OF_PAXOS =
       List.of(HostRules.START_RETURNS, HostRules.STATUS_LOCAL, HostRules.TASK_LEAK);
 

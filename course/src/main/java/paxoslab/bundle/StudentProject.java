@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * Generates the Maven and editor configuration of the student's folder: one module, whose
- * dependencies are the jars in {@code lib}. Versions and options are those of the staff's build.
+ * dependencies are the jars in {@code lib}. Versions and options match the staff's build.
  */
 final class StudentProject {
   static final String POM = "pom.xml";
@@ -42,8 +42,8 @@ final class StudentProject {
       """;
 
   /**
-   * Log levels for the files in {@code .mvn}. Maven 3 reads those of "simpleLogger", and Maven 4
-   * the others. Surefire would list every failed test and print a second total before the report.
+   * Log levels for the files in {@code .mvn}. Maven 3 reads the "simpleLogger" settings, and Maven
+   * 4 the others. Surefire would list every failed test and print a second total before the report.
    */
   private static final Map<String, String> QUIET =
       Map.of(

@@ -34,7 +34,7 @@ final class ThirdParty {
   private ThirdParty() {}
 
   /**
-   * Collects the texts; that of JavaFX is the last.
+   * Collects the licence texts, with JavaFX's last.
    *
    * @param libraries jars by name, without JavaFX
    * @throws IOException if a jar holds no licence, and none is known

@@ -9,7 +9,7 @@ import org.apache.commons.csv.CSVFormat;
 /**
  * Builds a CSV file. Names come from students, so a cell that a spreadsheet would read as a formula
  * gets a leading apostrophe, which marks it as text (OWASP, CSV injection). A lone sign, which
- * platforms write for "none", is not a formula.
+ * learning platforms write for "none", is not a formula.
  */
 public final class CsvTable {
   private static final String FORMULA_STARTS = "=+-@\t\r\n";

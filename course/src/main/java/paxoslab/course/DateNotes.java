@@ -9,8 +9,8 @@ import paxoslab.course.RosterTable.Row;
  * Records where a student's dates came from and which were unreadable. Strings that don't apply are
  * empty.
  *
- * @param isExtension true if the due date is from a platform and applies only if it is later than
- *     the course's
+ * @param isExtension true if the due date is from a learning platform and applies only if it is
+ *     later than the course's
  * @param unreadTime the location and text of an unreadable submission time
  * @param unreadDue the location and text of an unreadable due date
  * @param delivered the submission time in the last download, kept so that grading the same download

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.intake.Intake;
 
-/** The columns of a roster, with the names that platforms give them. */
+/** The columns of a roster, with the names that learning platforms give them. */
 public enum RosterColumn {
   SUBMISSION("submission", "submission id"),
   NAME("name", "full name", "student", "student name", "vollständiger name"),

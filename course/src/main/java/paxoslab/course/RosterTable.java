@@ -14,8 +14,8 @@ import org.apache.commons.csv.CSVRecord;
 import paxoslab.intake.DecodedText;
 
 /**
- * Reads a CSV table as spreadsheets and platforms save it: in any encoding, with commas, semicolons
- * or tabs, with empty rows, or with a title above the header.
+ * Reads a CSV table as spreadsheets and learning platforms save it: in any encoding, with commas,
+ * semicolons or tabs, with empty rows, or with a title above the header.
  *
  * @param file the file's name, for messages
  * @param rows the non-empty rows below the header

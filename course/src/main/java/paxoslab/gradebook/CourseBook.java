@@ -74,7 +74,7 @@ public record CourseBook(
   /**
    * Deletes filled worksheets that no longer belong to an assignment, so that nobody uploads them.
    *
-   * @param folder the course's results folder, or that of one of its labs
+   * @param folder the results folder of the course or of one of its labs
    */
   public static void removeStale(ResultFolder course, ResultFolder folder, List<Use> uses)
       throws IOException {

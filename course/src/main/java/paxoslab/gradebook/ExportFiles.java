@@ -54,8 +54,8 @@ record ExportFiles(ResultFolder results) {
   }
 
   /**
-   * Deletes the tables exported for a platform and their feedback zips, except those in {@code
-   * stays}.
+   * Deletes the tables exported for a learning platform and their feedback zips, except those in
+   * {@code stays}.
    */
   void removeUploads(ExportFormat platform, Predicate<Path> stays) throws IOException {
     if (!Files.isDirectory(results.root())) {

@@ -13,8 +13,8 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.scores.Grade;
 
 /**
- * Fills grades into a platform's worksheet. Everything else stays as exported, because the platform
- * finds its columns by name.
+ * Fills grades into a learning platform's worksheet. Everything else stays as exported, because the
+ * platform finds its columns by name.
  *
  * @param entries keyed by the student's id in the worksheet
  */

@@ -30,7 +30,7 @@ import paxoslab.course.scores.Grade;
  * @param results the results folder, with the traces and diagrams
  * @param now the current time, which decides what students may see
  * @param closes the time after which nobody can submit, or null if unknown
- * @param worksheets the platforms' worksheets to fill in
+ * @param worksheets the learning platforms' worksheets to fill in
  */
 public record Gradebook(
     ResultFolder results,

@@ -141,7 +141,10 @@ record PlatformResults(CourseRubric rubric) {
     return ONE_LINE.toJson(result) + "\n";
   }
 
-  /** The same result as a workflow step's output line: {@code cat} it to {@code $GITHUB_OUTPUT}. */
+  /**
+   * The {@link #classroom} result as a workflow step's output line: {@code cat} it to {@code
+   * $GITHUB_OUTPUT}.
+   */
   String classroomOutput(Grade grade) {
     byte[] json = classroom(grade).strip().getBytes(StandardCharsets.UTF_8);
     return "result=" + Base64.getEncoder().encodeToString(json) + "\n";

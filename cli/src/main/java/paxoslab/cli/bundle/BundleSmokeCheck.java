@@ -69,8 +69,8 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
   }
 
   /**
-   * Writes the reference, and that of the lab that it builds on, as a student would have written
-   * them.
+   * Writes the reference solutions of a lab and of the labs that it builds on, as a student would
+   * have written them.
    */
   private static Path writeReference(Assignment assignment, Path root, Path to) throws IOException {
     // The lab in the bundle has no reference.

@@ -7,7 +7,8 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
 /**
- * Rewrites example commands for Paxos or the lab {@code counter} to use a course's first lab.
+ * Rewrites example commands, which are written for Paxos or the lab {@code counter}, so that they
+ * use a course's first lab.
  *
  * @param lesson the id of that lab's last test
  * @param server the name of a server in that test

@@ -98,7 +98,7 @@ public record CourseFile(
     return labs.size() > 1 && labs.stream().anyMatch(lab -> lab.part() == null);
   }
 
-  /** The same course with one of its labs. */
+  /** This course, reduced to one of its labs. */
   public CourseFile only(Assignment lab) {
     require(lab.name());
     return new CourseFile(rubric, own, List.of(lab), rubrics, weights);
@@ -133,7 +133,10 @@ public record CourseFile(
         : OwnLessons.of(root).stream().filter(own -> named.contains(own.id())).toList();
   }
 
-  /** The lab that a user named, or the course's first. Students have only those of the course. */
+  /**
+   * The lab that a user named, or the course's first. Students have only the course's labs and
+   * their prerequisites.
+   */
   public Assignment asked(@Nullable String lab, Path root) {
     if (lab == null) {
       return labs.get(0);
@@ -206,14 +209,14 @@ public record CourseFile(
             .toList());
   }
 
-  /** The same tests with the course's points, seeds and bounds. */
+  /** The given tests with the course's points, seeds and bounds. */
   public List<LessonMethod> played(List<LessonMethod> lessons) {
     return lessons.stream()
         .map(lesson -> rubric(lesson).map(course -> course.forStudents(lesson)).orElse(lesson))
         .toList();
   }
 
-  /** The rubric for a test: that of its lab, or of the whole course. */
+  /** The rubric for a test: its lab's, or else the whole course's. */
   private Optional<CourseRubric> rubric(LessonMethod lesson) {
     String lab = lesson.lab() == null ? Part.of(lesson).name() : lesson.lab().name();
     return Optional.ofNullable(rubrics.get(lab)).or(() -> rubric);

@@ -48,7 +48,7 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
     return Optional.of(new GradedBase(base, protocol, isHandedOut, isTaught));
   }
 
-  /** The same in the project's own course. */
+  /** As {@link #of(Assignment, CourseRubric, Path)}, for the project's own course. */
   public static Optional<GradedBase> of(Assignment lab, CourseFile course, Path root) {
     CourseRubric whole = course.rubric().orElse(CourseRubric.SUITE);
     return of(lab, course.rubrics().getOrDefault(lab.name(), whole), Labs.courseFile(root));

@@ -76,7 +76,7 @@ public abstract class LabCommand implements Callable<Integer> {
     out().flush();
   }
 
-  /** The same for a report with lines of any length. */
+  /** Prints a whole report, and first wraps its long lines. */
   protected final void printWrapped(String report) {
     print(
         report

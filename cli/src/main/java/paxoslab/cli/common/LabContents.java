@@ -38,7 +38,9 @@ public record LabContents(
 
   private static final String RUNS = "docs/gallery/";
 
-  /** The order in which the project's labs build on each other; those of others follow. */
+  /**
+   * The order in which the project's labs build on each other; labs that aren't listed come last.
+   */
   private static final List<String> ORDER =
       List.of(
           "counter",

@@ -30,7 +30,10 @@ public record LabPrerequisites(
     return labs.stream().flatMap(lab -> missing(lab).stream()).distinct().toList();
   }
 
-  /** The same with part D, if servers may restart on the students' Paxos. */
+  /**
+   * The {@link #missing()} labs, plus part D if servers that may restart run on the students'
+   * Paxos.
+   */
   public List<String> handedOut() {
     Stream<String> restarts = onDisk().isEmpty() ? Stream.of() : Stream.of(Part.D.name());
     return Stream.concat(missing().stream(), restarts).distinct().toList();

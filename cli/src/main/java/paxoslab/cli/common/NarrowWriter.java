@@ -68,7 +68,7 @@ final class NarrowWriter extends Writer {
     out.close();
   }
 
-  /** The same text in lines of at most this width, where that is possible. */
+  /** Fits a text into lines of at most {@code columns} characters, where that is possible. */
   static String fit(String text, int columns) {
     List<String> fitted = new ArrayList<>();
     List<String> table = new ArrayList<>();

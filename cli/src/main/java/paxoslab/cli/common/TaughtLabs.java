@@ -28,7 +28,7 @@ public final class TaughtLabs {
     return named.isEmpty() ? LabContents.all(root) : named;
   }
 
-  /** The same, but none if the course names none. */
+  /** The labs that {@code course.json} names, in its order; empty if it names none. */
   public static List<LabContents> named(Path root) throws IOException {
     List<LabContents> all = LabContents.all(root);
     Path file = Labs.courseFile(root);

@@ -52,7 +52,9 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
     return new Terminal(shell, shell.launcher(root, directory), charset(System.getProperties()));
   }
 
-  /** The same for Maven and IDEs, whose user is in the project's directory. */
+  /**
+   * The terminal of this process under Maven or an IDE, whose user is in the project's directory.
+   */
   public static Terminal ofProject() {
     Shell shell = Shell.ofProcess();
     return new Terminal(shell, shell.launcher(), charset(System.getProperties()));

@@ -22,8 +22,8 @@ import paxoslab.report.ResultsFile;
  * @param acceptorStates the number of different states of all acceptors together
  * @param strategies the number of runs of each strategy
  * @param sometimes the number of runs that showed each {@link RequiredCoverage}
- * @param seed the seed of the first run that violated a rule; the next fields are those of its
- *     FoundRun
+ * @param seed the seed of the first run that violated a rule; the next fields come from its {@link
+ *     FoundRun}
  * @param findings for a merge: the violation of each shard, by seed
  * @param missing for a merge: the shards that are not in it
  * @param shard for a shard: the data that a merge needs

@@ -9,7 +9,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** The limits on a search, which ends at the first that it reaches. */
 record SearchBudget(int runs, Duration time) {
-  /** Longer than any search. */
+  /** Stands for no time limit, because it is longer than any search. */
   static final Duration YEAR = Duration.ofDays(365);
 
   /** True until a search that begins now, and counts its runs, has reached a limit. */

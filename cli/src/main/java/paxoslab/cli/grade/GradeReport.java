@@ -202,7 +202,7 @@ record GradeReport(
 
   /** Instructions for uploading an exported file to its learning platform. */
   static Optional<String> upload(Path file) {
-    // A file for several labs has their names after the platform's, as in moodle-B+D.csv.
+    // A file for several labs is named after the platform and the labs, as in moodle-B+D.csv.
     return Optional.ofNullable(
         switch (file.getFileName()
             .toString()

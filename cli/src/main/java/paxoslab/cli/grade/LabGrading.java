@@ -292,7 +292,7 @@ final class LabGrading implements Closeable {
    * Exports the grades in every format and prints a summary.
    *
    * @param submissions the names of this run's submissions
-   * @param worksheets this lab's worksheets, at most one per platform
+   * @param worksheets this lab's worksheets, at most one per learning platform
    */
   GradeReport.Written write(
       List<String> submissions, Roster students, CoursePeople people, List<Worksheet> worksheets)

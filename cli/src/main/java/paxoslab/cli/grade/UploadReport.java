@@ -21,7 +21,7 @@ record UploadReport(
   /**
    * Prints the report.
    *
-   * @param given the platforms' worksheets, newest first
+   * @param given the learning platforms' worksheets, newest first
    */
   void print(List<Worksheet> given) throws IOException {
     Map<String, List<String>> menus = new LinkedHashMap<>();

@@ -36,7 +36,7 @@ public final class Debuggers {
   private static final List<String> OWN = List.of(SKELETON, REFERENCE, SolutionFinder.DURABLE);
 
   /**
-   * What the user has chosen; null leaves a choice to the trace or the course.
+   * The user's options. For one that is null, the trace or the course decides.
    *
    * @param below the solution on whose base the servers run; its code isn't shown
    * @param child true to run the code in the sandbox even if the user named it

@@ -67,7 +67,10 @@ import picocli.CommandLine.Parameters;
       "Exit status: 130 after Ctrl-C, 2 the run could not begin."
     })
 public final class RunCommand extends LabCommand {
-  /** Longer than the merge of the longest run takes. */
+  /**
+   * How long to wait for the command to finish after Ctrl-C. It exceeds the time to merge the
+   * longest run.
+   */
   private static final int PATIENCE_SECONDS = 300;
 
   private static final String SERVER = "KvServer.java";

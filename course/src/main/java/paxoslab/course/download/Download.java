@@ -25,7 +25,7 @@ import paxoslab.trace.Folders;
 record Download(Closeable source, SortedMap<String, Download.Content> files) implements Closeable {
   /**
    * Matches a path from its first hidden name to the end. A dot before a space or comma is not
-   * hidden, because platforms write "." for a missing first or last name.
+   * hidden, because learning platforms write "." for a missing first or last name.
    */
   private static final Pattern HIDDEN =
       Pattern.compile(

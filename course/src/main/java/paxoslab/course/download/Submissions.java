@@ -29,14 +29,17 @@ public final class Submissions {
   /** The longest name in bytes. It leaves room for {@code .html} within the usual limit of 255. */
   private static final int LONGEST_NAME = 250;
 
-  /** The subfolder of the results into which a platform's download is unpacked. */
+  /**
+   * The subfolder of the results into which a download from a learning platform such as Moodle is
+   * unpacked.
+   */
   private static final String HANDED_IN = "handed-in";
 
   private Submissions() {}
 
   /**
    * The submissions at these paths, sorted by name. Names must be unique even on file systems that
-   * fold them, because results are stored under these names.
+   * ignore case or normalize Unicode, because results are stored under these names.
    */
   public static List<Submission> of(List<Path> paths) {
     Map<String, Submission> byName = new TreeMap<>();
@@ -150,7 +153,8 @@ public final class Submissions {
 
   /**
    * Checks that results and submissions are in separate folders. Otherwise the next run would grade
-   * this run's output.
+   * this run's output. Submissions that were unpacked into the results' {@code handed-in} folder
+   * are allowed.
    *
    * @param path a submission, or a directory of submissions
    */

@@ -70,7 +70,10 @@ final class FailureFiles {
   /** The label of the first test part that hit each bug, keyed by the violation in the full run. */
   private final Map<List<String>, String> found = new HashMap<>();
 
-  /** The same, keyed by the reported violation. Full runs may differ yet shrink to the same one. */
+  /**
+   * As {@link #found}, but keyed by the reported violation. Full runs may differ yet shrink to the
+   * same one.
+   */
   private final Map<List<String>, String> reported = new HashMap<>();
 
   /**

@@ -113,7 +113,10 @@ public record GradingSettings(
     return notRun(submission, status, reason, null, List.of());
   }
 
-  /** The same when the sources were read, with their digest and notes on the files. */
+  /**
+   * A result for a submission whose sources were read but not tested, with their digest and notes
+   * on the files.
+   */
   GradeResult notRun(
       Submission submission,
       GradeResult.Status status,

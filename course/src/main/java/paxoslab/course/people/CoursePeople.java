@@ -70,7 +70,7 @@ public final class CoursePeople {
    * Loads a folder's list, or builds it from the files that an earlier version wrote there.
    *
    * @param labs each lab's results folder by its name in the list, in course order
-   * @param sheets the most recent worksheets from the platforms
+   * @param sheets the most recent worksheets from the learning platforms
    * @throws CourseException if one of the staff's answers is invalid
    */
   public static CoursePeople in(

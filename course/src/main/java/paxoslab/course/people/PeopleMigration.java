@@ -24,7 +24,7 @@ record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
    * Builds the list.
    *
    * @param labs each lab's results folder, in course order
-   * @param sheets the most recent worksheets from the platforms
+   * @param sheets the most recent worksheets from the learning platforms
    */
   static CoursePeople in(
       ResultFolder results, Map<String, ResultFolder> labs, List<Worksheet> sheets)

@@ -27,7 +27,7 @@ final class PersonFacts {
     NUMBER,
     LETTERED_ID,
     DIGITS_OF_LETTERED_ID,
-    /** An id that a platform keeps for the whole term. */
+    /** An id that a learning platform keeps for the whole term. */
     LASTING_ID,
     /** An id from the staff's own table. */
     STAFFS_ID,

@@ -11,7 +11,7 @@ import paxoslab.course.Student;
  * One mention of a person: a row in a table or a name in a download. Unknown strings are empty.
  *
  * @param isRow true for a table row, false for a name in a download
- * @param id the id in the platform's table
+ * @param id the id in the learning platform's table
  * @param number the person's number in the submission's name
  * @param isLasting true if the platform keeps these numbers for the whole term; Moodle assigns new
  *     ones in each assignment
@@ -34,7 +34,7 @@ record PersonLine(
     boolean isStaffsId) {
   private static final Pattern NUMBERED = Pattern.compile("(.+)_(\\d{3,})", Pattern.DOTALL);
 
-  /** An id such as u1234, whose letters are part of it, unlike those of "Participant 17". */
+  /** An id such as u1234, whose letters are part of it, unlike the word in "Participant 17". */
   private static final Pattern LETTERED = Pattern.compile("[^\\s/\\d]*\\p{L}[^\\s/\\d]*\\d.*");
 
   /** The kinds of identifiers that are unique to a person. */

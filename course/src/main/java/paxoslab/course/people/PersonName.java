@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import paxoslab.course.RosterColumn;
 
 /**
- * Compares names as rosters, platforms and students write them. Letter case is ignored, even as a
- * word boundary, because registrars write names in capitals.
+ * Compares names as rosters, learning platforms and students write them. Letter case is ignored,
+ * even as a word boundary, because registrars write names in capitals.
  */
 public final class PersonName {
   private static final Pattern BETWEEN = Pattern.compile("[^\\p{L}\\p{N}]+");

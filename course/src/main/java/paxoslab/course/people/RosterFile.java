@@ -31,7 +31,7 @@ import paxoslab.course.Student;
 import paxoslab.intake.DecodedText;
 
 /**
- * Parses the file that the user named as the roster: a CSV table, a platform's export, or
+ * Parses the file that the user named as the roster: a CSV table, a learning platform's export, or
  * Gradescope's metadata for one submission. Several students may share a submission.
  *
  * @param unused the names of unrecognized columns
@@ -43,7 +43,7 @@ public record RosterFile(
   enum Source {
     /** The staff, who may have copied numbers from anywhere. */
     STAFF,
-    /** Moodle, whose numbers, groups and times are those of one assignment. */
+    /** Moodle, whose student numbers, groups and times apply to one assignment only. */
     MOODLE,
     /** A platform that keeps its numbers for the whole term. */
     LASTING

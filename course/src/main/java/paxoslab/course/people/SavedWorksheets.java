@@ -13,8 +13,8 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.WholeFile;
 
 /**
- * Stores the platform worksheets given for a results folder, so that every run can fill them in
- * again.
+ * Stores the learning platforms' worksheets given for a results folder, so that every run can fill
+ * them in again.
  */
 public record SavedWorksheets(ResultFolder results) {
   /** The worksheets, newest first. */

@@ -28,8 +28,8 @@ public final class SubmissionIndex {
    * One submission for one lab.
    *
    * @param folder its name in the download
-   * @param place the name of its result, which is that of the person's first submission; empty if
-   *     it has none
+   * @param place the name of its result, which is named after the person's first submission; empty
+   *     if it has none
    * @param run the sequence number of the lab's download. If a person has several submissions in
    *     one download, it is unclear which counts
    * @param by the indexes of its authors' lines
@@ -59,7 +59,7 @@ public final class SubmissionIndex {
 
   private final KnownPeople known;
 
-  /** By lab and folder. */
+  /** The submissions, by lab and folder. */
   private final Map<List<String>, Work> works = new LinkedHashMap<>();
 
   /** The last lab, in course order, that each of this run's submissions contains. */

@@ -228,7 +228,7 @@ public record GradeResult(
       return failure != null && label.equals(failure.sameAs());
     }
 
-    /** The same verdict with different points or a different description of the failure. */
+    /** This result with different points or a different description of the failure. */
     public PartResult with(int most, int got, @Nullable Failing why) {
       return new PartResult(
           lesson,

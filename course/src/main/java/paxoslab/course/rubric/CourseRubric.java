@@ -26,7 +26,7 @@ import paxoslab.scenario.Bounds;
  * A course's grading rules, read from a file that overrides the test suite's default rubric.
  *
  * @param assignment the assignment's name in gradebooks
- * @param zone the time zone for reading platforms' times and showing times on pages
+ * @param zone the time zone for reading learning platforms' times and showing times on pages
  * @param hints how much students learn about a failure
  * @param visibility when students see the results for a test's visible seeds
  * @param attestedShare the percentage of all points that may depend on something that only the

@@ -113,7 +113,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
                 one -> team.contains(one.person()),
                 one -> RosterColumn.plain(one.submission()).equals(plain),
                 one -> called.contains(one.person()),
-                // A group's name, to which the platform has added a number.
+                // A group's name, to which the learning platform has added a number.
                 one ->
                     RosterColumn.plain(one.submission().replaceFirst("_\\d+$", "")).equals(plain))
             .map(test -> graded.stream().filter(test).toList())

@@ -29,7 +29,10 @@ public final class LabPlan {
   /** The submissions to grade, renamed to their results' names. */
   public final List<Submission> submissions = new ArrayList<>();
 
-  /** The trial results that raise a grade, by the names that they will be stored under. */
+  /**
+   * The results of {@linkplain #trials trials} that raise a grade, by the names that they will be
+   * stored under.
+   */
   public final Map<String, GradeResult> raising = new LinkedHashMap<>();
 
   /** The names of trials that raise no grade. */
@@ -38,7 +41,7 @@ public final class LabPlan {
   /** The names of submissions for this lab that came too late to replace a result. */
   public final List<String> late = new ArrayList<>();
 
-  /** The same for submissions that were meant for a later lab. */
+  /** The names of late submissions that were meant for a later lab. */
   public final List<String> forLaterLab = new ArrayList<>();
 
   /** The names of results that a new version replaces because there is no due date. */
@@ -49,10 +52,13 @@ public final class LabPlan {
   public final LabStudents students;
   private final List<SubmittedVersion> versions = new ArrayList<>();
 
-  /** The students whose new version counts, with its dates. */
+  /**
+   * By person id: the students whose new version counts, with that version's submission and due
+   * dates.
+   */
   private final Map<Integer, Student> dated = new HashMap<>();
 
-  /** The students whose new version doesn't count, with the dates that they keep. */
+  /** By person id: the students whose new version doesn't count, with the dates that they keep. */
   private final Map<Integer, Student> kept = new HashMap<>();
 
   /**
@@ -143,7 +149,7 @@ public final class LabPlan {
     return names;
   }
 
-  /** The submitted files that count for this lab or were graded as trials. */
+  /** The submitted files, including trials, except those that are too late or unchanged. */
   public List<Path> counted() {
     return versions.stream()
         .filter(one -> one.decision != Decision.TOO_LATE && one.decision != Decision.UNCHANGED)

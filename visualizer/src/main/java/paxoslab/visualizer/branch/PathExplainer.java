@@ -177,7 +177,7 @@ final class PathExplainer {
 
   /**
    * Summarizes the run: the proof of its violation, or else the path to the milestone, plus the
-   * effects of the choice.
+   * effects of the user's what-if choice.
    *
    * @param cause the steps that show the bug in a lecture, if both runs contain them
    */

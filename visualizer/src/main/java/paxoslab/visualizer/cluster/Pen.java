@@ -10,7 +10,8 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 
 /**
- * Collects the marks of a frame, and scales them. Coordinates are pixels of a 1280 by 720 window.
+ * Collects the {@link Mark}s of a frame, and scales them. Coordinates are pixels of a 1280 by 720
+ * window.
  */
 final class Pen {
   static final double LEFT = 0;

@@ -17,7 +17,9 @@ final class Ring {
   /** The room for a caption above or below a server, and beside the outermost ones. */
   private static final double CAPTION = 34;
 
-  /** The radius of a group's ring, as a share of that of the ring of groups. */
+  /**
+   * The radius of a group's ring, as a fraction of the radius of the ring on which the groups lie.
+   */
   private static final double GROUP = 0.6;
 
   final Box area;

@@ -36,7 +36,7 @@ final class Framing {
   /** Steps may shrink to this factor if that makes all kept events visible. */
   private static final double NARROWER = 0.75;
 
-  /** The minimum factor when a choice and its outcome must be visible together. */
+  /** The minimum factor when a what-if choice and its outcome must be visible together. */
   private static final double NARROWEST = 0.55;
 
   /** The minimum factor when a proof step would otherwise be off screen. */

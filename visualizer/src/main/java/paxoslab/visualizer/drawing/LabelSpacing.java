@@ -25,7 +25,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** Widens the steps of a diagram so that the labels which explain the run fit. */
 record LabelSpacing(Timeline timeline, TextMeasure measure) {
-  /** Maximum number of operations for which steps are widened. */
+  /** Diagram columns are widened only if at most this many completed operations are drawn. */
   private static final int MANY = 24;
 
   private static final int ROUNDS = 5;

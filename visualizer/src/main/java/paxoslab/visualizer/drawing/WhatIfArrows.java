@@ -233,7 +233,7 @@ final class WhatIfArrows extends Marks {
 
   /**
    * The distance in columns from the send of a lost or delayed message to the end of its arrow.
-   * Except in a manual run, its path diverges from those of the delivered messages.
+   * Except in a manual run, its path diverges from the delivered messages' paths.
    */
   private double columnsToStop(Arrow arrow, boolean late) {
     if (look.isByHand()) {
@@ -421,8 +421,8 @@ final class WhatIfArrows extends Marks {
   }
 
   /**
-   * True if the choice, a number, a rejection's symbol or a bar already labels the message, or it
-   * needs no label.
+   * True if the what-if choice, a step number, a rejection's symbol or a bar already labels the
+   * message, or it needs no label.
    */
   private boolean isAlreadyLabelled(Arrow arrow) {
     int sent = arrow.start();

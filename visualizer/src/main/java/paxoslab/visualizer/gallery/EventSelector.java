@@ -116,7 +116,7 @@ final class EventSelector {
     return terms;
   }
 
-  /** Adds a term for each value that is nested in one; those of a list share their name. */
+  /** Adds a term for each value nested in {@code value}. A list's items share the list's name. */
   private static void add(Set<String> terms, String name, @Nullable Object value) {
     String prefix = name + ".";
     if (value instanceof Value.Struct record) {

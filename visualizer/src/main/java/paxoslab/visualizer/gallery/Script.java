@@ -37,12 +37,12 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
    *
    * @param event its event's selector, preceded by those of any earlier events needed to identify
    *     it; empty for the violation, or else the end
-   * @param said the note that the class reads there, without marks
+   * @param said the note that the class reads there, without its {@link Note#marks}
    * @param marks the selectors of the events that an answer points to
    */
   record Stop(List<String> event, Note said, List<String> marks) {
 
-    /** The note for a run in which the marks are these events. */
+    /** The note for one run, given the ids of the events that {@code marks} selects in it. */
     Note marking(List<Integer> events) {
       return new Note(
           said.text(),
@@ -91,7 +91,7 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
     return Objects.requireNonNullElse(fields.text(name), "");
   }
 
-  /** Writes a script from the command line, which has no choices or marks. */
+  /** Writes a script from the command line, which has no answer choices and points to no events. */
   void write(Path file) throws IOException {
     record Saved(String lesson, @Nullable String fault, @Nullable String title, JsonArray notes) {}
     JsonArray stops = new JsonArray();

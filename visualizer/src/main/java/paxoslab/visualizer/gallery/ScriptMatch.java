@@ -18,9 +18,9 @@ import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.narration.Captions;
 
 /**
- * Locates a script's stops and marks in one run. A script names each event by an {@link
- * EventSelector}. Part of an event's caption is accepted too, from a command line and from older
- * scripts.
+ * Locates a script's {@link Stop}s in one run, and their marks: the events that an answer points
+ * to. A script names each event by an {@link EventSelector}. Part of an event's caption is accepted
+ * too, from a command line and from older scripts.
  */
 final class ScriptMatch {
   /** Wording that saved scripts and traces may still have, and its current form. */

@@ -43,8 +43,8 @@ import paxoslab.visualizer.playback.source.RunSources;
  * Writes a self-contained page that replays a run in a browser, with the visualizer's drawing for
  * each event.
  *
- * <p>Most marks stay the same from one event to the next, so each mark is written once, and each
- * drawing is a list of mark numbers.
+ * <p>Most {@link Mark}s (drawn shapes and texts) stay the same from one event to the next, so each
+ * mark is written once, and each drawing is a list of mark numbers.
  */
 final class HtmlExporter {
   private static final Pattern PLACE = Pattern.compile("@[A-Z]+@");

@@ -11,8 +11,8 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 
 /**
- * Maps the colours of a page's drawings between its two themes. Both themes draw the same marks.
- * Each mark names a pair of colours, and the page's style sheet picks one.
+ * Maps the colours of a page's drawings between its two themes. Both themes draw the same {@link
+ * Mark}s. Each mark names a pair of colours, and the page's style sheet picks one.
  */
 final class PageColours {
   /** Maps each dark-theme colour to the same mark's light-theme colour. */

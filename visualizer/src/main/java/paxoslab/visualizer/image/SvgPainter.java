@@ -89,7 +89,10 @@ public final class SvgPainter {
             .collect(Collectors.joining("\n", "", "\n</svg>\n"));
   }
 
-  /** A mark; {@code inks} writes its fill or stroke as an attribute with a space before it. */
+  /**
+   * A {@link Mark} as an SVG element; {@code inks} writes its fill or stroke as an attribute with a
+   * space before it.
+   */
   static String element(Mark mark, BiFunction<String, Integer, String> inks) {
     if (mark instanceof Mark.Box b) {
       String place = sized("x", b.x()) + sized("y", b.y());

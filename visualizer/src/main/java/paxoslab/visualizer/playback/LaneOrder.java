@@ -64,8 +64,8 @@ public record LaneOrder(List<Integer> ranks) {
   }
 
   /**
-   * Scores an order by the lines needed to draw the partitions, plus a penalty if the violation's
-   * side isn't last.
+   * Scores an order by the number of borders between lanes needed to draw the partitions, plus a
+   * penalty if the violation's side isn't last.
    */
   private static long cost(List<Integer> order, List<int[]> cuts, int violation) {
     long borders = 0;

@@ -43,7 +43,7 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
 
   /**
    * The last event that a stop shows. Once its question is answered, this covers the peer's whole
-   * step, the events that the answer marks, and the arrival of a rejection.
+   * step, the events that the answer points to, and the arrival of a rejection.
    */
   public static int shown(@Nullable Note note, int index, boolean waits, Timeline run) {
     if (waits || note == null || note.ask().isEmpty()) {
@@ -71,7 +71,7 @@ public record LectureStops(NavigableMap<Integer, Note> noted, NavigableMap<Integ
     return run.findingIndexes().stream().map(notes::get).anyMatch(note::equals);
   }
 
-  /** The note that explains a violation and marks its events, if there is one. */
+  /** The note that explains a violation and points to its events, if there is one. */
   public static Optional<Note> naming(Finding finding, Timeline timeline) {
     return Optional.ofNullable(of(timeline).notes().get(timeline.indexOf(finding)))
         .filter(note -> note.labelsMarks() && !note.marks().isEmpty());

@@ -14,7 +14,8 @@ import paxoslab.wire.Messages;
  * The replies to one request that a server has collected when it acts on them.
  *
  * @param request the request
- * @param yes the positive replies, one per server; or the replies that the violation marks, if any
+ * @param yes the positive replies, one per server; or, in a lab's protocol, the replies among the
+ *     violation's key events if the last reply is one of them
  */
 public record Round(TraceEvent.Send request, List<Arrow> yes) {
   /** The round of the reply that arrives at an event; empty if no reply arrives there. */

@@ -34,7 +34,10 @@ final class Lecture {
   private @Nullable Turn turn;
   LectureStops stops = LectureStops.NONE;
 
-  /** The indexes of the stops whose answer is revealed. They stay revealed after a what-if. */
+  /**
+   * The event indexes of the {@link LectureStops} whose answer is revealed. They stay revealed
+   * after a what-if.
+   */
   final Set<Integer> answered = new HashSet<>();
 
   /** A move to an adjacent run, which is being opened. */
@@ -146,7 +149,10 @@ final class Lecture {
     return note != null && !note.ask().isEmpty() && !waits();
   }
 
-  /** Walking forwards meets a stop's question first, and walking backwards its answer. */
+  /**
+   * Goes to the next or previous stop. Going forwards shows its question first, and going backwards
+   * its answer.
+   */
   private void toAdjacentStop(boolean forwards) {
     Integer stop =
         forwards ? stops.notes().higherKey(player.index()) : stops.notes().lowerKey(player.index());

@@ -68,7 +68,10 @@ final class NoteBar extends HBox {
     Platform.runLater(field::requestFocus);
   }
 
-  /** The note as edited. Its choices and marks can be edited only in the file. */
+  /**
+   * The note as edited. Its answer choices and the events that it points to can be edited only in
+   * the file.
+   */
   private Note written() {
     String question = ask.getText().strip();
     Note kept = question.equals(before.ask()) ? before : new Note("");

@@ -31,7 +31,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   private static final Set<ExportKind> SLOW = Set.of(ExportKind.GIF, ExportKind.HTML);
 
   /**
-   * The dialog's initial folder: that of the open or last trace, or else the tests' output folder.
+   * The dialog's initial folder: the open or last trace's folder, or else the tests' output folder.
    */
   Path folder() {
     Path last = window.file;

@@ -186,7 +186,7 @@ final class Screens extends StackPane {
 
   // ---- display options ----
 
-  /** Uses a control of the desk, if that is shown. */
+  /** Runs an action on the {@link DeskView}, if that screen is shown. */
   void atDesk(Consumer<DeskView> action) {
     if (shown() == desk) {
       action.accept(desk);

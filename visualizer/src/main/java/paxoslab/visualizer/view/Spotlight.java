@@ -9,7 +9,10 @@ import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.Notice;
 
-/** Dims all but some events, in both the desk's and the slide's diagram. */
+/**
+ * Highlights events by dimming all others, in the diagrams of both {@link DeskView} and {@link
+ * SlideView}.
+ */
 record Spotlight(PlaybackController player, Notice notice, LanesView lanes, SlideView slide) {
   private void on(@Nullable BitSet events) {
     lanes.look(lanes.look().dimming(events));

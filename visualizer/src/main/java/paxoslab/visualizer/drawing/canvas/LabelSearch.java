@@ -25,7 +25,7 @@ final class LabelSearch {
   /** The rank of a server's role, which comes before all labels outside a proof. */
   static final double ROLE = PROOF - 1.5;
 
-  /** Longer labels would hide their message, so they take two rows. */
+  /** A label with more characters than this would hide its message, so it takes two rows. */
   private static final int LONG = 36;
 
   private static final double ROW = 1.3;
@@ -243,7 +243,10 @@ final class LabelSearch {
         : line.touches(box.grown(area.px(Anchor.OTHERS))) && labels.stream().noneMatch(alike);
   }
 
-  /** Uses loops, because it runs for thousands of candidates. */
+  /**
+   * True if a label can be placed in this box. It uses loops, because it runs for thousands of
+   * candidates.
+   */
   private boolean isFree(Box box, @Nullable Line own) {
     Box room = box.grown(area.px(Anchor.MARGIN));
     if (!area.bounds().holds(room)) {

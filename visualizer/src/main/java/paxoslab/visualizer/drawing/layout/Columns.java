@@ -81,7 +81,7 @@ public final class Columns {
    * Lays out the steps of the kept events.
    *
    * @param marked the indexes of the numbered events
-   * @param choice the open choice; null for the outcome of a what-if
+   * @param choice the what-if choice that the user has yet to make; null if its outcome is shown
    */
   public Columns(
       Timeline run, BitSet kept, Set<Integer> marked, WhatIfLayout.@Nullable Choice choice) {

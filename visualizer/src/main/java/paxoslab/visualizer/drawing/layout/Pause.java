@@ -25,7 +25,7 @@ public record Pause(int before, int after) {
   /** The minimum length of a pause, in microseconds. */
   public static final long LEAST = 10_000;
 
-  /** Maximum number of pauses; more would take the room from the events. */
+  /** The usual number of pauses to show; more would take the room from the events. */
   private static final int MAX_PAUSES = 3;
 
   /** This many equally long pauses are the run's normal rhythm, such as its timeouts. */

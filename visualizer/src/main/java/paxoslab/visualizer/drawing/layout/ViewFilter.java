@@ -21,9 +21,9 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  * @param quiz true if a class guesses the next event, which is hidden, as are violations
  * @param kept the indexes of the events to draw, or null for all
  * @param marks the indexes of the events to number, or null for the violation's proof
- * @param stops in a lecture, the indexes of the events that any stop numbers; every kept event then
- *     keeps its position across all stops, and nothing is drawn before it happens; null outside a
- *     lecture
+ * @param stops in a lecture, the indexes of the events that are numbered at any of its {@link
+ *     LectureStops}; every kept event then keeps its position across all stops, and nothing is
+ *     drawn before it happens; null outside a lecture
  * @param named true if the text beside the diagram explains the numbers; otherwise none are drawn
  * @param strip the what-if layout, or null outside a what-if
  * @param proof true to show only the violation's proof, false for the whole run; null to show the
@@ -64,7 +64,7 @@ public record ViewFilter(
     Set<Integer> topic = Evidence.topic(stops, run);
     int last = run.lastOfStep(Collections.max(topic));
     BitSet events = Selection.of(run).lecture(topic, last, STEPS);
-    // A stop without marks shows the proof of the violation there, if there is one.
+    // If a stop's note points to no events, show the proof of the violation there, if any.
     if (here == null || (here.marks().isEmpty() && stops.hasViolation(here, run))) {
       return new ViewFilter(lit, quiz, events, null, topic, true, strip, proof);
     }

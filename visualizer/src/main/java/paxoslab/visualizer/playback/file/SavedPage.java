@@ -21,7 +21,7 @@ public final class SavedPage {
   /** A longer run would make the page too large to be posted. */
   private static final int MAX_EVENTS = 20_000;
 
-  /** The same limit for a run with long values, in compressed bytes. */
+  /** Limits the page's size for a run with long values, in compressed bytes. */
   private static final int MAX_BYTES = 2_000_000;
 
   private SavedPage() {}

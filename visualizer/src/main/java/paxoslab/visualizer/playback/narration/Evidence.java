@@ -88,7 +88,8 @@ public record Evidence(
 
     Map<Integer, String> words = new TreeMap<>();
     if (note != null) {
-      // Number the note's marks. The violation's other events remain unnumbered evidence.
+      // Number the events that the note points to. The violation's other events remain unnumbered
+      // evidence.
       List<Integer> marks = LectureStops.marks(note, timeline);
       var numbers =
           numbers(steps, step -> marks.stream().map(step::contains).toList().indexOf(true));
@@ -119,7 +120,10 @@ public record Evidence(
     return steps;
   }
 
-  /** The last event of each step that is numbered or that the violation marks. */
+  /**
+   * The last event of each step that is numbered or has one of the violation's key events ({@link
+   * Finding#marks}).
+   */
   public static List<Integer> marked(Finding finding, Timeline timeline) {
     Map<Integer, Integer> numbers = of(finding, timeline).numbers();
     ProofSteps proof = new ProofSteps(finding, timeline);

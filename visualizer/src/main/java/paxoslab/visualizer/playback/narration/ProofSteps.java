@@ -20,19 +20,23 @@ import paxoslab.visualizer.playback.state.ClientOperation;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.Operations;
 
-/** Groups the events that prove a violation into steps, and captions them. */
+/**
+ * Picks the few events that prove a violation, groups them into proof steps, and captions them. The
+ * key events ({@link Finding#marks}) are the evidence events that a reader must see.
+ */
 record ProofSteps(Finding finding, Timeline timeline) {
   /**
-   * Maximum number of unmarked evidence events to include; more numbers would crowd the diagram.
+   * Evidence without key events is shown in full only up to this size, because more would crowd the
+   * diagram.
    */
   private static final int MAX_UNMARKED = 6;
 
-  /** Maximum number of uncaptioned marks that get a box. */
+  /** Maximum number of earlier proof steps that get a caption when the violation supplies none. */
   private static final int MAX_BOXED_MARKS = 2;
 
   private static final int VALUE = 24;
 
-  /** The event indexes, grouped by step. */
+  /** The indexes of the events to show, grouped by diagram column. Each group is one proof step. */
   List<List<Integer>> all() {
     TreeSet<Integer> events = new TreeSet<>();
     ids().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
@@ -57,7 +61,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   /**
-   * Captions a violation without steps: its last marks, and its own sentence where it is detected.
+   * Makes captions for a violation that supplies none: one for each of its last key events, and its
+   * message at the event that detects it.
    */
   private TreeMap<Integer, String> fromMarks(String reason) {
     // Don't blame a missing event on the node that happened to act last.
@@ -88,7 +93,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   /**
-   * True if the run failed later, so that the violation's sentence may not yet hold at an event.
+   * True if the run failed later, so that the violation's message might not yet be true at an
+   * event.
    */
   private boolean isDetectedAfter(int index) {
     boolean ofResult =
@@ -98,7 +104,10 @@ record ProofSteps(Finding finding, Timeline timeline) {
     return later && !ofResult && timeline.trace().failure().filter(finding::equals).isPresent();
   }
 
-  /** A failing status, min or max call has no event, so the last event is another call's result. */
+  /**
+   * True if a task failed after this result of an unrelated call. A failing status(), min() or
+   * max() has no event itself.
+   */
   private boolean failsAfterResult(int index) {
     return LineLabel.isOfTask(finding)
         && timeline.event(index) instanceof TraceEvent.Result result
@@ -115,7 +124,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   /**
-   * If a violation marks nothing, every step counts except a request that a later step replies to.
+   * True if the violation has no key events and this step isn't a request that later evidence
+   * replies to.
    */
   private boolean isAlike(List<Integer> step) {
     int last = step.get(step.size() - 1);
@@ -144,7 +154,11 @@ record ProofSteps(Finding finding, Timeline timeline) {
         && step.stream().anyMatch(i -> finding.marks().contains(timeline.event(i).id()));
   }
 
-  /** The evidence's event ids, plus the request of each reply and the event of the blamed line. */
+  /**
+   * The ids of the events to show: the violation's key events (or all its evidence, if that is
+   * short and has none), its steps, the event that detects it unless it concerns liveness, the last
+   * evidence event at the reported source line, and each reply's request.
+   */
   private Set<Integer> ids() {
     boolean alike = finding.marks().isEmpty() && finding.evidence().size() <= MAX_UNMARKED;
     Set<Integer> ids = new HashSet<>(alike ? finding.evidence() : finding.marks());

@@ -30,7 +30,7 @@ public record Quiz(Timeline timeline) {
       return "What does %s's %s return?"
           .formatted(peer, Operations.of(timeline).at(next).map(o -> o.text(20)).orElse("get"));
     } else if (event instanceof TraceEvent.Send) {
-      // Once a step's first send is shown, the others are obvious.
+      // Once a peer's first send in a diagram column is shown, the others are obvious.
       boolean sends = timeline.event(index) instanceof TraceEvent.Send;
       boolean begun = sends && timeline.column(index) == timeline.column(next);
       return begun ? "" : "What will " + peer + " do now?";

@@ -23,13 +23,13 @@ import paxoslab.visualizer.playback.state.WrongValue;
  * disks, so the diagram needs more of those.
  */
 record LabRelevance(Timeline timeline) implements Relevance {
-  /** Maximum number of messages for which a correct run is drawn in full. */
+  /** A correct run with at most this many messages is drawn in full. */
   private static final int READABLE = 40;
 
   /** Beyond this many, lost messages are background noise rather than a violation's cause. */
   private static final int FEW_LOST = 3;
 
-  /** Maximum number of messages for which all of an operation's messages are drawn. */
+  /** An operation adds its messages to a diagram only if it has at most this many. */
   private static final int FEW_MESSAGES = 8;
 
   @Override

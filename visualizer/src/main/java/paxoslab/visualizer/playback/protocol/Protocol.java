@@ -70,7 +70,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
 
   abstract NodeState server(int index, int lane, boolean down);
 
-  /** Empty if the servers keep no log. */
+  /** The words for describing the servers' log; empty if they keep none. */
   public abstract Optional<LogTerms> log();
 
   /**
@@ -116,7 +116,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
   public abstract int listsDiskFrom(int lane, IntPredicate drawn);
 
   /**
-   * The lines that describe the synced value of a file.
+   * The lines of text that describe the synced value of a file.
    *
    * @param wide true if a record's fields may share a line
    */

@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.state.StateTable;
 
 /**
  * A store on Paxos, as in part B. The client operations usually explain the run, so the servers'
- * Paxos messages are folded unless one of them proves the violation.
+ * Paxos messages are hidden (folded) unless one of them proves the violation.
  */
 final class StoreProtocol extends PaxosProtocol {
   /** The characters shown of a value: enough for an append that was applied twice. */

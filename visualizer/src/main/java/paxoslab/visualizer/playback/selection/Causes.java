@@ -27,7 +27,7 @@ final class Causes {
   /**
    * The given events and their causes.
    *
-   * @param captioned the only Paxos events to keep when a store's Paxos layer is folded
+   * @param captioned the only Paxos events to keep when the diagram hides a store's Paxos messages
    */
   BitSet of(BitSet events, BitSet captioned) {
     IntStream shown = IntStream.concat(events.stream(), proven.stream());

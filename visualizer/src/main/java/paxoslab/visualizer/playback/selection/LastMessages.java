@@ -20,7 +20,7 @@ final class LastMessages {
   /** Number of recent requests shown, enough to see what a node is doing. */
   private static final int LAST = 6;
 
-  /** A step that sends more requests than this is shown only in part. */
+  /** If a node sends more requests than this in one step, only some are shown. */
   private static final int MAX_PER_STEP = 24;
 
   private LastMessages() {}
@@ -70,7 +70,7 @@ final class LastMessages {
         .at(last.stream().filter(a -> run.isClient(a.from())).map(Arrow::start).toList())
         .forEach(one -> events.set(one.call()));
     if (finding.peer() >= 0) {
-      // Where Paxos is folded, a decision stands for the messages between the servers.
+      // If the diagram hides Paxos's messages, a decision represents them.
       relevance.decisions().get(0, end + 1).stream()
           .filter(i -> run.lane(i) == finding.peer())
           .max()

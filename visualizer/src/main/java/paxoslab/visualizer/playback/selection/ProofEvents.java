@@ -32,8 +32,8 @@ final class ProofEvents {
   private ProofEvents() {}
 
   /**
-   * Empty unless the violation has several captioned steps. The caller then finds the causes
-   * itself.
+   * The events of a proof that the violation supplies step by step. Empty if it has fewer than two
+   * captioned steps or the run has shards; the caller then finds the causes itself.
    */
   static Optional<BitSet> of(Finding finding, Timeline run) {
     Evidence proof = Evidence.of(finding, run);
@@ -87,7 +87,10 @@ final class ProofEvents {
     return Optional.of(withCrashes(withRequests(kept, run), idle, run));
   }
 
-  /** Adds the crashes and restarts between some events, except those of lanes that are left out. */
+  /**
+   * Adds the crashes and restarts between the first and last kept event, except on the {@code idle}
+   * lanes.
+   */
   static BitSet withCrashes(BitSet kept, List<Integer> idle, Timeline run) {
     BitSet crashes = run.where(event -> Origins.isCrash(event) && !idle.contains(event.peer()));
     int first = kept.nextSetBit(0);
@@ -128,7 +131,8 @@ final class ProofEvents {
       int reply = hears ? Math.max(0, run.sent(index)) : index;
       int got = run.event(reply) instanceof TraceEvent.Reply ? Origins.trigger(run, reply) : index;
       boolean asks = run.event(index) instanceof TraceEvent.Send;
-      // In a broadcast, a loss matters if it is the step, or its receiver has a step.
+      // In a broadcast, a lost message matters if it is the given event, or its receiver has one of
+      // the given events.
       Predicate<Arrow> matters =
           a ->
               a.start() == index
@@ -152,7 +156,7 @@ final class ProofEvents {
     return kept;
   }
 
-  /** Adds the request of each reply among some events, so that none is drawn without it. */
+  /** Adds the request of each reply in {@code kept}, so that none is drawn without it. */
   static BitSet withRequests(BitSet kept, Timeline run) {
     for (Arrow reply : kept.stream().boxed().flatMap(run.arrows()::leaving).toList()) {
       boolean drawn = reply.end() < 0 || kept.get(reply.end());

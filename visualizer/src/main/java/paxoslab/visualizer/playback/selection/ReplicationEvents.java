@@ -33,7 +33,10 @@ record ReplicationEvents(Timeline timeline) {
         && (table.log().hasSlots() || topic.stream().noneMatch(table::isOfElection));
   }
 
-  /** Between some events, the arrivals of the votes that complete a majority for a slot. */
+  /**
+   * The arrivals of the votes that complete a majority for a slot, between the first and last of
+   * the given events.
+   */
   BitSet majorities(Collection<Integer> topic) {
     ServerLog log = ServerTable.of(timeline).log();
     BitSet votes = new BitSet();

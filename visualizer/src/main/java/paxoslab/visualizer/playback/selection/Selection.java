@@ -32,11 +32,15 @@ import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
  * Selects the events that a diagram shows: visible state changes, the proof of the violation, and
- * their causes. Periodic messages and others without an effect are omitted. Every diagram uses this
- * class, so that none shows an effect without its cause.
+ * their causes. Periodic messages and others without an effect are omitted. Diagrams share this
+ * class so that they agree on which causes to show. Short versions such as {@link #alone} keep only
+ * the direct triggers.
  */
 public final class Selection {
-  /** Maximum number of operations for which all operations of a proof are drawn. */
+  /**
+   * If the proof of a wrong or repeated result has at most this many client operations, all of them
+   * are drawn.
+   */
   private static final int FEW = 4;
 
   private final Timeline timeline;
@@ -46,7 +50,10 @@ public final class Selection {
   private final BitSet all;
   private final Causes causes;
 
-  /** The events that bring a decision to a server of a store whose Paxos is folded. */
+  /**
+   * The events at which a store's server learns a decision, if the diagram hides Paxos's messages;
+   * otherwise empty.
+   */
   private final BitSet decisions;
 
   public static Selection of(Timeline timeline) {
@@ -82,7 +89,7 @@ public final class Selection {
    */
   public List<BitSet> proof(Finding finding) {
     Evidence evidence = Evidence.of(finding, timeline);
-    // Cached, because every step through a run calls this.
+    // Cached, because this is called whenever the user moves to another event.
     List<BitSet> versions =
         timeline.cached(
             List.of(Selection.class, finding, evidence), () -> proof(finding, evidence));
@@ -95,11 +102,12 @@ public final class Selection {
     if (captioned.isPresent() || relevance.isSelfContained(evidence)) {
       return List.of(captioned.orElseGet(() -> alone(proof)));
     }
-    // The logs show what clients wrote, so a bug among servers needs no client lanes.
+    // The servers' logs already show the clients' commands, so omit client lanes if the proof has
+    // no client operation.
     boolean amongServers =
         Operations.of(timeline).at(proof).isEmpty() && !ServerTable.of(timeline).log().isEmpty();
     BitSet full = amongServers ? withoutClients(only(proof), proof) : only(proof);
-    // A numbered reply is drawn to its end.
+    // If a proof step sends a reply that arrives by the violation, also draw its arrival.
     int end = timeline.indexOf(finding);
     Set<Integer> steps = Set.copyOf(evidence.steps().values());
     full.or(
@@ -125,22 +133,25 @@ public final class Selection {
         .map(events -> (BitSet) events.clone());
   }
 
-  /** True if some events are exactly the {@link #steps}. */
+  /** True if {@code events} equals {@link #steps()}. */
   public boolean areSteps(@Nullable BitSet events) {
     return steps().filter(its -> its.equals(events)).isPresent();
   }
 
-  /** Some further steps with their requests and replies. */
+  /** The given events with their requests and replies. */
   public BitSet around(List<Integer> steps) {
     return ProofEvents.around(steps, timeline.size(), timeline);
   }
 
-  /** The servers that have no part in the proof among some events, if a diagram is crowded. */
+  /**
+   * The servers that a diagram of these events omits because the proof doesn't involve them. Empty
+   * if all lanes fit or the proof counts votes.
+   */
   public List<Integer> bystanders(BitSet events) {
     return ProofEvents.bystanders(events, timeline);
   }
 
-  /** The servers that need no lane in a diagram of some events. */
+  /** The servers that need no lane in a diagram of these events. */
   public List<Integer> idle(BitSet events) {
     if (areSteps(events)) {
       return bystanders(events);
@@ -160,7 +171,7 @@ public final class Selection {
   public BitSet at(int index) {
     BitSet own = new BitSet();
     IntStream.of(index, timeline.sent(index)).filter(i -> i >= 0).forEach(own::set);
-    // A message sent in the same step is drawn even if its arrival is not.
+    // A message sent in the same diagram column is drawn even if its arrival is not.
     BitSet ends = new BitSet();
     IntStream.rangeClosed(timeline.firstOfStep(index), timeline.lastOfStep(index))
         .filter(i -> i == index || all.get(i))
@@ -174,12 +185,15 @@ public final class Selection {
     return shown;
   }
 
-  /** Adds to some events the request of each reply among them. */
+  /** Adds the request of each reply in {@code events}. */
   private BitSet complete(BitSet events) {
     return ProofEvents.withRequests(events, timeline);
   }
 
-  /** Only the given events and their causes, for a diagram that has no room for more. */
+  /**
+   * The given events with their causes and context, such as leader changes, for a diagram with
+   * little room. Returns {@link #all()} if the run has a {@linkplain Relevance#fixed fixed layout}.
+   */
   public BitSet only(Collection<Integer> topic) {
     if (fixed.isPresent()) {
       return all();
@@ -273,14 +287,15 @@ public final class Selection {
   }
 
   /**
-   * The events that a lecture has shown by its end.
+   * The events that a lecture (a run presented with notes) has shown by its end.
    *
    * @param topic the indexes of the events that it discusses
    * @param last the index of the last event
-   * @param room the number of steps that fit legibly; with more, only the topic's causes are shown
+   * @param room the number of diagram columns that fit legibly; with more, the selection shrinks to
+   *     {@link #only} the discussed events
    */
   public BitSet lecture(Collection<Integer> topic, int last, int room) {
-    // Cached, because every stop calls this.
+    // Cached, because a lecture calls this at each of its notes.
     List<Object> key = List.of(Selection.class, List.copyOf(topic), last, room);
     return (BitSet) timeline.cached(key, () -> ofLecture(topic, last, room)).clone();
   }

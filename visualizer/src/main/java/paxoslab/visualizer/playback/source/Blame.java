@@ -9,11 +9,12 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * The place in a student's code that a violation points to. Where it was only detected at a line
- * that returns a variable or makes a call, that is the whole method, or the callback.
+ * The place in a student's code that a violation points to. If it was only detected at a line that
+ * returns a variable, the place covers the method up to that line. If it was detected at a call,
+ * the place includes the callback chained to it.
  *
  * @param isCause true if a replay has proved the line to be the cause, and it hasn't changed since
- * @param isRelated true if the line is neither proved nor that of the violating event
+ * @param isRelated true if the line is neither the proved cause nor the violating event's line
  * @param changed true if the code is no longer what ran
  * @param place a file with the number of a line, or a method with its lines; it says if they
  *     changed
@@ -28,7 +29,7 @@ public record Blame(
     String text,
     Place first,
     int last) {
-  /** Empty if the violation names no line. */
+  /** The place that a violation points to; empty if it names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, RunSources code) {
     return Place.of(finding.line()).map(named -> at(named, finding, run, code));
   }

@@ -27,7 +27,7 @@ public record EventLines(Timeline timeline) {
 
   /**
    * The index of the event at which the violation's line ran. Without a line, a violation with a
-   * known cause uses its first mark, because the cause comes first.
+   * known cause uses its first key event ({@link Finding#marks}), because the cause comes first.
    */
   public int of(Finding finding) {
     if (finding.blamed().isPresent()) {

@@ -45,7 +45,7 @@ public record FindingText(Finding finding, Timeline timeline) {
     return Wording.asHeadline(text.replaceFirst("(?<!\\.)\\.$", ""));
   }
 
-  /** The captions of the violation's marks, by event index. */
+  /** The captions of the violation's key events ({@link Finding#marks}), by event index. */
   public TreeMap<Integer, String> clauses() {
     return timeline.cached(
         this,

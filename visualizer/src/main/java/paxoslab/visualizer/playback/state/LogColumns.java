@@ -129,7 +129,7 @@ final class LogColumns {
     Span sent = span(timeline.carries(timeline.sent(index)));
     if (sent != null && timeline.answer(index).filter(r -> Replies.isOk(r.msg())).isPresent()) {
       claim(index, got.to(), got.from(), sent);
-      // The server's entries beyond those of the request may be stale.
+      // The server's entries beyond the request's last one may be stale.
       sent.committed()
           .ifPresent(count -> log.commit(index, got.to(), Math.min(count, sent.end()), false));
     }

@@ -49,7 +49,8 @@ public record ObjectHistory(String name, List<Held> values) {
     // If a repeated operation explains all results, the object really held those values.
     Predicate<ClientOperation> wrong = one -> repetition.isEmpty() && one.isWrong(timeline);
     List<Held> effects = new ArrayList<>(repetition.stream().toList());
-    // Instances may be learned in any order. Those of another lab's groups can't be compared.
+    // Instances may be learned in any order. In other labs, different groups' instances can't be
+    // compared.
     boolean fromLog = timeline.isPaxos();
     Map<ClientOperation, ClientOperation> logged =
         fromLog ? ServerStores.of(timeline).logged() : Map.of();

@@ -41,7 +41,7 @@ public final class Operations {
   /** Minimum number of requests for one operation at which the count is shown. */
   private static final int MIN_RETRIES_SHOWN = 4;
 
-  /** Maximum number of receivers named in an operation's bar. */
+  /** An operation's bar names its receivers only if there are at most this many. */
   private static final int MAX_NAMED_RECEIVERS = 2;
 
   private final Timeline timeline;
@@ -322,7 +322,7 @@ public final class Operations {
     return event instanceof Call c ? c.isStores() : event instanceof Result r && r.isStores();
   }
 
-  /** The operations that some events are about, each once. */
+  /** The distinct operations that the given events belong to. */
   public List<ClientOperation> at(Collection<Integer> indexes) {
     return indexes.stream().flatMap(index -> at(index).stream()).distinct().toList();
   }

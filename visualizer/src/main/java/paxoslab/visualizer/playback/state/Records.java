@@ -12,11 +12,16 @@ import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 import paxoslab.wire.Words;
 
-/** Inspects the recorded values of labs' and students' record types, which a trace only names. */
+/**
+ * Reads labs' and students' records from a trace, which has their type names and fields but not
+ * their classes.
+ */
 final class Records {
   private Records() {}
 
-  /** The body of a lab's message; null for a Paxos message. */
+  /**
+   * The body of a {@link LabRequest} or {@link LabReply}; null for other messages, such as Paxos's.
+   */
   static Value.@Nullable Struct body(@Nullable Record message) {
     if (message instanceof LabRequest request) {
       return request.body();
@@ -31,7 +36,9 @@ final class Records {
     return found.build();
   }
 
-  /** Uses loops, because it visits every message of a run. */
+  /**
+   * Passes each match to {@code found}. It uses loops, because it visits every message of a run.
+   */
   private static <T> void collect(@Nullable Value value, Class<T> type, Consumer<T> found) {
     if (type.isInstance(value)) {
       found.accept(type.cast(value));
@@ -47,7 +54,7 @@ final class Records {
     }
   }
 
-  /** The name of a record's class, without that of an enclosing one. */
+  /** The name of a record's class, without the enclosing class's name. */
   static String simpleName(Value.Struct record) {
     String type = Value.shortType(record.type());
     return type.substring(type.lastIndexOf('$') + 1);
@@ -68,7 +75,7 @@ final class Records {
         : Optional.empty();
   }
 
-  /** The shortest name of a log entry or a command; those of a batch are joined. */
+  /** A short label for a log entry or command. A batch's labels are joined with "+". */
   static String label(Value value) {
     if (value instanceof Value.Sequence batch) {
       return batch.items().stream().map(Records::label).collect(Collectors.joining("+"));

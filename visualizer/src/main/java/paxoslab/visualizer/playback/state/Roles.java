@@ -21,7 +21,7 @@ import paxoslab.wire.Value;
 
 /**
  * Infers each server's role and view or term from its messages and disk writes. A change counts
- * from the delivery or timer that began the step.
+ * from the delivery or timer that began the server's step (its response to that stimulus).
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
@@ -30,7 +30,10 @@ public final class Roles {
   private final String time;
   private final @Nullable SavedField saved;
 
-  /** By the index of the event that begins a step, the numbers that the step sends or writes. */
+  /**
+   * By the index of the event that begins a step, the view or term numbers that the step sends or
+   * writes.
+   */
   private final Map<Integer, Set<Integer>> stated = new HashMap<>();
 
   /** By a server's name and a role, the index of its last message in that role. */
@@ -75,7 +78,7 @@ public final class Roles {
   }
 
   private Roles(Timeline timeline) {
-    // The leaders of a replicated service are those of its base.
+    // A replicated service uses the leaders of the consensus protocol that it runs on.
 
     leaderFields =
         new LeaderFields(
@@ -167,7 +170,7 @@ public final class Roles {
         && known.leads()
         && !keepsLeading
         && next.number() > known.number()) {
-      // A scripted server has no disk and may not reply, so nothing else would depose it.
+      // A scripted server has no disk and might not reply, so nothing else would depose it.
       roles.set(index, lane, Role.follower(known.time(), known.number()));
     }
   }
@@ -187,7 +190,10 @@ public final class Roles {
         : timeline.answer(arrival).filter(reply -> Replies.isPlainYes(reply.msg())).isPresent();
   }
 
-  /** The numbers that servers write, by index; a step's first one is at the step's beginning. */
+  /**
+   * The view or term numbers that servers write, by event index. A step's first write is placed at
+   * the event that begins the step.
+   */
   private Map<Integer, Integer> writes(Timeline timeline) {
     Map<Integer, Integer> writes = new HashMap<>();
     for (int i = 0; i < timeline.size() && saved != null; i++) {
@@ -245,7 +251,7 @@ public final class Roles {
     return all;
   }
 
-  /** Where the numbers come from, such as {@code as sent or saved}. */
+  /** Where the view or term numbers come from, such as {@code as sent or saved}. */
   public String source() {
     return saved == null ? "from messages" : "as sent or saved";
   }

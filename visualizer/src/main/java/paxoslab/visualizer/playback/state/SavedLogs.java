@@ -37,7 +37,8 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
   }
 
   /**
-   * Empty if the servers write no entries, or spread them and their snapshots over several names.
+   * Finds how the servers save their logs. Empty if they write no entries, or spread them and their
+   * snapshots over several names.
    *
    * @param hasSnapshot true for a value that holds a snapshot
    * @param isSent true for an entry that some request carries

@@ -28,7 +28,10 @@ record SerialReplay(Timeline timeline) {
     return timeline.cached(List.of(SerialReplay.class, operation), () -> findEffect(operation));
   }
 
-  /** The order of the effects; within one instance, that of its batch. */
+  /**
+   * Orders operations by when they take effect, and within one instance by their position in its
+   * batch.
+   */
   Comparator<ClientOperation> order() {
     return Comparator.comparingInt(this::effect).thenComparingInt(Operations.of(timeline)::rank);
   }

@@ -52,7 +52,7 @@ public final class ShardHistory {
   /** Handovers that the next owner hasn't accepted yet. */
   private final Map<Handover, Offer> offers = new LinkedHashMap<>();
 
-  /** Each part that has arrived, with the numbers of the request that brought it. */
+  /** Each part that has arrived, with the numeric fields of the request that brought it. */
   private final Set<List<Object>> arrived = new HashSet<>();
 
   /** A message that hands over parts, and the request that describes the move. */

@@ -13,7 +13,7 @@ import paxoslab.wire.Value;
 
 /** Logs whose slots are filled and chosen in any order, as in Multi-Paxos. Slots start at 1. */
 final class SlotLog extends ServerLog {
-  /** Maximum number of slots that a label lists individually. */
+  /** A label lists up to this many slots; with more, it gives only their count. */
   private static final int NAMED = 2;
 
   private final Map<Integer, Change> changes = new HashMap<>();

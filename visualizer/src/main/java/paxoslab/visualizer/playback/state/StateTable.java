@@ -69,7 +69,7 @@ public sealed interface StateTable {
     }
   }
 
-  /** Each Paxos peer's done and min numbers. */
+  /** Each Paxos peer's done() and min() values. */
   record DoneAndMin(Timeline timeline, int instance) implements StateTable {
     @Override
     public List<String> heads() {

@@ -94,7 +94,7 @@ record ViolationObjects(String main, List<String> all, Set<ClientOperation> oper
     Map<String, String> found = new HashMap<>();
     for (Value.Struct record : Records.within(payload, Value.Struct.class).toList()) {
       List<String> texts = Records.texts(record);
-      // A longer record, such as that of a lock, has a value for another purpose.
+      // In a record with more strings, such as a lock, the value means something else.
       if (texts.size() == 2 && all.contains(texts.get(0))) {
         found.put(texts.get(0), texts.get(1));
       }

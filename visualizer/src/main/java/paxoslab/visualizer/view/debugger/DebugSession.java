@@ -19,15 +19,18 @@ import paxoslab.debug.FailingStep;
 
 /**
  * Runs one run's debugger off the UI thread. The pane requests what it wants to show, and repeats
- * the request when a job ends, so nodes that the user has already stepped past are never recorded.
- * Call all methods on the UI thread.
+ * the request when a job ends, so the debugger doesn't replay and record nodes that the user has
+ * already stepped past. Call all methods on the UI thread.
  */
 final class DebugSession {
   private final Callable<Debugger> opener;
   private final Executor background;
   private final Runnable changed;
 
-  /** Kept while memory allows, because stepping goes back and forth between nodes. */
+  /**
+   * The recordings by node. They are kept while memory allows, because stepping goes back and forth
+   * between nodes.
+   */
   private final Map<Integer, SoftReference<NodeRecording>> recordings = new HashMap<>();
 
   private @Nullable Debugger debugger;
@@ -48,7 +51,7 @@ final class DebugSession {
     return Optional.ofNullable(problem);
   }
 
-  /** Empty until the sources have been read. */
+  /** The debugger; starts opening it if necessary. Empty until it has read the sources. */
   Optional<Debugger> debugger() {
     if (debugger == null) {
       unlessBusy(opener, opened -> debugger = opened);
@@ -56,7 +59,10 @@ final class DebugSession {
     return Optional.ofNullable(debugger);
   }
 
-  /** Empty until it has been found, and if the run passed or the course's hints withhold it. */
+  /**
+   * The step to inspect first; starts the search if necessary. Empty until the search ends, and if
+   * the run passed or the course's {@code hints} setting hides it.
+   */
   Optional<FailingStep> failing() {
     if (!hasSearched) {
       debugger()
@@ -72,7 +78,7 @@ final class DebugSession {
     return Optional.ofNullable(failing);
   }
 
-  /** Empty until the node has been recorded. */
+  /** A node's recording; starts making it if necessary. Empty until it is ready. */
   Optional<NodeRecording> recording(int node) {
     Optional<NodeRecording> kept = Optional.ofNullable(recordings.get(node)).map(Reference::get);
     if (kept.isEmpty()) {

@@ -22,7 +22,10 @@ final class VariableList extends RowList {
   /** A changed collection with at most this many elements shows which of them changed. */
   private static final int INLINE = 7;
 
-  /** Longer text would be cut off, so the changed elements get their own rows. */
+  /**
+   * Maximum characters for showing a variable's elements in one row. Longer text would be cut off,
+   * so the changed elements then get their own rows.
+   */
   private static final int INLINE_LETTERS = 32;
 
   /** The number of changes that a history shows on either side of the current step's. */

@@ -82,7 +82,7 @@ public final class Boxes extends VBox {
     return verdict;
   }
 
-  /** Adds to an option's box how the run ends with the choice, or without it. */
+  /** Adds to an option's box how the run ends with the what-if choice, or without it. */
   public static Node tried(HBox answer, WhatIfOutcome outcome, boolean without, boolean shown) {
     RunSummary summary = outcome.summary(without);
     Label verdict = verdict(summary, outcome.shortVerdict(without));

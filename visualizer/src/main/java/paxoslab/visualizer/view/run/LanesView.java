@@ -79,7 +79,7 @@ public final class LanesView extends CanvasView {
   /** Unfolds the messages between a store's servers, which are otherwise hidden. */
   private final ToggleButton paxos = new ToggleButton();
 
-  /** Draws the run with those messages; null while they are folded. */
+  /** Draws the run with those messages; null while they are hidden. */
   private @Nullable Diagram opened;
 
   public LanesView() {
@@ -166,14 +166,14 @@ public final class LanesView extends CanvasView {
     }
   }
 
-  /** Shows or hides the folded messages, according to the toggle button. */
+  /** Shows or hides the messages between a store's servers, according to the toggle button. */
   private void unfold() {
     opened =
         paxos.isSelected() ? new Diagram(run.timeline().unfolded(), CanvasPainter.measure()) : null;
     repaint();
   }
 
-  /** The current diagram, folded or unfolded. */
+  /** The current diagram, with or without the messages between a store's servers. */
   public Diagram diagram() {
     return opened == null ? run.diagram() : opened;
   }

@@ -55,7 +55,10 @@ public record RunScreen(
         timeline, new Playhead(timeline), diagram, new Overview(timeline), code, namesLine);
   }
 
-  /** The same run, as far as a course's hints reveal it. */
+  /**
+   * This run, without its violations' source lines if the course's {@code hints} setting hides
+   * them.
+   */
   public RunScreen under(Hints hints) {
     return hints == Hints.NONE && namesLine
         ? of(CourseHints.withoutLines(timeline), code, false)

@@ -34,8 +34,8 @@ public final class Chapters {
   }
 
   /**
-   * The title of the user's current lab: that of the lecture opened last, else that of their first
-   * failed test, else the first lab.
+   * The title of the user's current lab: the lab of the lecture opened last, else the lab of their
+   * first failed test, else the first lab.
    */
   static String current(
       Map<String, List<Path>> labs, List<Path> recent, List<FailedTest> failures) {

@@ -283,7 +283,7 @@ final class CompareView extends BorderPane {
   }
 
   /**
-   * Draws the run that a choice leads to, or the run without it, with its steps.
+   * Draws the run that a what-if choice leads to, or the run without it, with its steps.
    *
    * @param message the send index of the chosen message; else -1
    */

@@ -22,7 +22,7 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 record OutcomeScreen(
     MessageFatePrompt prompt, Branches branches, Map<Branch, Map<Change, WhatIfOutcome>> tried) {
-  /** Shows the run that a choice leads to, or the one before that choice. */
+  /** Shows the run that a what-if choice leads to, or the one before that choice. */
   void show(Branch shown, Change change, boolean before) {
     CompareView view = branches.view;
     Branch asked = shown.parent().orElseThrow();

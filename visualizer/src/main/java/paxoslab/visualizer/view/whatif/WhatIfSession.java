@@ -30,7 +30,10 @@ import paxoslab.visualizer.view.run.RunScreen;
  * @param shown the branch on screen
  */
 record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
-  /** In virtual microseconds. At a lecture's stop, older messages are no longer relevant. */
+  /**
+   * The age, in virtual microseconds, beyond which a message is no longer relevant at a lecture's
+   * stop.
+   */
   private static final long RECENT = 100_000;
 
   /** The number of steps searched for a message, because each takes time in a long run. */
@@ -105,7 +108,8 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   }
 
   /**
-   * The last event with a choice that is before the violation and not after {@code index}.
+   * The last event at which the user can choose a message's fate, before the violation and not
+   * after {@code index}.
    *
    * @param stop true at a lecture's stop, where, as at a violation, the user hasn't picked a
    *     message

@@ -80,7 +80,7 @@ public final class CopySupport {
         .findFirst();
   }
 
-  /** The visible texts in a node, without those of buttons and lists. */
+  /** The visible texts in a node, except in buttons and lists. */
   private static Stream<String> texts(Node node) {
     if (!node.isVisible() || node instanceof ButtonBase || node instanceof ListView) {
       return Stream.empty();

@@ -10,7 +10,7 @@ import javafx.stage.FileChooser;
 public final class SaveDialog {
   private SaveDialog() {}
 
-  /** Empty if the user cancels. */
+  /** Asks for a file to save to; empty if the user cancels. */
   public static Optional<Path> ask(Node owner, String title, String name) {
     FileChooser chooser = new FileChooser();
     chooser.setTitle(title);
