@@ -17,7 +17,7 @@ import paxoslab.solution.Solution;
 public record ScheduleBench(CarrierPool pool, Solution solution) {
   private static final int SCHEDULES = 20_000;
   private static final int SEARCHES = 200;
-  private static final int MOST_RUNS = 2_000;
+  private static final int MAX_RUNS = 2_000;
   private static final int SHRUNK = 10;
   private static final Set<String> AGREEMENT = Set.of(Rules.AGREEMENT.id(), Rules.STABLE.id());
 
@@ -93,7 +93,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     for (int i = 0; i < SEARCHES; i++) {
       Search search = new Search(schedules);
       Optional<RunResult> failing =
-          search.run(1 + (long) i * MOST_RUNS, () -> search.coverage().runs() < MOST_RUNS, c -> {});
+          search.run(1 + (long) i * MAX_RUNS, () -> search.coverage().runs() < MAX_RUNS, c -> {});
       runs += search.coverage().runs();
       failing.ifPresent(found::add);
     }

@@ -28,7 +28,7 @@ import paxoslab.report.LineWrap;
  * invisible.
  */
 public final class OwnTestsReport implements TestExecutionListener {
-  private static final int MOST_NAMED = 10;
+  private static final int MAX_NAMED = 10;
   private static final String FAIL = "  FAIL  ";
 
   private final Path root;
@@ -152,11 +152,11 @@ public final class OwnTestsReport implements TestExecutionListener {
     StringBuilder text = new StringBuilder();
     text.append(
         "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failures.size()));
-    for (String failure : failures.subList(0, Math.min(MOST_NAMED, failures.size()))) {
+    for (String failure : failures.subList(0, Math.min(MAX_NAMED, failures.size()))) {
       text.append(failure).append('\n');
     }
-    if (failures.size() > MOST_NAMED) {
-      int more = failures.size() - MOST_NAMED;
+    if (failures.size() > MAX_NAMED) {
+      int more = failures.size() - MAX_NAMED;
       text.append("  and %d more in target/surefire-reports\n".formatted(more));
     }
     return text.toString();

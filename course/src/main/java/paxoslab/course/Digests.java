@@ -26,9 +26,9 @@ import paxoslab.trace.Folders;
 /** Computes digests of the files that results depend on. */
 public final class Digests {
   /** Larger submissions are rejected, so hashing this many bytes of a file is enough. */
-  private static final int MOST_BYTES = 8_000_000;
+  private static final int MAX_BYTES = 8_000_000;
 
-  private static final int MOST_FILES = 5_000;
+  private static final int MAX_FILES = 5_000;
 
   /** Packages that can't affect a test's outcome, so changing them doesn't force a regrade. */
   private static final Set<String> WITHOUT_EFFECT =
@@ -98,7 +98,7 @@ public final class Digests {
       List<Path> files =
           Folders.files(path, Integer.MAX_VALUE, false).stream()
               .filter(file -> counts.test(path.relativize(file)))
-              .limit(MOST_FILES)
+              .limit(MAX_FILES)
               .toList();
       for (Path file : files) {
         BasicFileAttributes is =
@@ -108,7 +108,7 @@ public final class Digests {
         digest.update(head.getBytes(StandardCharsets.UTF_8));
         if (is.isRegularFile() && Files.isReadable(file)) {
           try (InputStream in = Files.newInputStream(file)) {
-            digest.update(in.readNBytes(MOST_BYTES));
+            digest.update(in.readNBytes(MAX_BYTES));
           }
         }
       }

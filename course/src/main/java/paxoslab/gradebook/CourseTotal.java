@@ -78,12 +78,12 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     if (grade == null) {
       return Optional.empty();
     }
-    int of = Math.max(1, grade.result().points());
+    int maxPoints = Math.max(1, grade.result().points());
     return Optional.of(
         grade
             .score()
             .multiply(labs.get(lab).weight())
-            .divide(BigDecimal.valueOf(of), 2, RoundingMode.HALF_UP));
+            .divide(BigDecimal.valueOf(maxPoints), 2, RoundingMode.HALF_UP));
   }
 
   /** The sum over all labs. A lab without a submission counts as 0. */

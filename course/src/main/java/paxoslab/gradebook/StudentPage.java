@@ -23,7 +23,7 @@ import paxoslab.rules.Rules;
  * Renders one submission's grade page, either as the student may see it or in full for the staff.
  */
 record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results) {
-  private static final int MOST_FILES = 50;
+  private static final int MAX_FILES = 50;
 
   /**
    * Renders the page.
@@ -132,8 +132,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
   }
 
   private static String leftOut(List<String> files) {
-    int more = files.size() - MOST_FILES;
-    return list(files.stream().limit(MOST_FILES).map(f -> "<code>" + Html.text(f) + "</code>"))
+    int more = files.size() - MAX_FILES;
+    return list(files.stream().limit(MAX_FILES).map(f -> "<code>" + Html.text(f) + "</code>"))
         + (more > 0 ? "<p>and " + more + " more</p>\n" : "");
   }
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 updated, or nothing was new, 2 the command could not run."
     })
 public final class UpdateCommand extends LabCommand {
-  private static final int MOST_NAMED = 8;
+  private static final int MAX_NAMED = 8;
   private static final Pattern LAB_SOURCES =
       Pattern.compile("^(?:tests|visualizer)/src/|^lib/|^\\.");
 
@@ -151,7 +151,7 @@ public final class UpdateCommand extends LabCommand {
   private void count(String what, Set<String> paths) {
     // List pages and tests by name, and only count the project's sources and jars.
     List<String> named = paths.stream().filter(path -> !LAB_SOURCES.matcher(path).find()).toList();
-    List<String> shown = named.subList(0, Math.min(MOST_NAMED, named.size()));
+    List<String> shown = named.subList(0, Math.min(MAX_NAMED, named.size()));
     shown.forEach(path -> out().printf("  %-9s%s%n", what, path));
     int more = paths.size() - shown.size();
     if (more > 0) {

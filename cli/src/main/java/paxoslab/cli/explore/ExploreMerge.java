@@ -87,11 +87,11 @@ record ExploreMerge(ExploreResult result, ShardData one) {
             .flatMap(result -> Stream.ofNullable(result.found()))
             .sorted(Comparator.comparingLong(FoundRun::seed))
             .toList();
-    int of = parts.iterator().next().shard.of();
+    int shardCount = parts.iterator().next().shard.of();
     List<String> missing =
-        IntStream.rangeClosed(1, of)
+        IntStream.rangeClosed(1, shardCount)
             .filter(index -> !shards.containsKey(index))
-            .mapToObj(index -> index + "/" + of)
+            .mapToObj(index -> index + "/" + shardCount)
             .toList();
     long runs = results.stream().mapToLong(ExploreResult::runs).sum();
     return ExploreResult.ofShards(results.get(0).scope(), runs, covered, findings, missing);

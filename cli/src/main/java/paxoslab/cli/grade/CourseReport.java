@@ -11,7 +11,7 @@ import paxoslab.gradebook.CourseTotal;
 
 /** Prints a course's table of grades and the paths of its exported files. */
 record CourseReport(Surroundings surroundings, CourseTotal total) {
-  private static final int MOST_ROWS = 40;
+  private static final int MAX_ROWS = 40;
 
   /**
    * Prints the report.
@@ -26,7 +26,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
     lines.add(line("", total.heads().stream().map(CourseTotal.Head::name).toList()));
     lines.add(line("", total.heads().stream().map(CourseTotal.Head::outOf).toList()));
     rows.stream()
-        .limit(MOST_ROWS)
+        .limit(MAX_ROWS)
         .forEach(row -> lines.add(line(name(row.student()), total.cells(row))));
     int[] widths = new int[lines.get(0).size()];
     for (List<String> line : lines) {
@@ -43,8 +43,8 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
       }
       surroundings.out().println(text.toString().stripTrailing());
     }
-    if (rows.size() > MOST_ROWS) {
-      surroundings.out().println("and " + (rows.size() - MOST_ROWS) + " more in grades.csv");
+    if (rows.size() > MAX_ROWS) {
+      surroundings.out().println("and " + (rows.size() - MAX_ROWS) + " more in grades.csv");
     }
     surroundings.out().println();
     long open = rows.stream().filter(row -> !row.isFinal()).count();

@@ -118,9 +118,9 @@ public final class GradeOneCommand extends LabCommand {
     return options.job(options.rubric(), seed);
   }
 
-  private void progress(String label, int index, int of) {
+  private void progress(String label, int index, int total) {
     if (worker) {
-      out().println("lesson " + index + " " + of + " " + label);
+      out().println("lesson " + index + " " + total + " " + label);
     }
   }
 

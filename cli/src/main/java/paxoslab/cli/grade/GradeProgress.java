@@ -18,7 +18,7 @@ import paxoslab.wire.Brief;
 
 /** Shows grading progress: a row per finished submission and a status line for the rest. */
 final class GradeProgress implements RoundListener {
-  private static final int MOST_NAMED = 5;
+  private static final int MAX_NAMED = 5;
   private static final int LONGEST_NAME = 32;
 
   private static final int COLUMNS = 80;
@@ -61,8 +61,8 @@ final class GradeProgress implements RoundListener {
   }
 
   @Override
-  public void progresses(Submission submission, int done, int of) {
-    running.computeIfPresent(submission.name(), (n, work) -> new Work(work.began(), done, of));
+  public void progresses(Submission submission, int done, int total) {
+    running.computeIfPresent(submission.name(), (n, work) -> new Work(work.began(), done, total));
     show();
   }
 
@@ -102,8 +102,8 @@ final class GradeProgress implements RoundListener {
 
   /** Lists the first few names and counts the rest. */
   static String some(List<String> names) {
-    int more = names.size() - MOST_NAMED;
-    return line(String.join("; ", more > 0 ? names.subList(0, MOST_NAMED) : names))
+    int more = names.size() - MAX_NAMED;
+    return line(String.join("; ", more > 0 ? names.subList(0, MAX_NAMED) : names))
         + (more > 0 ? " and " + more + " more" : "");
   }
 

@@ -9,7 +9,7 @@ import paxoslab.course.results.ResultFolder;
 
 /** Reports whose grade is on hold until the staff decide something, and how to decide it. */
 final class PeopleReport {
-  private static final int MOST_NAMED = 5;
+  private static final int MAX_NAMED = 5;
 
   private PeopleReport() {}
 
@@ -52,9 +52,9 @@ final class PeopleReport {
     if (!lines.isEmpty()) {
       out.printf("%n%s%n", head);
     }
-    lines.stream().limit(MOST_NAMED).forEach(line -> out.println("  " + GradeProgress.line(line)));
-    if (lines.size() > MOST_NAMED) {
-      out.println("  and " + (lines.size() - MOST_NAMED) + " more");
+    lines.stream().limit(MAX_NAMED).forEach(line -> out.println("  " + GradeProgress.line(line)));
+    if (lines.size() > MAX_NAMED) {
+      out.println("  and " + (lines.size() - MAX_NAMED) + " more");
     }
   }
 }

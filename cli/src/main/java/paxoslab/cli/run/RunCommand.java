@@ -75,9 +75,9 @@ public final class RunCommand extends LabCommand {
 
   private static final String SERVER = "KvServer.java";
   private static final int KEPT_RUNS = 5;
-  private static final int MOST_SERVERS = 9;
+  private static final int MAX_SERVERS = 9;
   private static final int FIRST_PORT = 8_000;
-  private static final int MOST_PORT = 65_536;
+  private static final int MAX_PORT = 65_536;
 
   @Option(
       names = "--servers",
@@ -113,12 +113,12 @@ public final class RunCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    if (count > MOST_SERVERS) {
-      throw new UserError("--servers " + count + ": this lab runs up to " + MOST_SERVERS);
+    if (count > MAX_SERVERS) {
+      throw new UserError("--servers " + count + ": this lab runs up to " + MAX_SERVERS);
     }
     int first = port == null ? FIRST_PORT : port;
-    if (first < 0 || first > MOST_PORT - count) {
-      throw new UserError("--port " + first + ": choose one from 1024 to " + (MOST_PORT - count));
+    if (first < 0 || first > MAX_PORT - count) {
+      throw new UserError("--port " + first + ": choose one from 1024 to " + (MAX_PORT - count));
     }
     Part part = lab == null ? null : Assignment.of(lab, root()).part();
     if (lab != null && part == null) {

@@ -33,21 +33,21 @@ import paxoslab.wire.Brief;
  */
 record StepText(Map<String, List<String>> sources, @Nullable Place named, boolean all) {
   private static final int WIDTH = 79;
-  private static final int MOST_LINES = 70;
+  private static final int MAX_LINES = 70;
 
   /** The lines after the focus only fill a listing up to this length. */
   private static final int FILLED = 30;
 
-  private static final int MOST_ROWS = 40;
-  private static final int MOST_ITEMS = 8;
-  private static final int MOST_ELEMENTS = 12;
-  private static final int MOST_LEVELS = 4;
-  private static final int MOST_INDENTS = 5;
+  private static final int MAX_ROWS = 40;
+  private static final int MAX_ITEMS = 8;
+  private static final int MAX_ELEMENTS = 12;
+  private static final int MAX_LEVELS = 4;
+  private static final int MAX_INDENTS = 5;
 
   /**
    * How many of a line's first executions are shown, besides its last and those with new values.
    */
-  private static final int MOST_REPEATS = 3;
+  private static final int MAX_REPEATS = 3;
 
   /** How many lines an overlong step keeps at its start, and after its focus. */
   private static final int CONTEXT = 5;
@@ -80,7 +80,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
               .toList();
     }
     List<Row> rows = folded(lines, local -> true);
-    if (!all && end(rows, focus) > MOST_LINES) {
+    if (!all && end(rows, focus) > MAX_LINES) {
       // A long loop has new values in every round, and would crowd out the lines around it.
       rows = folded(lines, Local::isOutcome);
     }
@@ -101,7 +101,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
                     unplaced.stream()
                         .map(change -> wrap("       * ", "           ", change.text()))
                         .toList(),
-                    MOST_ROWS,
+                    MAX_ROWS,
                     "changes");
     return shown + hidden + others + notices(step.notices());
   }
@@ -115,7 +115,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
 
   private String abbreviated(List<Row> rows, Step step, @Nullable Place focus) {
     int end = end(rows, focus);
-    int skipped = end - MOST_LINES;
+    int skipped = end - MAX_LINES;
     String upToEnd =
         skipped <= 1
             ? rows(rows.subList(0, end), step)
@@ -146,7 +146,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
       if (!changes && line.locals().isEmpty() && code(line.place()).matches("[\\s});]*")) {
         continue;
       } else if (!all
-          && time > MOST_REPEATS
+          && time > MAX_REPEATS
           && time < total.getOrDefault(line.place(), 0L)
           && !changes
           && !isNew) {
@@ -209,7 +209,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
             place.line(),
             next -> !new Place(place.file(), next).equals(row.next));
     String code = code(place) + Brief.oneLine(rest);
-    String indent = " ".repeat(Math.min(line.depth(), MOST_INDENTS));
+    String indent = " ".repeat(Math.min(line.depth(), MAX_INDENTS));
     String margin = " ".repeat(8) + indent;
     String mark = place.equals(named) ? ">" : " ";
     return wrap("%s%5d  %s".formatted(mark, place.line(), indent), margin + "    ", code)
@@ -258,7 +258,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
     String name =
         "  %c %s%s".formatted(variable.changed() ? '*' : ' ', "  ".repeat(level), variable.name());
     String head = ("%-" + (NAME + 4) + "s ").formatted(name);
-    int mostLevels = all ? 2 * MOST_LEVELS : MOST_LEVELS;
+    int mostLevels = all ? 2 * MAX_LEVELS : MAX_LEVELS;
     List<Variable> children = level < mostLevels ? variable.children() : List.of();
     boolean opens =
         !children.isEmpty()
@@ -270,7 +270,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
     variable.notice().ifPresent(notice -> out.append(wrap(margin, margin, notice.text())));
     if (opens) {
       boolean isCollection = children.get(0).name().startsWith("[");
-      int mostElements = level < 2 ? MOST_ELEMENTS : MOST_ELEMENTS / 2;
+      int mostElements = level < 2 ? MAX_ELEMENTS : MAX_ELEMENTS / 2;
       BitSet shown = chosen(children, all || !isCollection ? children.size() : mostElements);
       int next = 0;
       for (int i : shown.stream().toArray()) {
@@ -301,7 +301,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
 
   /** A row for each change, with its event and its line. */
   String history(List<Change> changes) {
-    return ends(changes.stream().map(StepText::row).toList(), MOST_ROWS, "changes");
+    return ends(changes.stream().map(StepText::row).toList(), MAX_ROWS, "changes");
   }
 
   private static String row(Change change) {
@@ -338,7 +338,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
               note -> row.append(wrap(row.isEmpty() ? head : " ".repeat(8), " ".repeat(12), note)));
       rows.add(row.isEmpty() ? head.stripTrailing() + "\n" : row.toString());
     }
-    return ends(rows, MOST_ROWS, "executions");
+    return ends(rows, MAX_ROWS, "executions");
   }
 
   /** The waiting tasks; those that wait at the same lines share an entry. */
@@ -358,7 +358,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
       String callers =
           first.stack().stream()
               .skip(1)
-              .limit(MOST_ITEMS)
+              .limit(MAX_ITEMS)
               .map(Place::toString)
               .collect(Collectors.joining(", "));
       entries.add(
@@ -367,7 +367,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
                   "    " + first.stack().get(0) + "  ", " ".repeat(8), code(first.stack().get(0)))
               + (callers.isEmpty() ? "" : wrap("    called from ", " ".repeat(8), callers)));
     }
-    return ends(entries, MOST_ITEMS, "places");
+    return ends(entries, MAX_ITEMS, "places");
   }
 
   static String notices(List<Notice> notices) {

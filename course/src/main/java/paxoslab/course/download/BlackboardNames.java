@@ -19,7 +19,7 @@ import paxoslab.intake.DecodedText;
 record BlackboardNames(Map<String, Student> students) {
   private static final Pattern PERSON = Pattern.compile("(?m)^[^:\\n]*:(.*)\\(([^()\\s]+)\\)\\s*$");
 
-  private static final int MOST_BYTES = 4_000;
+  private static final int MAX_BYTES = 4_000;
 
   static BlackboardNames in(Download download) throws IOException {
     Map<String, Student> students = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ record BlackboardNames(Map<String, Student> students) {
       open.put(whole, whole);
       if (part.fileName() == null && !download.isDirectory(name)) {
         Matcher person =
-            PERSON.matcher(DecodedText.of(download.file(name).bytes(MOST_BYTES)).text());
+            PERSON.matcher(DecodedText.of(download.file(name).bytes(MAX_BYTES)).text());
         if (person.find() && whole.endsWith("_" + person.group(2))) {
           String login = person.group(2);
           students.put(

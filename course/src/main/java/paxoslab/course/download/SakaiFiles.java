@@ -34,7 +34,7 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
 
   private static final String TIME = "timestamp.txt";
   private static final String MEMBERS = "members.txt";
-  private static final int MOST_BYTES = 100_000;
+  private static final int MAX_BYTES = 100_000;
 
   // A student's columns are display id, id, last name and first name. A group's are title, id and
   // members.
@@ -134,6 +134,6 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
 
   private static String text(Map<String, Download.Content> files, String name) throws IOException {
     Download.Content file = files.get(name);
-    return file == null ? "" : DecodedText.of(file.bytes(MOST_BYTES)).text().strip();
+    return file == null ? "" : DecodedText.of(file.bytes(MAX_BYTES)).text().strip();
   }
 }

@@ -24,7 +24,7 @@ import paxoslab.intake.Intake;
 /** Finds the submissions that a user named. */
 public final class Submissions {
   static final List<String> SUFFIXES = List.of(".zip", ".tar", ".tar.gz", ".tgz");
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMES_IN_NOTE = 3;
 
   /** The longest name in bytes. It leaves room for {@code .html} within the usual limit of 255. */
   private static final int LONGEST_NAME = 250;
@@ -92,62 +92,64 @@ public final class Submissions {
               + " holds the results of a grading, not submissions; name the submissions"
               + " themselves");
     }
-    Optional<UnpackedDownload> delivery;
+    Optional<UnpackedDownload> contents;
     try {
-      delivery = UnpackedDownload.of(download, zone, mainClasses);
+      contents = UnpackedDownload.of(download, zone, mainClasses);
     } catch (IOException e) {
       throw new CourseException(
           "%s can't be read (%s); --in takes a directory or a zip"
               .formatted(download, e.getMessage()));
     }
     Found found =
-        delivery.isPresent() ? unpacked(download, delivery.get(), results) : plain(download);
+        contents.isPresent()
+            ? unpacked(download, contents.get(), results)
+            : inPlainDirectory(download);
     if (found.paths.isEmpty()) {
       throw new CourseException(download + ": there are no submissions in it");
     }
     return found;
   }
 
-  private static Found unpacked(Path download, UnpackedDownload delivery, ResultFolder results)
+  private static Found unpacked(Path download, UnpackedDownload contents, ResultFolder results)
       throws IOException {
-    List<String> notes = new ArrayList<>(List.of(delivery.inWords()));
-    notes.addAll(aside(delivery.aside));
-    List<Path> unpacked = delivery.unpack(results.root().resolve(HANDED_IN));
-    notes.addAll(delivery.resubmissionNotes);
-    Stream.of(delivery.zoneNotice(), delivery.lateMarks())
+    List<String> notes = new ArrayList<>(List.of(contents.inWords()));
+    notes.addAll(notGradedNote(contents.aside));
+    List<Path> unpacked = contents.unpack(results.root().resolve(HANDED_IN));
+    notes.addAll(contents.resubmissionNotes);
+    Stream.of(contents.zoneNotice(), contents.lateMarks())
         .filter(note -> !note.isEmpty())
         .forEach(notes::add);
-    return new Found(unpacked, delivery.students(), notes);
+    return new Found(unpacked, contents.students(), notes);
   }
 
-  private static Found plain(Path directory) throws IOException {
+  private static Found inPlainDirectory(Path directory) throws IOException {
     List<Path> entries = new ArrayList<>();
-    List<String> aside = new ArrayList<>();
+    List<String> notGraded = new ArrayList<>();
     try (DirectoryStream<Path> found = Files.newDirectoryStream(directory)) {
       for (Path entry : found) {
         String name = entry.getFileName().toString();
         if (!name.startsWith(".")) {
           boolean counts = Intake.isArchive(name) || Intake.isSource(name);
           if (Files.isRegularFile(entry) && !counts) {
-            aside.add(name);
+            notGraded.add(name);
           } else {
             entries.add(entry);
           }
         }
       }
     }
-    aside.sort(null);
-    return new Found(entries, List.of(), aside(aside));
+    notGraded.sort(null);
+    return new Found(entries, List.of(), notGradedNote(notGraded));
   }
 
-  private static List<String> aside(List<String> names) {
+  private static List<String> notGradedNote(List<String> names) {
     if (names.isEmpty()) {
       return List.of();
     }
-    int more = names.size() - MOST_NAMED;
+    int more = names.size() - MAX_NAMES_IN_NOTE;
     return List.of(
         "not graded: "
-            + String.join(", ", names.subList(0, Math.min(MOST_NAMED, names.size())))
+            + String.join(", ", names.subList(0, Math.min(MAX_NAMES_IN_NOTE, names.size())))
             + (more > 0 ? " and " + more + " more" : ""));
   }
 

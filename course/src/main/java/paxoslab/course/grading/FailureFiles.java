@@ -40,7 +40,7 @@ import paxoslab.trace.TraceWriter;
  */
 final class FailureFiles {
   /** Only a message flood produces a longer trace, and drawing it would stall the grader. */
-  private static final int MOST_DRAWN_EVENTS = 20_000;
+  private static final int MAX_DRAWN_EVENTS = 20_000;
 
   /** The size limit of a compressed trace, in bytes, so that 200 students don't fill a disk. */
   private static final long LONGEST_TRACE = 2_000_000;
@@ -156,7 +156,7 @@ final class FailureFiles {
       blocks.replaceAll((level, block) -> block + NO_TRACE);
       return new FailureReport(blocks, null, null, null);
     }
-    if (diagrams.isEmpty() || trace.events().size() > MOST_DRAWN_EVENTS) {
+    if (diagrams.isEmpty() || trace.events().size() > MAX_DRAWN_EVENTS) {
       return new FailureReport(blocks(result, file), file, null, null);
     }
     // A diagram shows the trace's first finding, so drop any warnings before the violation.

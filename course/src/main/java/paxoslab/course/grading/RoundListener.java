@@ -8,8 +8,8 @@ import paxoslab.course.results.GradeResult;
 public interface RoundListener {
   default void begins(Submission submission) {}
 
-  /** A worker has finished {@code done} of its {@code of} test parts. */
-  default void progresses(Submission submission, int done, int of) {}
+  /** A worker has finished {@code done} of its {@code total} test parts. */
+  default void progresses(Submission submission, int done, int total) {}
 
   /** A submission is graded and its result is saved. */
   default void ended(GradeResult result, Duration took) {}

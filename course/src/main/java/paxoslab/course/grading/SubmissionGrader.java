@@ -50,8 +50,8 @@ import paxoslab.solution.bytecode.Refusal;
 public record SubmissionGrader(
     GradingSettings job, ChildCompiler compiler, ChildLimits limits, LongSupplier nanos) {
   public interface Progress {
-    /** A test part is about to run; {@code index} of {@code of} parts have finished. */
-    void begins(String label, int index, int of);
+    /** A test part is about to run; {@code index} of {@code total} parts have finished. */
+    void begins(String label, int index, int total);
   }
 
   /** Thrown between two tests when a submission has run out of time. */
@@ -237,7 +237,7 @@ public record SubmissionGrader(
     }
 
     @Override
-    public void begins(LessonMethod lesson, int index, int of) {
+    public void begins(LessonMethod lesson, int index, int total) {
       String label = part.label(lesson.id());
       if (nanos.getAsLong() - deadline > 0) {
         throw new TimeUp(label);

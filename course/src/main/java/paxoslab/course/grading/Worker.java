@@ -12,8 +12,8 @@ import java.util.function.BiConsumer;
 /** Supervises the process that grades one submission, reading its progress and error output. */
 final class Worker {
   private static final int LONGEST_LINE = 200;
-  private static final int MOST_ERROR_CHARS = 4_000;
-  private static final int MOST_MILLIS_TO_READ = 5_000;
+  private static final int MAX_ERROR_CHARS = 4_000;
+  private static final int MAX_READ_MILLIS = 5_000;
 
   private final Process process;
   private final StringBuilder errorTail = new StringBuilder();
@@ -64,7 +64,7 @@ final class Worker {
       while (read >= 0) {
         synchronized (errorTail) {
           errorTail.append(some, 0, read);
-          errorTail.delete(0, Math.max(0, errorTail.length() - MOST_ERROR_CHARS));
+          errorTail.delete(0, Math.max(0, errorTail.length() - MAX_ERROR_CHARS));
         }
         read = text.read(some);
       }
@@ -82,7 +82,7 @@ final class Worker {
       kill();
     }
     // Output may still be in the pipe, but an orphaned child could hold the pipe open forever.
-    errors.join(MOST_MILLIS_TO_READ);
+    errors.join(MAX_READ_MILLIS);
     return ended;
   }
 

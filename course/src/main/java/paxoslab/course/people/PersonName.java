@@ -25,9 +25,9 @@ public final class PersonName {
   private static final Pattern ATTACHED = Pattern.compile("^" + SUBJECT + "|" + SUBJECT + "$");
 
   /** Names with more words are only rotated, because they have too many permutations. */
-  private static final int MOST_PERMUTED = 4;
+  private static final int MAX_PERMUTED_WORDS = 4;
 
-  private static final int MOST_JOINED = 6;
+  private static final int MAX_JOINED_WORDS = 6;
 
   private PersonName() {}
 
@@ -65,7 +65,7 @@ public final class PersonName {
     Set<String> pieces = new HashSet<>();
     for (List<String> words : spellings(file)) {
       for (int from = 0; from < words.size(); from++) {
-        for (int to = from + 1; to <= Math.min(words.size(), from + MOST_JOINED); to++) {
+        for (int to = from + 1; to <= Math.min(words.size(), from + MAX_JOINED_WORDS); to++) {
           String piece = String.join("", words.subList(from, to));
           pieces.add(piece);
           pieces.add(ATTACHED.matcher(piece).replaceAll(""));
@@ -89,7 +89,7 @@ public final class PersonName {
     List<String> all = new ArrayList<>();
     List<String> turned = new ArrayList<>(words);
     for (int i = 0; i < words.size(); i++) {
-      if (words.size() > MOST_PERMUTED) {
+      if (words.size() > MAX_PERMUTED_WORDS) {
         all.add(String.join("", turned));
       } else {
         joined(turned.subList(1, turned.size())).forEach(rest -> all.add(turned.get(0) + rest));

@@ -40,7 +40,7 @@ public record ResultFolder(Path root) {
 
   private static final String FORMAT = "paxoslab-grade";
   private static final int VERSION = 1;
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
   private static final String LOCK = ".lock";
   private static final String EARLIER = "earlier";
 
@@ -207,8 +207,8 @@ public record ResultFolder(Path root) {
             .sorted()
             .toList();
     if (!missing.isEmpty()) {
-      String some = missing.stream().limit(MOST_NAMED).collect(Collectors.joining(", "));
-      int more = missing.size() - MOST_NAMED;
+      String some = missing.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
+      int more = missing.size() - MAX_NAMED;
       throw new CourseException(
           "%s holds results with %s%s, which this grading leaves out; give another --out, such as %s"
               .formatted(

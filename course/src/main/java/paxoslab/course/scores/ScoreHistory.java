@@ -101,7 +101,7 @@ public record ScoreHistory(
     for (Grade grade : grades) {
       WrittenScore score = WrittenScore.of(grade);
       written.add(score);
-      WrittenScore old = before(grade, grades).orElse(null);
+      WrittenScore old = previousScore(grade, grades).orElse(null);
       String before = old == null ? "" : old.score();
       followed.add(old);
       if (old != null && old.isGone() && score.score().equals(before) && !before.isEmpty()) {
@@ -153,7 +153,7 @@ public record ScoreHistory(
    * A student's previous score. Names and ids get corrected, and a group's members are unknown
    * until there is a roster, so a score that matches nobody else is assumed to be this student's.
    */
-  private Optional<WrittenScore> before(Grade grade, List<Grade> all) {
+  private Optional<WrittenScore> previousScore(Grade grade, List<Grade> all) {
     List<Student> members =
         all.stream().filter(g -> g.name().equals(grade.name())).map(Grade::student).toList();
     List<WrittenScore> scores =

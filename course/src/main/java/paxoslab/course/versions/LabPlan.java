@@ -64,20 +64,21 @@ public final class LabPlan {
   /**
    * Compares each submission with its students' existing results.
    *
-   * @param again the names of submissions to grade regardless of dates; null for all
+   * @param forcedNames the names of submissions to grade regardless of dates; null for all
    */
   public LabPlan(
       IntendedLabs.Lab lab,
       IntendedLabs intendedLabs,
       LabStudents students,
-      @Nullable Set<String> again)
+      @Nullable Set<String> forcedNames)
       throws IOException {
     this.lab = lab;
     this.intendedLabs = intendedLabs;
     this.students = students;
     Map<Integer, Set<String>> earlier = students.people.works().before(lab.name());
     for (Submission submission : lab.held()) {
-      versions.add(new SubmittedVersion(lab, submission, intendedLabs, students, earlier, again));
+      versions.add(
+          new SubmittedVersion(lab, submission, intendedLabs, students, earlier, forcedNames));
     }
   }
 

@@ -68,7 +68,7 @@ final class SubmittedVersion {
    * Decides whether a version counts.
    *
    * @param earlier each person's results from earlier downloads
-   * @param again the names given with {@code --regrade}; null if the staff named the lab
+   * @param forcedNames the names given with {@code --regrade}; null if the staff named the lab
    */
   SubmittedVersion(
       IntendedLabs.Lab lab,
@@ -76,7 +76,7 @@ final class SubmittedVersion {
       IntendedLabs intendedLabs,
       LabStudents students,
       Map<Integer, Set<String>> earlier,
-      @Nullable Set<String> again)
+      @Nullable Set<String> forcedNames)
       throws IOException {
     this.lab = lab;
     this.submission = submission;
@@ -92,8 +92,11 @@ final class SubmittedVersion {
     old = lab.results().read(place).orElse(null);
     isSameFile = old != null && isOfThisFile(old);
     isMoodles = who.stream().anyMatch(students::isFromMoodle);
-    isNamed = again == null;
-    isAsked = again == null || again.contains(submission.name()) || again.contains(place);
+    isNamed = forcedNames == null;
+    isAsked =
+        forcedNames == null
+            || forcedNames.contains(submission.name())
+            || forcedNames.contains(place);
     who.forEach(one -> dated.put(one, withOwnDue(students.dated(one, place, true), before(one))));
     decision = decide();
   }

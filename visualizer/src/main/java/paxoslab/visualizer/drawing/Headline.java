@@ -26,7 +26,7 @@ final class Headline extends Marks {
   private static final double SMALL = 16;
 
   /** Maximum number of boxes in a row; more would be too narrow for their text. */
-  private static final int ROW = 4;
+  private static final int MAX_BOXES_PER_ROW = 4;
 
   private static final double GAP = 12;
   private static final double PAD = 14;
@@ -113,7 +113,7 @@ final class Headline extends Marks {
   // ---- boxes ----
 
   private static int inRow(int boxes) {
-    int rows = (boxes + ROW - 1) / ROW;
+    int rows = (boxes + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW;
     return (boxes + rows - 1) / rows;
   }
 
@@ -136,7 +136,7 @@ final class Headline extends Marks {
 
   /** The height of all rows of boxes, with the gap above each, at scale 1. */
   private static double rows(Sketch sketch, List<ProofPoint> boxes) {
-    int rows = (boxes.size() + ROW - 1) / ROW;
+    int rows = (boxes.size() + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW;
     return rows == 0 ? 0 : rows * (high(sketch, boxes) + GAP);
   }
 

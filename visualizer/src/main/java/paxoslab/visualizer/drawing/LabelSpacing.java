@@ -26,7 +26,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 /** Widens the steps of a diagram so that the labels which explain the run fit. */
 record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /** Diagram columns are widened only if at most this many completed operations are drawn. */
-  private static final int MANY = 24;
+  private static final int MAX_OPERATIONS = 24;
 
   private static final int ROUNDS = 5;
 
@@ -50,7 +50,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
         Operations.of(timeline).all().stream()
             .filter(one -> !one.isPending() && (shown == null || shown.get(one.call())))
             .toList();
-    if (view.dense() || operations.size() > MANY) {
+    if (view.dense() || operations.size() > MAX_OPERATIONS) {
       return view;
     }
     Viewport wide = view;

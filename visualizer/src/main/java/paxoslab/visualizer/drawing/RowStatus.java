@@ -58,8 +58,8 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
         .last(index, lane, Origins::isCrash)
         .filter(
             event ->
-                event instanceof TraceEvent.Restart back
-                    ? !back.memory()
+                event instanceof TraceEvent.Restart restart
+                    ? !restart.memory()
                     : Disks.of(timeline).forgets(timeline.indexOf(event.id())));
   }
 }

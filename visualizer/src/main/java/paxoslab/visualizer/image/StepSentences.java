@@ -35,7 +35,7 @@ import paxoslab.wire.Messages;
 
 /** Writes the sentences of a violation's step-by-step explanation, without full stops. */
 record StepSentences(Timeline timeline, Finding finding) {
-  private static final int VALUE = 24;
+  private static final int MAX_VALUE_LENGTH = 24;
   private static final int RESULT = 40;
 
   /** Descriptions of bugs that no message shows, by the id of the violation's cause. */
@@ -102,7 +102,8 @@ record StepSentences(Timeline timeline, Finding finding) {
 
   /** Describes the reply of a store's or another lab's server, without the whole request. */
   private String describeReply(TraceEvent.Reply reply, int index) {
-    String asked = Operations.of(timeline).at(index).map(one -> "'s " + one.text(VALUE)).orElse("");
+    String asked =
+        Operations.of(timeline).at(index).map(one -> "'s " + one.text(MAX_VALUE_LENGTH)).orElse("");
     String outcome = MessageLabel.of(reply.msg()).text();
     String whom = name(reply.to()) + (timeline.isClient(reply.to()) ? asked : "");
     String says = outcome.matches("|\"\"") ? "" : ": " + outcome;
@@ -166,9 +167,9 @@ record StepSentences(Timeline timeline, Finding finding) {
       Optional<ClientOperation> served = Operations.of(timeline).at(handled);
       return served.map(one -> describeRequest(one, List.of(), event.peer())).orElse("");
     }
-    TraceEvent.Send asked =
+    TraceEvent.Send request =
         event instanceof TraceEvent.Reply ? timeline.run().request(event).orElse(null) : null;
-    return asked != null && asked.msg() instanceof PrepareArgs ? describeRequest(asked) : "";
+    return request != null && request.msg() instanceof PrepareArgs ? describeRequest(request) : "";
   }
 
   /**
@@ -216,7 +217,8 @@ record StepSentences(Timeline timeline, Finding finding) {
     String plural = others == 1 ? "" : "s";
     String after = others < 1 ? "" : ", after " + others + " other request" + plural;
     String whom = server < 0 ? "no server" : name(server);
-    return "%s asks %s for %s%s".formatted(name(one.client()), whom, one.text(VALUE), after);
+    return "%s asks %s for %s%s"
+        .formatted(name(one.client()), whom, one.text(MAX_VALUE_LENGTH), after);
   }
 
   /** Describes an operation's result as of event {@code end}. */
@@ -231,7 +233,7 @@ record StepSentences(Timeline timeline, Finding finding) {
   }
 
   private String value(@Nullable Object value) {
-    return ValueLabel.of(value, VALUE, timeline);
+    return ValueLabel.of(value, MAX_VALUE_LENGTH, timeline);
   }
 
   private String name(int lane) {

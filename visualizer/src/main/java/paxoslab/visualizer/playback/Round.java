@@ -48,18 +48,19 @@ public record Round(TraceEvent.Send request, List<Arrow> yes) {
   }
 
   public static List<Arrow> yes(
-      TraceEvent.Send asked, int last, Timeline timeline, List<Integer> marks) {
-    boolean marked = marks.contains(timeline.event(last).id()) && asked.msg() instanceof LabRequest;
+      TraceEvent.Send request, int last, Timeline timeline, List<Integer> marks) {
+    boolean marked =
+        marks.contains(timeline.event(last).id()) && request.msg() instanceof LabRequest;
     Map<Integer, Arrow> yes = new LinkedHashMap<>();
     for (Arrow answer : timeline.arrows()) {
       if (answer.kind() == Arrow.Kind.REPLY
-          && answer.to() == asked.from()
+          && answer.to() == request.from()
           && answer.isHeard()
           && answer.end() <= last
           && (marked
               ? marks.contains(timeline.event(answer.end()).id())
               : !answer.rejected()
-                  && asked.msg().equals(timeline.matter().asked(answer.start())))) {
+                  && request.msg().equals(timeline.matter().asked(answer.start())))) {
         yes.put(answer.from(), answer);
       }
     }

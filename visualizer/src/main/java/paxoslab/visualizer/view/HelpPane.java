@@ -11,7 +11,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 
 /** An overlay that lists the keyboard shortcuts. It opens on request, and a click closes it. */
 final class HelpPane extends StackPane {
-  private static final double LARGEST = 15;
+  private static final double MAX_FONT_SIZE = 15;
 
   /** The number of lines in a column, including headings, and the line height in em. */
   private static final double LINES = 22;
@@ -157,7 +157,7 @@ final class HelpPane extends StackPane {
 
   private void fit() {
     double fits = Math.min((getHeight() - 60) / LINES / LINE, getWidth() / WIDTH);
-    double size = Math.max(9, Math.min(LARGEST, fits));
+    double size = Math.max(9, Math.min(MAX_FONT_SIZE, fits));
     columns.setStyle(String.format(Locale.ROOT, "-fx-font-size: %.1fpx;", size));
   }
 }

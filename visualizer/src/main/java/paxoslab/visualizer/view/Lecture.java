@@ -21,7 +21,7 @@ import paxoslab.visualizer.view.widgets.Notice;
  * are the lecture's stops, and a question waits for an answer.
  */
 final class Lecture {
-  private static final int FEW = 3;
+  private static final int MAX_ERROR_LINES = 3;
   private static final String NO_FILE = "Notes are kept beside a trace's file; this run has none.";
 
   private final PlaybackController player;
@@ -63,7 +63,11 @@ final class Lecture {
       notes.doubts(run.trace()).stream().findFirst().ifPresent(notice::say);
     } catch (IOException e) {
       // Showing all errors of a long file would cover the run.
-      whyNone = String.valueOf(e.getMessage()).lines().limit(FEW).collect(Collectors.joining("\n"));
+      whyNone =
+          String.valueOf(e.getMessage())
+              .lines()
+              .limit(MAX_ERROR_LINES)
+              .collect(Collectors.joining("\n"));
       notice.say(whyNone);
     }
   }

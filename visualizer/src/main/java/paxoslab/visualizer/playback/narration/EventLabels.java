@@ -17,7 +17,7 @@ import paxoslab.visualizer.playback.state.ValueLabel;
 /** Writes the short label beside an evidence event in a diagram. */
 public final class EventLabels {
 
-  private static final int VALUE = 10;
+  private static final int MAX_VALUE_LENGTH = 10;
 
   private EventLabels() {}
 
@@ -26,7 +26,7 @@ public final class EventLabels {
     if (event instanceof TraceEvent.Reply reply && Replies.isOfAcceptor(reply.msg())) {
       return vote(reply, timeline);
     } else if (event instanceof TraceEvent.Result r && r.isChosen() && !timeline.hasClients()) {
-      return "reports " + ValueLabel.of(r.value(), VALUE, timeline);
+      return "reports " + ValueLabel.of(r.value(), MAX_VALUE_LENGTH, timeline);
     } else if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
       return "done " + call.seq();
     }
@@ -75,7 +75,8 @@ public final class EventLabels {
     if (!(reply.msg() instanceof PrepareReply promise) || !promise.ok()) {
       return (Replies.isOk(reply.msg()) ? "accepts " : "rejects ") + ballot;
     }
-    String value = promise.va() == null ? "" : ValueLabel.of(promise.va(), VALUE, timeline);
+    String value =
+        promise.va() == null ? "" : ValueLabel.of(promise.va(), MAX_VALUE_LENGTH, timeline);
     if (Acceptors.isLoss(reply, timeline)) {
       return "promises " + ballot + ", forgets " + value;
     } else if (!Acceptors.isDishonest(reply, timeline)) {

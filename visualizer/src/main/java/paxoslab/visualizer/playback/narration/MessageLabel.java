@@ -286,8 +286,8 @@ public record MessageLabel(
 
   /** The ballot of the request that a reply answers; the reply's own if the request is unknown. */
   static int ballot(TraceEvent.Reply reply, Timeline run) {
-    TraceEvent.Send asked = run.run().request(reply).orElse(null);
-    return asked == null ? named(reply.msg()) : Messages.ballot(asked.msg());
+    TraceEvent.Send request = run.run().request(reply).orElse(null);
+    return request == null ? named(reply.msg()) : Messages.ballot(request.msg());
   }
 
   /** The ballot field of an acceptor's reply. */

@@ -44,7 +44,7 @@ public record Milestone(
     String step,
     String never,
     int index) {
-  private static final int VALUE = 20;
+  private static final int MAX_VALUE_LENGTH = 20;
 
   /** Events of two runs count as simultaneous within this many virtual microseconds. */
   public static final long SIMULTANEOUS_MICROS = 10_000;
@@ -160,7 +160,7 @@ public record Milestone(
   private static @Nullable Milestone of(Result result, int index, Timeline run, int usual) {
     String who = run.laneName(result.peer());
     Optional<Value> answer = Optional.ofNullable(result.value());
-    String value = answer.map(its -> ValueLabel.of(its, VALUE, run)).orElse("");
+    String value = answer.map(its -> ValueLabel.of(its, MAX_VALUE_LENGTH, run)).orElse("");
     if (result.isStores()) {
       String words = who + " gets " + (answer.isEmpty() ? "its reply" : "the result " + value);
       return new Milestone(
@@ -243,7 +243,7 @@ public record Milestone(
 
   private static Milestone decision(
       int seq, Object answer, String how, int index, Timeline run, int usual) {
-    String value = ValueLabel.of(answer, VALUE, run);
+    String value = ValueLabel.of(answer, MAX_VALUE_LENGTH, run);
     String chosen = " is chosen" + instance(seq, usual);
     return new Milestone(
         new Question(Kind.CHOSEN, -1, seq),

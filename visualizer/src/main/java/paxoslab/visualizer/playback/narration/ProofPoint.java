@@ -27,7 +27,7 @@ import paxoslab.wire.Messages;
  * @param index the index of the step's last event
  */
 public record ProofPoint(int number, int index, String caption) {
-  private static final int VALUE = 24;
+  private static final int MAX_VALUE_LENGTH = 24;
 
   /** The steps of a violation, in time order and therefore in number order. */
   public static List<ProofPoint> of(Finding finding, Timeline timeline) {
@@ -90,7 +90,7 @@ public record ProofPoint(int number, int index, String caption) {
       return "%s accepted %s at ballot %d"
           .formatted(
               Names.listed(Round.agreed(index, run)),
-              ValueLabel.of(accept.v(), VALUE, run),
+              ValueLabel.of(accept.v(), MAX_VALUE_LENGTH, run),
               accept.n());
     }
     return given != null ? given : new Captions(run).at(index);

@@ -34,7 +34,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   /** Maximum number of earlier proof steps that get a caption when the violation supplies none. */
   private static final int MAX_BOXED_MARKS = 2;
 
-  private static final int VALUE = 24;
+  private static final int MAX_VALUE_LENGTH = 24;
 
   /** The indexes of the events to show, grouped by diagram column. Each group is one proof step. */
   List<List<Integer>> all() {
@@ -67,11 +67,14 @@ record ProofSteps(Finding finding, Timeline timeline) {
   private TreeMap<Integer, String> fromMarks(String reason) {
     // Don't blame a missing event on the node that happened to act last.
     boolean expected = finding.rule().equals(Rules.LESSON.id()) || finding.facts().waited() > 0;
-    boolean missing = isOfProgress(finding) || (expected && finding.evidence().isEmpty());
+    boolean missing = isLivenessViolation(finding) || (expected && finding.evidence().isEmpty());
     int shows = missing || isAtOtherNode() ? -1 : timeline.indexOf(finding.at());
     TreeMap<Integer, String> words = new TreeMap<>();
     Predicate<List<Integer>> counts =
-        step -> missing ? step.stream().anyMatch(this::isCall) : isMarked(step) || isAlike(step);
+        step ->
+            missing
+                ? step.stream().anyMatch(this::isCall)
+                : isMarked(step) || countsWithoutMarks(step);
     int last = isAtOtherNode() ? timeline.indexOf(finding.at()) : shows;
     Predicate<List<Integer>> earlier = step -> !step.contains(last);
     var marked = all().stream().filter(counts.and(earlier)).toList();
@@ -127,7 +130,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
    * True if the violation has no key events and this step isn't a request that later evidence
    * replies to.
    */
-  private boolean isAlike(List<Integer> step) {
+  private boolean countsWithoutMarks(List<Integer> step) {
     int last = step.get(step.size() - 1);
     boolean answered =
         finding.evidence().stream()
@@ -144,7 +147,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     Optional<ClientOperation> asked =
         Operations.of(timeline).at(index).filter(one -> one.call() == index);
     return asked
-        .map(one -> timeline.laneName(one.client()) + " calls " + one.text(VALUE))
+        .map(one -> timeline.laneName(one.client()) + " calls " + one.text(MAX_VALUE_LENGTH))
         .orElseGet(
             () -> new FindingText(finding, timeline).forDiagram(new Captions(timeline).at(index)));
   }
@@ -160,9 +163,10 @@ record ProofSteps(Finding finding, Timeline timeline) {
    * evidence event at the reported source line, and each reply's request.
    */
   private Set<Integer> ids() {
-    boolean alike = finding.marks().isEmpty() && finding.evidence().size() <= MAX_UNMARKED;
-    Set<Integer> ids = new HashSet<>(alike ? finding.evidence() : finding.marks());
-    if (!isOfProgress(finding)) {
+    boolean showsAllEvidence =
+        finding.marks().isEmpty() && finding.evidence().size() <= MAX_UNMARKED;
+    Set<Integer> ids = new HashSet<>(showsAllEvidence ? finding.evidence() : finding.marks());
+    if (!isLivenessViolation(finding)) {
       ids.add(finding.at());
     }
     finding.steps().forEach(step -> ids.add(step.event()));
@@ -188,7 +192,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   /**
    * True for a liveness violation, which is shown by the stalled operation, not by the last event.
    */
-  private static boolean isOfProgress(Finding finding) {
+  private static boolean isLivenessViolation(Finding finding) {
     return finding.kind() == Finding.Kind.PROGRESS && !finding.evidence().isEmpty();
   }
 }

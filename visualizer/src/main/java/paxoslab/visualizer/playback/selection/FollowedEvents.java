@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.state.ValueLabel;
  * @param events the event indexes
  */
 public record FollowedEvents(String description, BitSet events) {
-  private static final int VALUE = 20;
+  private static final int MAX_VALUE_LENGTH = 20;
 
   public enum By {
     INSTANCE,
@@ -42,7 +42,9 @@ public record FollowedEvents(String description, BitSet events) {
       events.set(i, followed.equals(thread.apply(i)));
     }
     String words =
-        by == By.VALUE ? "value " + ValueLabel.of(followed, VALUE, timeline) : (String) followed;
+        by == By.VALUE
+            ? "value " + ValueLabel.of(followed, MAX_VALUE_LENGTH, timeline)
+            : (String) followed;
     return Optional.of(new FollowedEvents(words, events));
   }
 

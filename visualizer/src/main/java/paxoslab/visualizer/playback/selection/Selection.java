@@ -41,11 +41,11 @@ public final class Selection {
    * If the proof of a wrong or repeated result has at most this many client operations, all of them
    * are drawn.
    */
-  private static final int FEW = 4;
+  private static final int MAX_PROOF_OPERATIONS = 4;
 
   private final Timeline timeline;
   private final Relevance relevance;
-  private final Optional<BitSet> fixed;
+  private final Optional<BitSet> fixedEvents;
   private final BitSet effects;
   private final BitSet all;
   private final Causes causes;
@@ -63,7 +63,7 @@ public final class Selection {
   private Selection(Timeline timeline) {
     this.timeline = timeline;
     this.relevance = Protocol.of(timeline).relevance();
-    this.fixed = relevance.fixed();
+    this.fixedEvents = relevance.fixed();
     this.effects = new Effects(timeline).all();
     this.decisions = relevance.decisions();
     effects.or(decisions);
@@ -75,7 +75,8 @@ public final class Selection {
     BitSet shown = (BitSet) effects.clone();
     shown.or(captioned);
     steps().ifPresent(shown::or);
-    this.all = fixed.orElseGet(() -> complete(relevance.withRounds(causes.of(shown, captioned))));
+    this.all =
+        fixedEvents.orElseGet(() -> complete(relevance.withRounds(causes.of(shown, captioned))));
   }
 
   /** The indexes of the events in a diagram of the whole run. */
@@ -164,7 +165,9 @@ public final class Selection {
             .filter(group -> Collections.disjoint(group, busy))
             .toList();
     boolean all = idle.size() == timeline.trace().header().groups().size();
-    return all || fixed.isPresent() ? List.of() : idle.stream().flatMap(List::stream).toList();
+    return all || fixedEvents.isPresent()
+        ? List.of()
+        : idle.stream().flatMap(List::stream).toList();
   }
 
   /** The selected event, the send of its message, and the request of each reply among them. */
@@ -194,28 +197,28 @@ public final class Selection {
    * The given events with their causes and context, such as leader changes, for a diagram with
    * little room. Returns {@link #all()} if the run has a {@linkplain Relevance#fixed fixed layout}.
    */
-  public BitSet only(Collection<Integer> topic) {
-    if (fixed.isPresent()) {
+  public BitSet only(Collection<Integer> focusEvents) {
+    if (fixedEvents.isPresent()) {
       return all();
     }
-    BitSet events = needed(topic);
+    BitSet events = needed(focusEvents);
     int last = events.length();
     events.or(relevance.background().get(0, last));
     ReplicationEvents logs = new ReplicationEvents(timeline);
-    if (!logs.isAbout(topic)) {
+    if (!logs.isAbout(focusEvents)) {
       // Show a leader change, because a waiting client should switch to the new leader.
-      int first = topic.stream().mapToInt(i -> i).min().orElse(last);
+      int first = focusEvents.stream().mapToInt(i -> i).min().orElse(last);
       Roles.of(timeline).begins(timeline).filter(i -> i > first && i < last).forEach(events::set);
       BitSet shown = relevance.withRounds(causes.of(events, events));
       shown.or(logs.forwardedRequests(shown));
       shown.or(logs.effects(shown));
       return complete(shown);
     }
-    events.or(logs.writes(topic));
-    events.or(logs.majorities(topic));
+    events.or(logs.writes(focusEvents));
+    events.or(logs.majorities(focusEvents));
     BitSet shown = causes.of(events, events);
-    shown.andNot(logs.idle(topic));
-    shown.or(logs.rejections(topic));
+    shown.andNot(logs.idle(focusEvents));
+    shown.or(logs.rejections(focusEvents));
     // Leader changes are relevant to any topic.
     int end = shown.length();
     Roles.of(timeline).begins(timeline).filter(i -> i < end).forEach(shown::set);
@@ -248,14 +251,14 @@ public final class Selection {
    * The given events with their operations, and the operations that wrote and overwrote the values
    * which those returned.
    */
-  public BitSet needed(Collection<Integer> topic) {
+  public BitSet needed(Collection<Integer> focusEvents) {
     BitSet events = new BitSet();
-    topic.forEach(events::set);
+    focusEvents.forEach(events::set);
     Operations operations = Operations.of(timeline);
     operations.all().forEach(one -> ServerStores.of(timeline).repeated(one).forEach(events::set));
     ObjectHistory.of(timeline).repeated().ifPresent(again -> events.set(again.from()));
-    operations.at(topic).stream().flatMapToInt(relevance::requests).forEach(events::set);
-    for (ClientOperation one : operations(timeline, topic)) {
+    operations.at(focusEvents).stream().flatMapToInt(relevance::requests).forEach(events::set);
+    for (ClientOperation one : operations(timeline, focusEvents)) {
       IntStream.of(one.call(), one.result(), operations.chosenAt(one))
           .filter(index -> index >= one.call())
           .forEach(events::set);
@@ -267,9 +270,10 @@ public final class Selection {
    * The operations of the given events, plus those that wrote and overwrote the values which they
    * returned.
    */
-  public static List<ClientOperation> operations(Timeline timeline, Collection<Integer> topic) {
+  public static List<ClientOperation> operations(
+      Timeline timeline, Collection<Integer> focusEvents) {
     Set<ClientOperation> all = new LinkedHashSet<>();
-    for (ClientOperation one : Operations.of(timeline).at(topic)) {
+    for (ClientOperation one : Operations.of(timeline).at(focusEvents)) {
       all.add(one);
       remembered(timeline, one).ifPresent(all::add);
       all.addAll(ObjectHistory.of(timeline).around(timeline, one));
@@ -279,7 +283,9 @@ public final class Selection {
           finding.kind() == Finding.Kind.REPEATED || finding.kind() == Finding.Kind.WRONG_ANSWER;
       var proving =
           Operations.of(timeline).at(finding.evidence().stream().map(timeline::indexOf).toList());
-      if (ofResults && topic.contains(timeline.indexOf(finding)) && proving.size() <= FEW) {
+      if (ofResults
+          && focusEvents.contains(timeline.indexOf(finding))
+          && proving.size() <= MAX_PROOF_OPERATIONS) {
         all.addAll(proving);
       }
     }
@@ -289,28 +295,28 @@ public final class Selection {
   /**
    * The events that a lecture (a run presented with notes) has shown by its end.
    *
-   * @param topic the indexes of the events that it discusses
+   * @param focusEvents the indexes of the events that it discusses
    * @param last the index of the last event
    * @param room the number of diagram columns that fit legibly; with more, the selection shrinks to
    *     {@link #only} the discussed events
    */
-  public BitSet lecture(Collection<Integer> topic, int last, int room) {
+  public BitSet lecture(Collection<Integer> focusEvents, int last, int room) {
     // Cached, because a lecture calls this at each of its notes.
-    List<Object> key = List.of(Selection.class, List.copyOf(topic), last, room);
-    return (BitSet) timeline.cached(key, () -> ofLecture(topic, last, room)).clone();
+    List<Object> key = List.of(Selection.class, List.copyOf(focusEvents), last, room);
+    return (BitSet) timeline.cached(key, () -> ofLecture(focusEvents, last, room)).clone();
   }
 
-  private BitSet ofLecture(Collection<Integer> topic, int last, int room) {
-    if (fixed.isPresent()) {
+  private BitSet ofLecture(Collection<Integer> focusEvents, int last, int room) {
+    if (fixedEvents.isPresent()) {
       return all();
     }
     BitSet whole = effects.get(0, last + 1);
     List<Integer> heard =
-        topic.stream().flatMap(this::replyArrivals).filter(i -> i <= last).toList();
+        focusEvents.stream().flatMap(this::replyArrivals).filter(i -> i <= last).toList();
     heard.forEach(whole::set);
     BitSet captioned = (BitSet) decisions.clone();
-    topic.forEach(captioned::set);
-    topic.forEach(index -> rivals(index).filter(i -> i <= last).forEach(captioned::set));
+    focusEvents.forEach(captioned::set);
+    focusEvents.forEach(index -> rivals(index).filter(i -> i <= last).forEach(captioned::set));
     whole.or(captioned);
     BitSet shown = causes.of(whole, captioned);
     if (shown.stream().map(timeline::column).distinct().count() <= room) {
@@ -319,14 +325,14 @@ public final class Selection {
       shown.clear(last + 1, Math.max(last + 1, shown.length()));
       return complete(shown);
     }
-    if (new ReplicationEvents(timeline).isAbout(topic)) {
-      BitSet few = only(topic);
+    if (new ReplicationEvents(timeline).isAbout(focusEvents)) {
+      BitSet few = only(focusEvents);
       few.or(new ReplicationEvents(timeline).phases(few.length() - 1));
       return complete(few);
     }
     List<Integer> leads =
         Roles.of(timeline).begins(timeline).filter(i -> i <= last).boxed().toList();
-    return only(Stream.of(leads, topic, heard).flatMap(Collection::stream).toList());
+    return only(Stream.of(leads, focusEvents, heard).flatMap(Collection::stream).toList());
   }
 
   /** The events at which a client receives the reply that a server sends at an event. */

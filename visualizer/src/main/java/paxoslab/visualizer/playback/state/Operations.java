@@ -171,7 +171,9 @@ public final class Operations {
             .flatMap(item -> named(item, call).stream())
             .distinct()
             .toList();
-    return shared.isEmpty() ? named(value, call).or(() -> handled(call)).stream().toList() : shared;
+    return shared.isEmpty()
+        ? named(value, call).or(() -> operationBeingHandled(call)).stream().toList()
+        : shared;
   }
 
   /** The operation whose client id and number appear in a value, if it can be identified. */
@@ -194,7 +196,7 @@ public final class Operations {
             .filter(a -> texts.contains(a.operation().key()))
             .filter(a -> a.operation().isRead() || texts.contains(a.operation().written()))
             .reduce((a, b) -> b);
-    return handled(call).filter(found::contains).or(() -> last);
+    return operationBeingHandled(call).filter(found::contains).or(() -> last);
   }
 
   private static Stream<RequestedOperation.Id> possibleIds(Value value, List<String> texts) {
@@ -206,7 +208,7 @@ public final class Operations {
   }
 
   /** The client request that a server was handling at an event, traced back through its waits. */
-  private Optional<RequestedOperation> handled(int index) {
+  private Optional<RequestedOperation> operationBeingHandled(int index) {
     int i = index;
     while (i >= 0 && !(timeline.event(i) instanceof Deliver)) {
       TraceEvent event = timeline.event(i);

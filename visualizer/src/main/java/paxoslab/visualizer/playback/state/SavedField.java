@@ -22,7 +22,7 @@ import paxoslab.wire.Value;
  */
 record SavedField(List<String> path) {
   /** Maximum number of distinct sent values compared with the disks. */
-  private static final int SAMPLE = 100;
+  private static final int MAX_COMPARED_VALUES = 100;
 
   /**
    * The single location that best matches the sent values, if it matches most of them.
@@ -37,7 +37,9 @@ record SavedField(List<String> path) {
     for (var message : stated.entrySet()) {
       int lane = run.lane(message.getKey());
       Value value = message.getValue();
-      if (compared.size() < SAMPLE && disks.isUsed(lane) && compared.add(List.of(lane, value))) {
+      if (compared.size() < MAX_COMPARED_VALUES
+          && disks.isUsed(lane)
+          && compared.add(List.of(lane, value))) {
         for (Disks.Entry entry : disks.at(message.getKey(), lane)) {
           visit(
               List.of(entry.name()),

@@ -78,8 +78,8 @@ record SerialReplay(Timeline timeline) {
 
   /** True if executing an operation twice differs from executing it once, as for an append. */
   boolean accumulates(ClientOperation operation) {
-    return !after(List.of(operation), state -> state)
-        .equals(after(List.of(operation, operation), state -> state));
+    return !queryStateAfter(List.of(operation), state -> state)
+        .equals(queryStateAfter(List.of(operation, operation), state -> state));
   }
 
   private List<ClientOperation> between(int first, int end) {
@@ -90,12 +90,12 @@ record SerialReplay(Timeline timeline) {
   }
 
   private String answer(List<ClientOperation> before, ClientOperation operation) {
-    return after(before, state -> state.answer(call(timeline, operation)))
+    return queryStateAfter(before, state -> state.answer(call(timeline, operation)))
         .map(value -> Wording.value(value, Integer.MAX_VALUE))
         .orElse("");
   }
 
-  private <T> Optional<T> after(
+  private <T> Optional<T> queryStateAfter(
       List<ClientOperation> operations, Function<State, @Nullable T> question) {
     Optional<State> state = Labs.model(timeline.trace().header().lab()).map(Model::initial);
     try {

@@ -280,12 +280,12 @@ public final class ServerTable {
     int term = Roles.of(timeline).at(index, lane).number();
     Predicate<TraceEvent> asks =
         event -> event instanceof TraceEvent.Send && asksForVote(timeline.indexOf(event.id()));
-    if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send asked
-        && Roles.of(timeline).numberOf(timeline.indexOf(asked.id()), timeline) == term
-        && IntStream.range(timeline.indexOf(asked.id()), index)
+    if (timeline.last(index, lane, asks).orElse(null) instanceof TraceEvent.Send voteRequest
+        && Roles.of(timeline).numberOf(timeline.indexOf(voteRequest.id()), timeline) == term
+        && IntStream.range(timeline.indexOf(voteRequest.id()), index)
             .noneMatch(i -> Roles.of(timeline).at(i, lane).leads())) {
       List<String> names =
-          Round.yes(asked, index, timeline, List.of()).stream()
+          Round.yes(voteRequest, index, timeline, List.of()).stream()
               .map(vote -> timeline.laneName(vote.from()))
               .sorted()
               .toList();

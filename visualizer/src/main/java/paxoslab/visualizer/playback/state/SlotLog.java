@@ -14,7 +14,7 @@ import paxoslab.wire.Value;
 /** Logs whose slots are filled and chosen in any order, as in Multi-Paxos. Slots start at 1. */
 final class SlotLog extends ServerLog {
   /** A label lists up to this many slots; with more, it gives only their count. */
-  private static final int NAMED = 2;
+  private static final int MAX_LISTED_SLOTS = 2;
 
   private final Map<Integer, Change> changes = new HashMap<>();
 
@@ -24,7 +24,7 @@ final class SlotLog extends ServerLog {
       String first = slots.values().iterator().next();
       if (action == Action.SNAPSHOTS) {
         return Update.snapshot(slots.firstKey());
-      } else if (slots.size() > NAMED) {
+      } else if (slots.size() > MAX_LISTED_SLOTS) {
         return new Update(action, first, "%s %d slots".formatted(verb, slots.size()));
       }
       String numbers =

@@ -23,7 +23,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 /** A row of boxes: the steps of a proof or an outcome, or the options to choose from. */
 public final class Boxes extends VBox {
   /** Maximum number of boxes in a row; more would be too narrow for their text. */
-  private static final int ROW = 5;
+  private static final int MAX_BOXES_PER_ROW = 5;
 
   private static final int LONG = 50;
 
@@ -40,7 +40,7 @@ public final class Boxes extends VBox {
   }
 
   public void show(List<Node> boxes) {
-    int rows = Math.max(1, (boxes.size() + ROW - 1) / ROW);
+    int rows = Math.max(1, (boxes.size() + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW);
     int wide = (boxes.size() + rows - 1) / rows;
     getChildren().clear();
     for (int from = 0; from < boxes.size(); from += wide) {
@@ -186,7 +186,7 @@ public final class Boxes extends VBox {
   /** Sizes a box by its text length, but never so narrow that it breaks a word. */
   private static void widen(HBox box, ProofPoint point, int source, int place, Slide slide) {
     int letters = Math.max(point.caption().length(), source);
-    int cards = Math.min(ROW, slide.boxes().size());
+    int cards = Math.min(MAX_BOXES_PER_ROW, slide.boxes().size());
     int longest = Math.max(place, longestWord(Styles.unbroken(point.caption())));
     int forWord = Math.min((int) Math.ceil(FRAME + LETTER * longest), NARROWEST_ROW / cards);
     int least = Math.max(forWord, Math.min(12 + Math.min(letters, 60) / 12, 54 / cards));

@@ -34,7 +34,7 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
    * The age, in virtual microseconds, beyond which a message is no longer relevant at a lecture's
    * stop.
    */
-  private static final long RECENT = 100_000;
+  private static final long RECENT_MICROS = 100_000;
 
   /** The number of steps searched for a message, because each takes time in a long run. */
   private static final int NEAR = 60;
@@ -132,7 +132,7 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     Optional<Integer> instructive =
         nearest(last, -1, inner).or(() -> nearest(last, -1, one -> true));
     int any = instructive.or(() -> choices(last, -1).findFirst()).orElse(index);
-    long recent = run.time(Math.min(any, last)) - RECENT;
+    long recent = run.time(Math.min(any, last)) - RECENT_MICROS;
     IntPredicate seen = sent -> index >= violationStep || (stop && run.time(sent) > recent);
     return nearest(last, -1, one -> seen.test(run.indexOf(one.message())) && shown.needs(one))
         .orElse(any);
