@@ -28,7 +28,7 @@ import paxoslab.report.LineWrap;
  * invisible.
  */
 public final class OwnTestsReport implements TestExecutionListener {
-  private static final int MOST_NAMED = 10;
+  private static final int MAX_NAMED = 10;
   private static final String FAIL = "  FAIL  ";
 
   private final Path root;
@@ -75,7 +75,7 @@ public final class OwnTestsReport implements TestExecutionListener {
     }
   }
 
-  /** The method or class of a test; a dynamic test has that of its factory. */
+  /** The method or class of a test; for a dynamic test, its factory method. */
   private @Nullable TestSource sourceOf(TestIdentifier test) {
     TestSource source = test.getSource().orElse(null);
     if (source instanceof MethodSource || source instanceof ClassSource || running == null) {
@@ -89,7 +89,10 @@ public final class OwnTestsReport implements TestExecutionListener {
         || method.getJavaMethod().isAnnotationPresent(Lesson.class);
   }
 
-  /** A report already has each {@link AssertionFailedError}, except those of own tests. */
+  /**
+   * Records a simulated test's outcome. Another report already shows each {@link
+   * AssertionFailedError}, unless it comes from one of the student's own tests.
+   */
   private void simulated(MethodSource method, @Nullable Throwable failure, boolean isTest) {
     boolean isOwn =
         isTest
@@ -149,11 +152,11 @@ public final class OwnTestsReport implements TestExecutionListener {
     StringBuilder text = new StringBuilder();
     text.append(
         "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failures.size()));
-    for (String failure : failures.subList(0, Math.min(MOST_NAMED, failures.size()))) {
+    for (String failure : failures.subList(0, Math.min(MAX_NAMED, failures.size()))) {
       text.append(failure).append('\n');
     }
-    if (failures.size() > MOST_NAMED) {
-      int more = failures.size() - MOST_NAMED;
+    if (failures.size() > MAX_NAMED) {
+      int more = failures.size() - MAX_NAMED;
       text.append("  and %d more in target/surefire-reports\n".formatted(more));
     }
     return text.toString();

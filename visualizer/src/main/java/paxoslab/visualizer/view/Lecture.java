@@ -21,7 +21,7 @@ import paxoslab.visualizer.view.widgets.Notice;
  * are the lecture's stops, and a question waits for an answer.
  */
 final class Lecture {
-  private static final int FEW = 3;
+  private static final int MAX_ERROR_LINES = 3;
   private static final String NO_FILE = "Notes are kept beside a trace's file; this run has none.";
 
   private final PlaybackController player;
@@ -34,7 +34,10 @@ final class Lecture {
   private @Nullable Turn turn;
   LectureStops stops = LectureStops.NONE;
 
-  /** The indexes of the stops whose answer is revealed. They stay revealed after a what-if. */
+  /**
+   * The event indexes of the {@link LectureStops} whose answer is revealed. They stay revealed
+   * after a what-if.
+   */
   final Set<Integer> answered = new HashSet<>();
 
   /** A move to an adjacent run, which is being opened. */
@@ -60,7 +63,11 @@ final class Lecture {
       notes.doubts(run.trace()).stream().findFirst().ifPresent(notice::say);
     } catch (IOException e) {
       // Showing all errors of a long file would cover the run.
-      whyNone = String.valueOf(e.getMessage()).lines().limit(FEW).collect(Collectors.joining("\n"));
+      whyNone =
+          String.valueOf(e.getMessage())
+              .lines()
+              .limit(MAX_ERROR_LINES)
+              .collect(Collectors.joining("\n"));
       notice.say(whyNone);
     }
   }
@@ -146,7 +153,10 @@ final class Lecture {
     return note != null && !note.ask().isEmpty() && !waits();
   }
 
-  /** Walking forwards meets a stop's question first, and walking backwards its answer. */
+  /**
+   * Goes to the next or previous stop. Going forwards shows its question first, and going backwards
+   * its answer.
+   */
   private void toAdjacentStop(boolean forwards) {
     Integer stop =
         forwards ? stops.notes().higherKey(player.index()) : stops.notes().lowerKey(player.index());

@@ -30,8 +30,11 @@ import paxoslab.visualizer.view.run.RunScreen;
  * @param shown the branch on screen
  */
 record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
-  /** In virtual microseconds. At a lecture's stop, older messages are no longer relevant. */
-  private static final long RECENT = 100_000;
+  /**
+   * The age, in virtual microseconds, beyond which a message is no longer relevant at a lecture's
+   * stop.
+   */
+  private static final long RECENT_MICROS = 100_000;
 
   /** The number of steps searched for a message, because each takes time in a long run. */
   private static final int NEAR = 60;
@@ -105,7 +108,8 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   }
 
   /**
-   * The last event with a choice that is before the violation and not after {@code index}.
+   * The last event at which the user can choose a message's fate, before the violation and not
+   * after {@code index}.
    *
    * @param stop true at a lecture's stop, where, as at a violation, the user hasn't picked a
    *     message
@@ -128,7 +132,7 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     Optional<Integer> instructive =
         nearest(last, -1, inner).or(() -> nearest(last, -1, one -> true));
     int any = instructive.or(() -> choices(last, -1).findFirst()).orElse(index);
-    long recent = run.time(Math.min(any, last)) - RECENT;
+    long recent = run.time(Math.min(any, last)) - RECENT_MICROS;
     IntPredicate seen = sent -> index >= violationStep || (stop && run.time(sent) > recent);
     return nearest(last, -1, one -> seen.test(run.indexOf(one.message())) && shown.needs(one))
         .orElse(any);
