@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Explains a stalled run by a view change that should have happened and didn't. */
+/** Attributes a stalled run to a view change that should have happened and didn't. */
 final class StuckView {
   /** Milliseconds without a ping after which the handout considers a server dead. */
   private static final int SILENCE = 2_000;

@@ -6,7 +6,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
-/** Explains a stalled run by a new view whose number isn't higher, which servers rightly ignore. */
+/**
+ * Attributes a stalled run to a new view whose number isn't higher, which servers rightly ignore.
+ */
 final class ViewNumbers {
   /** The view that was announced last, and the first announcement of it. */
   private Views.@Nullable Known latest;

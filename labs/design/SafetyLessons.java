@@ -56,7 +56,7 @@ class SafetyLessons {
     readAll(store, 0);
   }
 
-  /** Each minority takes its turn, so one of them has the leader, if there is one. */
+  /** The minorities are tried one after another, so one of them has the leader, if there is one. */
   @Lesson(id = "I05", points = 8, seeds = 4, title = "A minority returns no stale value")
   void staleRead(@Servers(value = 3, or = 4, clients = 2) Service<Store> store) {
     int minority = store.servers() / 2; // Of four servers, neither half is a majority.

@@ -20,7 +20,7 @@ final class EndlessRetries {
   /** Replies to one operation, each to a request that was sent after the reply before it. */
   private record Rounds(Operation operation, List<Moment> replies) {}
 
-  /** By client. */
+  /** By client: the ok replies that it followed with a retry. */
   private final Map<String, Rounds> acknowledged = new HashMap<>();
 
   private final Map<String, Rounds> rejected = new HashMap<>();

@@ -54,12 +54,12 @@ class MasterLessons {
       config = move(store, config, shard, config.owners().get(shard) == 1 ? 2 : 1);
     }
     config = changed(store, config, c -> c.join(3));
-    // The next change begins with uneven shares.
+    // Unbalance the shards before the next change.
     for (int shard = Config.SHARDS / 2; shard < Config.SHARDS; shard++) {
       config = move(store, config, shard, 3);
     }
     config = changed(store, config, c -> c.leave(2));
-    // A request that changes no member must not undo a move.
+    // A join or leave that doesn't change the membership must not undo a move.
     config = move(store, config, config.owners().indexOf(1), 3);
     unchanged(store, config, "a join of a member", c -> c.join(3));
     unchanged(store, config, "a leave of a group that isn't a member", c -> c.leave(2));
@@ -79,7 +79,7 @@ class MasterLessons {
     store.rule(repliesTo(JoinArgs.class).lost());
     store.client(0).ask(c -> c.join(2));
     store.run(seconds(1));
-    store.client(1).ask(c -> c.leave(3)); // The reply to that shows that group 2 has joined.
+    store.client(1).ask(c -> c.leave(3)); // Its reply shows that group 2 has joined.
     store.client(1).ask(c -> c.leave(2));
     store.run(seconds(2));
     store.clearRules();

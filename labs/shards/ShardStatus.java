@@ -30,13 +30,16 @@ import shards.api.StoreReply;
 final class ShardStatus {
   private record Rejected(int shard, Moment moment) {}
 
-  /** The groups are those of the servers, whichever ones the message names. */
+  /**
+   * A shard's move between the groups of two servers, regardless of the groups that their message
+   * names.
+   */
   private record HandOver(int shard, int config, String from, String to) {}
 
   /** The first message of a hand-over; only a pushed one is acknowledged. */
   private record Sent(HandOver handOver, boolean pushed, Moment moment) {}
 
-  /** By client. */
+  /** The latest rejected operation of each client. */
   private final Map<String, Rejected> rejected = new HashMap<>();
 
   /** By group, the highest configuration that one of its servers has received. */

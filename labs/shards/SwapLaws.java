@@ -138,7 +138,10 @@ final class SwapLaws {
     }
   }
 
-  /** Uses the order in the group's log, or else whether one completed before the other began. */
+  /**
+   * True if {@code one} comes first in the log of a group that has chosen both; otherwise, if it
+   * completed before {@code other} began.
+   */
   private boolean isBefore(Access one, Access other) {
     OptionalInt first = one.moment().chosenAt((Record) one.asked());
     OptionalInt second = other.moment().chosenAt((Record) other.asked());

@@ -18,7 +18,7 @@ final class SwapStatus {
 
   private record Acknowledged(PartArgs part, Moment moment) {}
 
-  /** By client. */
+  /** The latest rejected swap of each client. */
   private final Map<String, Rejected> rejected = new HashMap<>();
 
   /** By swap, the first acknowledgement of the request that was acknowledged last. */

@@ -125,7 +125,7 @@ final class AcceptorLaws {
     return first < all.size() && now.follows(all.get(first).moment()) ? all.get(first) : null;
   }
 
-  /** An accept that overlaps a higher promise must come first, and then the promise reports it. */
+  /** An accept that overlaps a higher promise must come first, so the promise must report it. */
   private void checkOverlap(Moment now, Proposal proposal) {
     List<Promises.Promise> all = sent.getOrDefault(now.node(), List.of());
     for (int i = all.size() - 1; i >= 0 && !now.follows(all.get(i).moment()); i--) {

@@ -13,7 +13,7 @@ import raft.api.WriteArgs;
 
 /** Detects a leader that delays new entries until its next heartbeat, to explain a slow test. */
 final class DelayedEntries {
-  /** Milliseconds; longer than any sync takes. */
+  /** How long after a request a leader may take to send its entry. It exceeds any disk sync. */
   private static final int DELAY_MILLIS = 50;
 
   /** Consecutive delayed entries that count as a bug. */
@@ -30,7 +30,10 @@ final class DelayedEntries {
   /** By server and operation: when its request arrived, until the server sends its entry. */
   private final Map<Operation, Moment> unsent = new HashMap<>();
 
-  /** The same keys for entries already sent, so that a retry doesn't count as a delayed entry. */
+  /**
+   * The operations whose entries each server has sent, so that a retry doesn't count as a delayed
+   * entry.
+   */
   private final Set<Operation> sent = new HashSet<>();
 
   private int inARow;

@@ -20,7 +20,7 @@ import raft.api.EntriesReply;
 import raft.api.WriteArgs;
 
 /**
- * Explains a stalled client by the step that its leader omits: appending, replicating, committing
+ * Attributes a client's stall to the step that its leader omits: appending, replicating, committing
  * or replying. No step has a deadline, so this only explains a run that has failed.
  */
 final class IdleLeader {

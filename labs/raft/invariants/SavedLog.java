@@ -14,7 +14,10 @@ import raft.api.Entry;
  * @param changed the write that last changed these entries
  */
 record SavedLog(int covered, List<Entry> log, Moment changed) {
-  /** Empty if the disk has records that no leader sent, such as a placeholder for index 0. */
+  /**
+   * The log on a server's disk; empty if the disk has records that no leader sent, such as a
+   * placeholder for index 0.
+   */
   static Optional<SavedLog> of(Moment now, SentEntries entries) {
     List<Entry> log = now.onDisk(Entry.class);
     return now.lastChange(Entry.class)

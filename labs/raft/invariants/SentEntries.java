@@ -41,7 +41,7 @@ final class SentEntries {
     return all.values().stream().anyMatch(sent -> sent.entry().equals(entry));
   }
 
-  /** Null if no request has carried it. */
+  /** The entry with this index and term; null if no request has carried it. */
   @Nullable Entry find(Place place) {
     Sent sent = all.get(place);
     return sent == null ? null : sent.entry();

@@ -38,7 +38,7 @@ final class SnapshotContents {
   private final ServerLogs<List<Integer>> logs;
   private final SentEntries entries;
 
-  /** By index. */
+  /** The state after each committed entry, by log index. */
   private final List<After> states =
       new ArrayList<>(List.of(new After(new Place(0, 0), new Entry(0, "", 0, 0), false, 0, 0)));
 

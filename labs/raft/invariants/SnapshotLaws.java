@@ -31,7 +31,7 @@ final class SnapshotLaws {
     }
   }
 
-  /** Longer than any sync takes. */
+  /** How long a server may take to save a snapshot. It exceeds any disk sync. */
   private static final long TO_SYNC_MILLIS = 100;
 
   private static final String DELETED =
@@ -193,7 +193,8 @@ final class SnapshotLaws {
                       && its.last().term() < vote.term()
                       && (end.index() < its.last().index() || end.term() < its.last().term())
                       && now.time().minus(its.since().time()).toMillis() > TO_SYNC_MILLIS) {
-                    // An older term after the snapshot may be that of an entry that it really has.
+                    // An older term after the snapshot may belong to an entry that the server
+                    // really has.
                     Moment says =
                         end.index() > its.last().index() && end.term() > 0
                             ? now.asks(
@@ -266,7 +267,7 @@ final class SnapshotLaws {
   }
 
   private static Law keepsRest(ServerLogs<List<Integer>> logs) {
-    // A server may store entries in its own format, and then its disk proves nothing.
+    // A server may store entries in its own format, in which case its disk proves nothing.
     Set<String> keepEntries = new HashSet<>();
     Map<String, Moment> made = new HashMap<>();
     Law.OfRequest<Snapshot> judge =

@@ -10,9 +10,12 @@ import raft.api.EntriesArgs;
 import raft.api.Entry;
 import raft.api.WriteArgs;
 
-/** Explains a slow test by a leader that commits each command but replies only to a retry. */
+/**
+ * Detects a leader that commits commands but doesn't reply until the client retries, and reports it
+ * as the cause of a stalled test.
+ */
 final class UnansweredCommits {
-  /** Milliseconds; longer than any sync takes. */
+  /** How long after announcing a commit a leader may take to reply. It exceeds any disk sync. */
   private static final int DELAY_MILLIS = 50;
 
   /** Consecutive unanswered commands that count as a bug. */

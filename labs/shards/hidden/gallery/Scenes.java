@@ -21,7 +21,9 @@ class Scenes {
     store.run(millis(200));
     store.rule(repliesTo(AppendArgs.class).from(store.node("g1a")).lost());
     store.client(0).tell(c -> c.append("a", "1"));
-    store.client(1).ask(c -> c.join(2)); // g2 gets half of the shards, among them that of key a.
+    store
+        .client(1)
+        .ask(c -> c.join(2)); // g2 gets half of the shards, including the shard of key a.
     store.await();
     store.run(millis(1));
     store.client(1).ask(c -> c.get("a"));

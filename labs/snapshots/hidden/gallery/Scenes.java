@@ -10,7 +10,9 @@ import paxoslab.junit.Service;
 import raft.api.SnapshotArgs;
 import raft.api.Writer;
 
-/** Short runs for a lecture on snapshots. The reference servers create one after ten entries. */
+/**
+ * Short runs for a lecture on snapshots. The reference servers take a snapshot after ten entries.
+ */
 class Scenes {
   @Lesson(id = "catching-up", title = "A follower needs compacted entries")
   void catchingUp(@Servers(value = 3, clients = 1) Service<Writer> raft) {

@@ -36,7 +36,7 @@ final class ChildJvm {
         "-XX:+DisplayVMOutputToStderr",
         "-XX:+DisableAttachMechanism",
         "-Xshare:auto",
-        // The same on each machine, or a student's formatted text would depend on the grader's
+        // Fix the locale and time zone, or a student's formatted text would depend on the grader's
         // settings.
         "-Duser.language=en",
         "-Duser.country=US",

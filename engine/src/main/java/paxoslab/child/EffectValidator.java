@@ -73,7 +73,10 @@ final class EffectValidator {
     }
   }
 
-  /** Checks the effects of the turn; throws if a host can't have them. */
+  /**
+   * Checks the effects of the {@linkplain paxoslab.host.Host turn}; throws if a host can't have
+   * them.
+   */
   void check(List<Effect> effects, long nowMicros) throws BrokenFrameException {
     for (Effect effect : effects) {
       check(effect, nowMicros);

@@ -14,7 +14,10 @@ import org.jspecify.annotations.Nullable;
  * is allocated only for bytes that have arrived.
  */
 final class FrameReader {
-  /** Far more parts of values and messages than a correct peer sends in one turn. */
+  /**
+   * Far more parts of values and messages than a correct peer sends in one {@linkplain
+   * paxoslab.host.Host turn}.
+   */
   private static final int MOST_PARTS = 2_000_000;
 
   /** An effect with a message, and in that a value of the deepest nesting that a host allows. */

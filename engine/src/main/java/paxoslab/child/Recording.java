@@ -14,7 +14,7 @@ import paxoslab.host.Stimulus;
 
 /** The stimuli and effects of one peer in a run, as the bytes that cross the pipe. */
 final class Recording {
-  /** The memory overhead of storing one turn. */
+  /** The memory overhead of storing one {@linkplain Host turn}. */
   private static final int BYTES_OF_A_TURN = 64;
 
   final int peer;

@@ -14,7 +14,7 @@ import java.util.Deque;
  * affect whether a peer releases a value.
  */
 final class StringInterner {
-  /** Shorter texts are compared faster than they are found here. */
+  /** The shortest string that is reused. Comparing a shorter one is faster than looking it up. */
   static final int LEAST_CHARACTERS = 512;
 
   private static final int MOST_BYTES = 8 << 20;

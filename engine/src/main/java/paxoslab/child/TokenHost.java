@@ -15,7 +15,7 @@ import paxoslab.wire.Value;
 
 /**
  * Wraps a host so that its peer sees tokens instead of the test's strings. It can also record the
- * peer's turns.
+ * peer's {@linkplain Host turns}.
  */
 final class TokenHost implements Host {
   private final Host delegate;

@@ -34,8 +34,8 @@ import paxoslab.diagnose.Hints;
 import paxoslab.rules.RuleEntry;
 
 /**
- * Reads a hand-written JSON file, such as {@code rubric.json}, field by field, and reports every
- * error with its position.
+ * Reads a hand-written JSON file, such as {@code rubric.json}, field by field, and reports errors
+ * with their positions.
  *
  * <pre>{@code
  * String due = JsonFile.read("rubric.json", text, top -> top.only(Set.of("due")).text("due"));
@@ -59,7 +59,10 @@ public final class JsonFile {
   private final List<Problem> problems = new ArrayList<>();
 
   private record Place(int line, int column) {
-    /** Parses the position of the character before the one that Gson is at. */
+    /**
+     * Parses the line and column in a Gson message. Gson is one character ahead, so this subtracts
+     * one column.
+     */
     static Place in(@Nullable String text) {
       Matcher position = PLACE.matcher(String.valueOf(text));
       return position.find()
@@ -81,7 +84,8 @@ public final class JsonFile {
    *
    * @param file its name, for messages
    * @param meaning converts its fields to the result; invalid fields appear as missing
-   * @throws IllegalArgumentException with a line for each error: its position and the remedy
+   * @throws IllegalArgumentException with a line for each of the first 20 errors: its position and
+   *     the remedy
    */
   public static <T> T read(String file, String text, Function<Fields, T> meaning) {
     JsonFile json = new JsonFile(file);
@@ -157,8 +161,8 @@ public final class JsonFile {
   }
 
   /**
-   * The fields of one object. A getter that finds an invalid value records an error and returns
-   * null.
+   * The fields of one object. A getter records an error for an invalid value. A getter of a single
+   * value then returns null.
    */
   public final class Fields {
     private final JsonObject json;
@@ -177,12 +181,12 @@ public final class JsonFile {
       }
     }
 
-    /** Returns these fields, with defaults for missing ones from a more general object. */
+    /** Returns these fields, with defaults for missing ones from a fallback object. */
     public Fields or(Fields other) {
       return new Fields(json, path, owner, other);
     }
 
-    /** The object that has the field: this one, unless only the more general one has it. */
+    /** The object that has the field: this one, unless only the fallback has it. */
     private Fields holding(String name) {
       return json.has(name) || general == null || !general.has(name) ? this : general.holding(name);
     }
@@ -254,7 +258,7 @@ public final class JsonFile {
       return holding(name).json.get(name) instanceof JsonNull;
     }
 
-    /** The more general object that {@link #or} has added. */
+    /** The fallback object that {@link #or} has added. */
     public Optional<Fields> general() {
       return Optional.ofNullable(general);
     }
@@ -390,14 +394,14 @@ public final class JsonFile {
           });
     }
 
-    /** The level in the field {@code hints}. */
+    /** The {@link Hints} level that the field {@code hints} names. */
     public @Nullable Hints hints() {
       return value("hints", "use one of " + Hints.NAMES, Hints::named);
     }
 
     /**
-     * Reads the field {@code laws}: the rules whose violation leaves a run meaningful, each with
-     * the ids of the tests that are about it.
+     * Reads the field {@code laws}: the rules that cost points only in some tests and only warn
+     * elsewhere, each with the ids of those tests.
      *
      * @param rules the rules that the tests can violate
      */

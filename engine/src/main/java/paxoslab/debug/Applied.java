@@ -1,7 +1,7 @@
 package paxoslab.debug;
 
 /**
- * The step in which a server applied a client's operation.
+ * The {@link Step} in which a server applied a client's operation.
  *
  * @param place the first line of the method that applied it
  * @param exact true if {@code StateMachine.apply} got that very request; false if an argument with

@@ -41,8 +41,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
 
 /**
- * Shows the lines and variables of a recorded run. It compiles, replays and records only on demand,
- * and is thread-safe.
+ * Shows the executed lines and the variables of a recorded run. It compiles, replays and records
+ * only on demand, and is thread-safe.
  */
 public final class Debugger {
   private static final int RECORDINGS_KEPT = 3;
@@ -70,7 +70,7 @@ public final class Debugger {
     debuggee.sources().quoted().forEach((file, text) -> sources.put(file, text.lines().toList()));
   }
 
-  /** The lines of the code that may be shown, by file name. */
+  /** The source text that may be shown, as lines, by file name. */
   public Map<String, List<String>> sources() {
     return Collections.unmodifiableMap(sources);
   }
@@ -119,8 +119,8 @@ public final class Debugger {
   }
 
   /**
-   * The step to look at first; empty if there is no {@link #failingEvent}. It records nodes, so it
-   * may take seconds.
+   * The {@link Step} to look at first; empty if there is no {@link #failingEvent}. It records
+   * nodes, so it may take seconds.
    */
   public Optional<FailingStep> failingStep() throws DebugException {
     OptionalInt event = failingEvent();

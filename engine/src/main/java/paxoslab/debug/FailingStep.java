@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The step of the student's code at which a failure appears.
+ * The {@link Step} of the student's code at which a failure appears.
  *
  * @param at its line is the report's if the step ran that line; else the one that sent the message
  *     or applied the operation, if any

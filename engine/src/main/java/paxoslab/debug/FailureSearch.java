@@ -14,7 +14,8 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Finds the step in which the student's code failed, starting from the event that a report blames.
+ * Finds the {@link Step} in which the student's code failed, starting from the event that a report
+ * blames.
  */
 final class FailureSearch {
   private static final int MOST_FIELDS = 4;

@@ -14,9 +14,9 @@ final class FieldsRead {
   private FieldsRead() {}
 
   /**
-   * The paths of the fields that a line read in its last execution in a turn, followed by those
-   * that its callees read. If there are none, returns the fields that its method read, but didn't
-   * change, before it, latest first. Omits constants and references to mutable objects.
+   * The paths of the fields that a line read in its last execution in a {@link Turn}, followed by
+   * those that its callees read. If there are none, returns the fields that its method read, but
+   * didn't change, before it, latest first. Omits constants and references to mutable objects.
    */
   static Set<String> by(Turn turn, Place place) {
     List<RecordedLine> all = Stream.concat(turn.earlier.stream(), turn.lines.stream()).toList();

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param task the number of the task or callback that ran it
  * @param depth the number of the task's methods around this one
- * @param event the event of the step in which it ran
+ * @param event the event that began the {@link Step} in which it ran
  * @param asked true if it ran in the simulator's own call of status, min or max
  * @param locals the arguments if the line begins a method, the variables that it sets, and the
  *     variables, fields and results of calls that it reads

@@ -14,13 +14,13 @@ public record Notice(Kind kind, String text) {
     CHANGED_CODE,
     /** The code behaves differently from some event on. */
     DIVERGES,
-    /** The course's hints setting withholds the failing step. */
+    /** The course's hints setting withholds the {@link FailingStep}. */
     HINTS,
     /** The code ran in a child JVM. */
     SANDBOX,
     CYCLE,
     HUGE_COLLECTION,
-    /** A step, a method or the run is too long to record in full. */
+    /** A {@link Step}, a method or the run is too long to record in full. */
     TRUNCATED,
     /** Reading a collection would run a student's method. */
     UNREADABLE

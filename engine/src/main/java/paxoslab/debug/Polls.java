@@ -5,13 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 
-/** Filters out the simulator's own calls of status, min and max, which follow every turn. */
+/**
+ * Filters out the simulator's own calls of status, min and max, which follow every {@link Turn}.
+ */
 final class Polls {
   private Polls() {}
 
   /**
-   * The lines without those calls, except for one that gave the chosen event's result, changed a
-   * field, or is the only code that ran the failing line.
+   * The executed lines without those calls, except for one that gave the chosen event's result,
+   * changed a field, or is the only code that ran the failing line.
    */
   static List<RecordedLine> without(
       List<RecordedLine> lines, @Nullable TraceEvent chosen, @Nullable Place failing) {

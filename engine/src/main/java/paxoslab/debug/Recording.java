@@ -15,8 +15,8 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /**
- * One node's lines and variables throughout a run. Immutable. Events are the ids of the trace that
- * the {@link Debugger} was opened with.
+ * One node's executed lines and its variables throughout a run. Immutable. Events are the ids of
+ * the trace that the {@link Debugger} was opened with.
  */
 public final class Recording {
   private final int node;
@@ -31,7 +31,7 @@ public final class Recording {
   private final Map<Integer, Turn> byOwnEvent = new HashMap<>();
   private final NavigableMap<Integer, Turn> byStart = new TreeMap<>();
 
-  /** The last turn, if it has no event because the run failed in status, min or max. */
+  /** The last {@link Turn}, if it has no event because the run failed in status, min or max. */
   private final @Nullable Turn failed;
 
   Recording(
@@ -86,8 +86,8 @@ public final class Recording {
   }
 
   /**
-   * The node's step that contains the event, or else its last one before the event. It includes a
-   * call of status, min or max only if that matters to the event or the failure.
+   * The node's {@link Step} that contains the event, or else its last one before the event. It
+   * includes a call of status, min or max only if that matters to the event or the failure.
    */
   public Optional<Step> step(int event) {
     return turn(event).map(turn -> step(turn, run.event(event).orElse(null)));

@@ -23,8 +23,8 @@ final class Replay {
    *
    * @param event the stimulus's event; for a query by the test, the first event that it caused, or
    *     else the last one before it
-   * @param events that event and the node's events that the turn caused
-   * @param receivers the nodes to which the turn sent requests
+   * @param events that event and the node's events that the stimulus caused
+   * @param receivers the nodes to which it sent requests in response
    */
   record Received(NodeInput.Turn turn, int event, List<Integer> events, List<Integer> receivers) {
     boolean constructs() {

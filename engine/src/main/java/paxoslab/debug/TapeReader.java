@@ -16,14 +16,14 @@ import paxoslab.recorder.Tape;
 import paxoslab.solution.bytecode.TracedClasses;
 
 /**
- * Parses a tape into turns and a heap. It validates everything, because the tape may come from an
- * untrusted child JVM.
+ * Parses a tape into {@link Turn}s and a heap. It validates everything, because the tape may come
+ * from an untrusted child JVM.
  */
 final class TapeReader {
   private static final Tape.Op[] OPS = Tape.Op.values();
   private static final Tape.Role[] ROLES = Tape.Role.values();
 
-  /** The number of a task's past waits whose preceding lines a step still shows. */
+  /** The number of a task's past waits whose preceding lines a {@link Step} still shows. */
   private static final int EARLIER_PIECES = 3;
 
   /** Bounds the memory that the versions of huge collections take. */

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A step as recorded on the tape. {@link TapeReader} fills it in, and it never changes afterwards.
+ * A node's execution after one stimulus, as recorded on the tape; {@link Step} is its public view.
+ * {@link TapeReader} fills it in, and it never changes afterwards.
  */
 final class Turn {
   /**

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape;
 import paxoslab.recorder.Tape.Shape;
 
-/** A field, element or entry after one step. */
+/** A field, element or entry after one {@link Step}. */
 public final class Variable {
   private final @Nullable Variable parent;
   private final String label;

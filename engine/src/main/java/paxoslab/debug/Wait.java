@@ -6,8 +6,8 @@ import java.util.List;
  * A waiting task.
  *
  * @param task such as {@code the handler of WriteArgs}, or the name of the task's method
- * @param since the event of the step in which it began to wait
- * @param stack the task's lines, innermost first
+ * @param since the event that its node was handling when the task began to wait
+ * @param stack the task's call stack as source locations, innermost first
  */
 public record Wait(String task, Kind kind, int since, List<Place> stack) {
   /** The kind of thing that a task waits for. */

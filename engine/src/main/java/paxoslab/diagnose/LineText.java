@@ -68,7 +68,8 @@ record LineText(Finding finding, TraceIndex index) {
 
   /**
    * A step has its own line only if a replay ran that line. For a send or a write, the line may
-   * have run in an earlier turn of the task; a delivery has only one turn.
+   * have run in an earlier {@linkplain paxoslab.host.Host turn} of the task; a delivery has only
+   * one turn.
    */
   private Link link(Finding.Step blamed, String line) {
     if (hasLine(blamed.event(), line)) {

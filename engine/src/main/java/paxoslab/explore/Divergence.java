@@ -34,7 +34,7 @@ public record Divergence(int event, String text) {
     return nearest(experiment, failing, new Budget(Shrinker.MOST_EVENTS));
   }
 
-  /** The same among the runs that fit into a budget. */
+  /** As {@link #nearest(Experiment, Trace)}, but tries only the runs that fit into a budget. */
   public static Optional<Divergence> nearest(Experiment experiment, Trace failing, Budget budget) {
     List<Choice> free =
         failing.choices().stream().filter(choice -> Choices.isRandom(choice.key())).toList();
@@ -63,7 +63,7 @@ public record Divergence(int event, String text) {
       if (!failing.events().get(event).equals(passing.events().get(event))) {
         String fails = here.sentence(failing.events().get(event));
         String instead = there.sentence(passing.events().get(event));
-        // The same event at another time is no difference that a reader sees.
+        // Skip runs that differ only in the event's time, because a reader wouldn't see that.
         if (!fails.equals(instead)) {
           String text =
               "A run with one different random choice %s. At event %d of the failing run, %s;"

@@ -73,8 +73,8 @@ public final class LiveRun {
   }
 
   /**
-   * The same with one rule disabled: violating it is only a warning, and the run continues until
-   * two values are chosen.
+   * Begins a live run with one rule disabled: violating it is only a warning, and the run continues
+   * until two values are chosen.
    *
    * @param without the rule's id; null to enforce all rules
    */
@@ -97,7 +97,7 @@ public final class LiveRun {
     return replay(solution, pool, recorded, (heard, nextEvent) -> {});
   }
 
-  /** The same with a listener that gets each stimulus, and the id of the next event. */
+  /** Replays a live run, with a listener that gets each stimulus, and the id of the next event. */
   public static Trace replay(
       Solution solution,
       CarrierPool pool,

@@ -11,8 +11,8 @@ import paxoslab.trace.Choice;
 
 /**
  * The steps of a live run, which the user types or chooses in the cluster view. Each step is a
- * choice such as {@code live/2/crash/1} whose value is its virtual time plus one, so the run
- * replays like any other.
+ * {@linkplain paxoslab.sim.Choices choice} such as {@code live/2/crash/1} whose value is its
+ * virtual time plus one, so the run replays like any other.
  *
  * @param steps in the order in which they happen
  */

@@ -139,7 +139,10 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
         + " crash/PEER, restart/PEER, request/CLIENT/CALL, cut/FROM/TO, cutoff/PEER or heal";
   }
 
-  /** Its part of the choice's key, such as {@code start/0/1/x}. */
+  /**
+   * This step's part of its key in the run's {@link paxoslab.sim.Choices}, such as {@code
+   * start/0/1/x}.
+   */
   public String key() {
     return String.format(Locale.ROOT, kind.key, peer, number, value);
   }

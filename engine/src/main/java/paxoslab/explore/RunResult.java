@@ -10,7 +10,8 @@ import paxoslab.trace.Trace;
  * The result of one run, with the steps and parts that the {@link Shrinker} may omit.
  *
  * @param trace its events and choices
- * @param steps for each step of its scenario, in order, the key of the choice that omits it
+ * @param steps for each step of its scenario, in order, the key of the {@linkplain
+ *     paxoslab.sim.Choices choice} that omits it
  * @param parts the keys of the choices that skip the parts of a randomized test, such as its fault
  *     cycles: one list for each kind, the largest kind first
  * @param coverage the states and coverage goals that it reached; null outside a search

@@ -109,7 +109,9 @@ public final class Schedules {
     return replay(solution, pool, recorded, (heard, nextEvent) -> {});
   }
 
-  /** The same with a listener that gets each stimulus, and the id of the next event. */
+  /**
+   * Replays a recorded run, with a listener that gets each stimulus, and the id of the next event.
+   */
   public static Trace replay(
       Solution solution,
       CarrierPool pool,

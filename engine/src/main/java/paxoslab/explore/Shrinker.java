@@ -121,7 +121,7 @@ public final class Shrinker {
         .sum();
   }
 
-  /** True if the violation is still meaningful in a run that omits steps or messages. */
+  /** True if the violation still proves a bug in a run that omits steps or messages. */
   public static boolean leavesOutSteps(Finding finding) {
     return finding.severity() == Severity.HARD && !EXPECTATION_RULES.contains(finding.rule());
   }

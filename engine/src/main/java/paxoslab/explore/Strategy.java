@@ -53,7 +53,7 @@ enum Strategy {
     return number >= 0 && number < ALL.size() ? ALL.get((int) number) : FEW_DELAYS;
   }
 
-  /** The same among the strategies that deliver messages in the order of time. */
+  /** As {@link #of}, but limited to the strategies that deliver messages in time order. */
   static Strategy inTime(Choices choices) {
     Strategy strategy = of(choices);
     return strategy == PCTCP ? RANDOM_WALK : strategy;

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import paxoslab.solution.Solution;
 
 /**
- * Runs the trials of many seeded bugs, two at a time. The results don't depend on which trial ends
- * first.
+ * Runs a {@link FaultTrial} for each of many seeded bugs, two at a time. The results don't depend
+ * on which trial ends first.
  *
  * <pre>{@code
  * List<FaultVerdict> verdicts = new FaultRound(trial).play(faults, false, verdict -> {});

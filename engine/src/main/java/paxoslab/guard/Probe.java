@@ -3,7 +3,8 @@ package paxoslab.guard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change to, or an observation of, one turn of a peer that is replayed alone.
+ * A change to, or an observation of, one turn (the handling of one stimulus) of a peer that is
+ * replayed alone.
  *
  * @param number a count, a position or a value, depending on the {@link Kind}
  */
@@ -13,7 +14,9 @@ public record Probe(Kind kind, int number) {
     STOP,
     /** Inverts the condition at this position in the turn, counted from 1. */
     INVERT,
-    /** One answer that the student's methods return is denied: its place, from 1. */
+    /**
+     * Inverts the boolean or Optional method result at this position in the turn, counted from 1.
+     */
     DENY,
     /** Reports each computation of this number to the host. */
     SEEK

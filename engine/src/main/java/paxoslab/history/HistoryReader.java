@@ -22,7 +22,7 @@ public final class HistoryReader {
 
   private HistoryReader() {}
 
-  /** Reads the header: the lab whose operations follow; "" for those of a store. */
+  /** Reads the header: returns the lab whose operations follow, or "" for the key/value store. */
   public static String lab(JsonLines lines) throws IOException {
     lines.next();
     header(lines.line());
@@ -40,7 +40,7 @@ public final class HistoryReader {
   }
 
   /**
-   * The same for a lab that defines its own operations.
+   * Reads the operations of a lab that defines its own operations.
    *
    * @param client the interface of its clients
    */

@@ -56,7 +56,7 @@ public interface Model {
       return true;
     }
 
-    /** The same after a write. */
+    /** As {@link #mayLeadTo(Operation)}, for the state after this write. */
     default boolean mayLeadTo(Operation read, Operation write) {
       return true;
     }

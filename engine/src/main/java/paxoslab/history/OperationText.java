@@ -49,7 +49,7 @@ public final class OperationText {
     return call(operation, OperationText::value);
   }
 
-  /** The same where there is less room. */
+  /** A call with abbreviated arguments. */
   static String brief(Operation operation) {
     return call(operation, Brief::of);
   }

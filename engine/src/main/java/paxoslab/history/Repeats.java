@@ -40,7 +40,10 @@ final class Repeats {
     this.misfit = misfit;
   }
 
-  /** The operation whose further effects, alone or with those of others, explain the result. */
+  /**
+   * The operation whose repeated execution, alone or with repeats of other operations, explains the
+   * result.
+   */
   Optional<Finding> find() {
     Map<ClientOperation, Integer> again = new LinkedHashMap<>(checks.mayRepeat(misfit));
     String returned = "returned " + OperationText.value(misfit.result().value());

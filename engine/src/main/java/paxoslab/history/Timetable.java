@@ -54,10 +54,10 @@ final class Timetable {
   /** By event: the first one from there on at which a get is completed, or {@link #size}. */
   final int[] nextRead;
 
-  /** The same at which a get is invoked or a put completed. */
+  /** By event: the first one from there on at which a get is invoked or a put completed. */
   final int[] nextReadOrPut;
 
-  /** The same at which a put is invoked. */
+  /** By event: the first one from there on at which a put is invoked. */
   final int[] nextPut;
 
   private final int[] lastOfReads;

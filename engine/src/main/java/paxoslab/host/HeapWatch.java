@@ -40,7 +40,7 @@ final class HeapWatch {
    * Measures the heap; called several times a second while tasks run. If the measurement itself
    * runs out of memory, the tasks have exceeded the limit.
    *
-   * @param now the number of the current turn
+   * @param now the number of the current {@linkplain Host turn}
    * @return true once the tasks retain too much
    */
   boolean look(long now) {

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
  * stimuli, so the replay can query state that the original run never queried.
  */
 public final class IsolatedPeer implements Conductor {
-  /** A stimulus and the virtual time at which the peer gets it. */
+  /**
+   * The input of one {@linkplain Host turn}: a stimulus, and the virtual time at which the peer
+   * gets it.
+   */
   public record Turn(long nowMicros, Stimulus stimulus) {}
 
   private final Host host;
@@ -39,7 +42,7 @@ public final class IsolatedPeer implements Conductor {
   /**
    * Runs a fresh host with turns that depend on its effects so far.
    *
-   * @param world makes the turns; gets the list to which the effects of each turn are added
+   * @param world supplies the turns; receives the list to which the effects of each turn are added
    */
   public static List<List<Effect>> play(
       Stage stage, Host host, Function<List<List<Effect>>, Iterator<Turn>> world) {

@@ -20,13 +20,16 @@ public final class Limits {
   /** Lines of a node's output that a trace keeps, counted from the node's latest start. */
   public static final int MOST_LINES = 50_000;
 
-  /** The same in characters. */
+  /** Characters of a node's output that a trace keeps, counted like {@link #MOST_LINES}. */
   public static final int MOST_KEPT = 5_000_000;
 
   /** Characters that a peer may send in one run, and as many that it may write to its disk. */
   public static final int MOST_SENT = 1_000_000_000;
 
-  /** After {@link Stimulus.LowerLimits}, the limits on a turn's work are this many times lower. */
+  /**
+   * After {@link Stimulus.LowerLimits}, the limits on a {@linkplain Host turn}'s work are this many
+   * times lower.
+   */
   public static final int LOWERED = 50;
 
   private Limits() {}

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer its index
  * @param heard the number of stimuli that are events of the run (calls, messages, timers, its kill)
  *     and that it had received by then; 0 if it differs in its constructor
- * @param was its effect in the run; null if there was no other in that turn
+ * @param was its effect in the run; null if there was no other in that {@linkplain Host turn}
  * @param is its effect when replayed alone; null if there was no other in that turn
  */
 public record SoloDifference(int peer, int heard, @Nullable Effect was, @Nullable Effect is) {}

@@ -1,6 +1,9 @@
 package paxoslab.host;
 
-/** One turn of a replay, in which a debugger stops before the student's first line. */
+/**
+ * One {@linkplain Host turn} of a replay, in which a debugger stops before the student's first
+ * line.
+ */
 public final class TurnBreakpoint {
   private final int node;
   private final int position;

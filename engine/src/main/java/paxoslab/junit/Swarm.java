@@ -47,8 +47,8 @@ public final class Swarm {
   }
 
   /**
-   * The same with only these of the client's methods. Leave out those that overwrite the evidence
-   * of a bug, as a put does.
+   * A swarm test that calls only these of the client's methods. Leave out those that overwrite the
+   * evidence of a bug, as a put does.
    */
   public static Swarm of(Service<?> service, String operation, String... more) {
     List<Method> operations = new ArrayList<>();

@@ -35,7 +35,7 @@ record ConsensusChoice(List<String> offered) {
     return new ConsensusChoice(List.of(protocol));
   }
 
-  /** Reads the choice for a lab from a course's file, which need not exist. */
+  /** Reads a lab's consensus protocol from a course's file, which need not exist. */
   static ConsensusChoice in(Path file, String lab, Path root) {
     Fields course = course(file);
     List<Fields> labs = course.named("labs", "lab", "a lab");

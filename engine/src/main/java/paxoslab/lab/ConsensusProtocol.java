@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * whose folder has the file {@value #FILE}. This is a file, and not a part of {@link Lab}, so that
  * a course can be read without compiling its labs.
  *
- * @param name in {@code course.json} and in traces: that of the lab, or {@link Role#PAXOS}
+ * @param name its name in {@code course.json} and in traces: the lab's name, or {@link Role#PAXOS}
  * @param title the name that students read
  * @param supersedes the name of the protocol that later labs no longer use once students have this
  *     one; "" if there is none

@@ -78,7 +78,7 @@ public final class HarnessCompiler {
   /**
    * Compiles only some sources of a lab. Of the others, javac reads the signatures that it needs.
    *
-   * @param folder the lab's, whose name is that of its package
+   * @param folder the lab's folder, which is named after its package
    */
   static Map<String, byte[]> compileOnly(String name, Path folder, List<Path> sources) {
     String labs = folder.resolveSibling(".").toString();

@@ -318,7 +318,10 @@ public record InstalledLab(
         : first.continuedIn(of.resolve(REFERENCE), of.getFileName() + "." + REFERENCE);
   }
 
-  /** This lab's solution as a base for other labs. The reference is that of its continuation. */
+  /**
+   * This lab's solution as a base for other labs. The reference solution comes from the last lab
+   * that continues this one.
+   */
   public Sources asCarrier(String spec, Path root) {
     return spec.equals(REFERENCE) ? reference(Continuation.furthest(folder)) : sources(spec, root);
   }

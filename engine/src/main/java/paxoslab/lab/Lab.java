@@ -113,8 +113,8 @@ public interface Lab {
   }
 
   /**
-   * All objects that an operation accesses. The default is that of {@link #object}; override this
-   * for an operation on several, such as a transfer between two accounts.
+   * All objects that an operation accesses. The default is the one that {@link #object} returns;
+   * override this for an operation on several, such as a transfer between two accounts.
    */
   default List<String> objects(String operation, List<Object> arguments) {
     return List.of(object(operation, arguments));

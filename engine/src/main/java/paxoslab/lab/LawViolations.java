@@ -69,7 +69,7 @@ record LawViolations(Header header, RunIndex index) {
         .orElse(adapted);
   }
 
-  /** An event's source line. An unanswered request gets that of the last reply to its type. */
+  /** An event's source line. An unanswered request gets the line of the last reply to its type. */
   private @Nullable String line(TraceEvent shows) {
     String own = index.answer(shows.id()).map(Reply::at).orElse(shows.at());
     if (own != null || !(shows instanceof Deliver)) {

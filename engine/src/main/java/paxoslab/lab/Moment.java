@@ -15,8 +15,8 @@ import paxoslab.trace.TraceEvent;
  * writes to its disk, or restarts after a crash. An invariant may keep a moment as evidence for a
  * later violation.
  *
- * <p>In sentences, {@code {p}} is the node. In those of {@link #mustStay} and {@link #mustNotFall},
- * {@code {new}} is the current value, and {@code {old}} the earlier one.
+ * <p>In message templates, {@code {p}} is the node. In the templates of {@link #mustStay} and
+ * {@link #mustNotFall}, {@code {new}} is the current value, and {@code {old}} the earlier one.
  */
 public final class Moment {
   /**

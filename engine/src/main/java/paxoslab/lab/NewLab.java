@@ -36,7 +36,7 @@ public final class NewLab {
   /**
    * Writes the files of a new lab.
    *
-   * @param name that of its folder, and of its package
+   * @param name the name of its folder and its package
    * @param root the project's directory
    * @param place the directory that gets the folder {@code labs/NAME}: the project's, if one may
    *     write there

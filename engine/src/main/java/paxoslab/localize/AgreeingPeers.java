@@ -26,9 +26,9 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Simulates the environment of a store's server that is replayed alone. After the recorded turns, a
- * client asks the server for a key, and all other peers agree immediately. The reply reveals the
- * server's store at any point of a run.
+ * Simulates the environment of a store's server that is replayed alone. After the recorded
+ * {@linkplain paxoslab.host.Host turns}, a client asks the server for a key, and all other peers
+ * agree immediately. The reply reveals the server's store at any point of a run.
  */
 final class AgreeingPeers implements Iterator<Turn> {
   /** A client that the run doesn't have, with an opId above those that real clients use. */

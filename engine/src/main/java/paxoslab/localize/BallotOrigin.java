@@ -39,7 +39,10 @@ record BallotOrigin(FailedRun run) {
     return computing(accept).stream().filter(line -> !prepared.contains(line)).findFirst();
   }
 
-  /** The student's stack frames where a request's ballot was computed, in the turn that sent it. */
+  /**
+   * The student's stack frames where a request's ballot was computed, in the {@linkplain
+   * paxoslab.host.Host turn} that sent it.
+   */
   private List<String> computing(Send send) {
     int turn = run.peer().turn(send.cause());
     List<String> stack = List.of();

@@ -20,7 +20,10 @@ import paxoslab.trace.TraceEvent;
  * the {@code Law}'s clue selects among the lines that run in that step.
  */
 final class BlamedLine {
-  /** The last turn that is searched, because trying a line replays all earlier turns. */
+  /**
+   * The last {@linkplain paxoslab.host.Host turn} that is searched, because trying a line replays
+   * all earlier turns.
+   */
   static final int LATEST_TURN = 2_000;
 
   /** Limits the causal chain, because a task may go from sync to sync for a whole run. */

@@ -183,7 +183,7 @@ final class Causes {
           known(
               violates(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.ONE_VALUE_PER_BALLOT),
               run -> new WrongCondition(run).count()),
-          // A computation is wrong in every turn, such as the size of a majority.
+          // A computation is always wrong, such as the size of a majority.
           known(
               violates(Rules.QUORUM_BEFORE_ACCEPT, Rules.CHOOSE_EARNED, Rules.STABLE),
               run -> run.repaired(run.finding)));

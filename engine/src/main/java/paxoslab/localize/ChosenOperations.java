@@ -221,7 +221,9 @@ final class ChosenOperations {
     return write.isRepeated() ? more > 0 : more < 0;
   }
 
-  /** The difference between a write's actual and correct number of occurrences in a value. */
+  /**
+   * The absolute difference between a write's actual and correct number of occurrences in a value.
+   */
   int error(Write write, String answer) {
     return Math.abs(tooMany(write, answer));
   }

@@ -71,7 +71,10 @@ final class FailedRun {
     return get;
   }
 
-  /** The first line of the turn that sent the violating message; empty for a call's result. */
+  /**
+   * The first line of the {@linkplain paxoslab.host.Host turn} that sent the violating message;
+   * empty for a call's result.
+   */
   Optional<String> entry() {
     int turn = shows instanceof TraceEvent.Result ? -1 : peer().turn(shows.cause());
     return turn < 0 ? Optional.empty() : Optional.ofNullable(peer().firstLine(turn));

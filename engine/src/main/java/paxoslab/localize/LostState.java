@@ -30,8 +30,8 @@ import paxoslab.wire.Messages;
  * correct code, long after the loss.
  *
  * <p>The peer is replayed alone up to an earlier point, and gets the same request there. One binary
- * search finds the turn after which its reply is wrong, and another finds the line within that
- * turn.
+ * search finds the {@linkplain paxoslab.host.Host turn} after which its reply is wrong, and another
+ * finds the line within that turn.
  */
 final class LostState {
   private final FailedRun run;
@@ -343,7 +343,7 @@ final class LostState {
             .because(isRefusal() ? finding.cause() : cause.id());
     explained = explained.blamed().isPresent() ? explained.blaming(explained.where()) : explained;
     if (cause != Cause.STATE_EXPIRED) {
-      // If the loss has no line, the violation keeps that of the wrong reply.
+      // If the loss has no line, the violation keeps the wrong reply's line.
       explained = (loss.line() == null ? explained : explained.lineRanAt(event)).withAside(aside);
     }
     return loss.proved() ? explained.proved() : explained;

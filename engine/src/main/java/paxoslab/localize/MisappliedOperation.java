@@ -25,8 +25,8 @@ import paxoslab.wire.Value;
  * Finds the line at which a store's server skipped a chosen operation, or applied one again. A get
  * exposes that only later, in correct code.
  *
- * <p>The server is replayed alone. In the turn in which it reads the decision, its conditions are
- * inverted one at a time, until the get returns the correct value.
+ * <p>The server is replayed alone. In the {@linkplain paxoslab.host.Host turn} in which it reads
+ * the decision, its conditions are inverted one at a time, until the get returns the correct value.
  *
  * @param reads the server's status calls to its peer, in each turn before it replies to the get
  */

@@ -29,7 +29,10 @@ final class MissingRequest {
     this.owed = List.of(owed);
   }
 
-  /** Searches for the turn in which the peer could have continued, latest first. */
+  /**
+   * Searches for the {@linkplain paxoslab.host.Host turn} in which the peer could have continued,
+   * latest first.
+   */
   Optional<String> line() {
     int latest = latest();
     int started = peer.turn(finding.at());

@@ -23,7 +23,8 @@ import paxoslab.wire.Value;
 
 /**
  * Replays one peer of a run in isolation, up to any turn or line, and queries it there. A peer is a
- * pure function of its stimuli, so it replies as it would have in the run.
+ * pure function of its stimuli, so it replies as it would have in the run. A <i>turn</i> is its
+ * handling of one stimulus, until all its tasks wait.
  */
 final class PeerReplay {
   /** A delivery id that no run uses, and a line limit that no turn reaches. */
@@ -188,7 +189,7 @@ final class PeerReplay {
         .flatMap(Optional::stream);
   }
 
-  /** Returns empty if the turn has no such place to change. */
+  /** Replays these turns; empty if the changed turn doesn't reach the place to change. */
   private Optional<Trial> trial(List<IsolatedPeer.Turn> turns, int turn) {
     List<Effect> effects = effectsFrom(turn, turns);
     return effects.stream()
@@ -298,7 +299,7 @@ final class PeerReplay {
         .toList();
   }
 
-  /** Fires the timers that the peer set in a trial, and returns the effects of the last. */
+  /** Fires the timers that the peer set in a {@link Trial}, and returns the effects of the last. */
   List<Effect> afterPauses(Trial trial) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(trial.turns());
     long now = turns.get(turns.size() - 1).nowMicros();

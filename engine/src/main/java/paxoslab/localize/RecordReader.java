@@ -51,7 +51,7 @@ record RecordReader(FailedRun run) {
         .flatMap(name -> read(name, back, restart, last));
   }
 
-  /** The blamed peer's evidence events before a turn. */
+  /** The blamed peer's evidence events before a {@linkplain paxoslab.host.Host turn}. */
   private <T extends TraceEvent> Stream<T> evidence(Class<T> type, int turn) {
     return run.index
         .before(run.peer().heard(turn).event(), type)

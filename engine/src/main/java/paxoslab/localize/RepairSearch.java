@@ -17,7 +17,7 @@ import paxoslab.trace.Trace;
  * Finds a line at which one mutation makes a failed test pass, such as the line that computes a
  * majority.
  *
- * <p>The test is rerun many times, each with a different step of the peers' code mutated: a
+ * <p>The test is rerun many times, each with a different point in the peers' code mutated: a
  * condition is inverted, a number is changed by one, or a call is skipped. Several mutations may
  * help, such as one that makes peers demand too many votes, so the topic's other tests must pass as
  * well.
@@ -29,16 +29,19 @@ final class RepairSearch {
   /** Extra events allowed, because a passing run may be longer than a failing one. */
   private static final int MORE_EVENTS = 1_000;
 
-  /** A step number that mutates nothing. */
+  /** A mutation point's number that mutates nothing. */
   private static final int UNCHANGED = -1;
 
   /** If more lines than this help, the search can't say which is wrong. */
   private static final int MOST_LINES = 2;
 
-  /** For each bug, the steps whose mutation helps, with their lines. */
+  /** For each bug, the mutation points that help, with their lines. */
   private final Map<List<String>, Map<Integer, String>> known = new HashMap<>();
 
-  /** The remaining event budget for all trials of a solution, worth a second or two in total. */
+  /**
+   * The remaining event budget for all of a solution's mutated runs. The whole budget takes a
+   * second or two.
+   */
   private long left = 100_000;
 
   /** Returns the violation with that line, if there is one. */
@@ -95,7 +98,7 @@ final class RepairSearch {
     return run.violated() == null ? run.events() < 3 * MORE_EVENTS : run.violated().equals(rule);
   }
 
-  /** The mutable steps that the peers execute in the test, with their lines. */
+  /** The mutation points that the peers execute in the test, with their lines. */
   private Map<Integer, String> steps(ReplayableTest test) {
     Map<Integer, String> steps = new LinkedHashMap<>();
     for (int peer = 0; peer < test.peers(); peer++) {

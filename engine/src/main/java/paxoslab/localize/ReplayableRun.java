@@ -12,7 +12,10 @@ public interface ReplayableRun {
   /** Executes the run, and returns the stimuli of one node. */
   List<RecordedStimulus> record(int node);
 
-  /** Replays a node with turns that may depend on its effects; see {@link IsolatedPeer#play}. */
+  /**
+   * Replays a node with {@linkplain paxoslab.host.Host turns} that may depend on its effects; see
+   * {@link IsolatedPeer#play}.
+   */
   List<List<Effect>> replayAlone(
       int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world);
 

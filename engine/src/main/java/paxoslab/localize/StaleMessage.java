@@ -17,8 +17,9 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * Finds the turn in which a peer misused a stale message: a late vote counted for the current
- * round, or an old done number treated as the latest. The consequence appears much later.
+ * Finds the {@linkplain paxoslab.host.Host turn} in which a peer misused a stale message: a late
+ * vote counted for the current round, or an old done number treated as the latest. The consequence
+ * appears much later.
  *
  * <p>The peer is replayed alone without the message. If it then behaves correctly, that turn is the
  * cause.

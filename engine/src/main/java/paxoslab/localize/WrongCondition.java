@@ -31,7 +31,7 @@ import paxoslab.wire.Messages;
  * correctly. That condition is the line to report.
  */
 final class WrongCondition {
-  /** The most turns that are tried. */
+  /** The most {@linkplain paxoslab.host.Host turns} that are tried. */
   static final int MOST_TURNS = 8;
 
   static final List<Class<?>> PROPOSES = List.of(PrepareArgs.class, AcceptArgs.class);

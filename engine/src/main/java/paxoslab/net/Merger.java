@@ -23,8 +23,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 
 /**
- * Merges the turns of all processes into one trace. Turns are ordered by the machine's clock, but
- * none precedes its cause.
+ * Merges the {@linkplain paxoslab.host.Host turns} of all processes into one trace. Turns are
+ * ordered by the machine's clock, but none precedes its cause.
  */
 final class Merger {
   private final List<Source> sources = new ArrayList<>();

@@ -36,7 +36,7 @@ import paxoslab.wire.Value;
 /**
  * The event loop of one server's process, without its sockets. It runs the server and the clients
  * that execute operations requested here. Their hosts get stimuli from outside and from the clock,
- * one at a time, and each turn is on disk before its effects go out.
+ * one at a time, and each turn (a stimulus with its effects) is on disk before its effects go out.
  *
  * <p>Only one thread may call {@link #run}; any thread may call the methods for outside input.
  */

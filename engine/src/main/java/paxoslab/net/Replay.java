@@ -26,7 +26,7 @@ public final class Replay implements Conductor {
   private int turns;
   private boolean same = true;
 
-  /** The server's messages to itself whose arrival no turn has recorded. */
+  /** The server's messages to itself whose arrival no {@linkplain Host turn} has recorded. */
   private final Map<CallId, Envelope> inFlight = new LinkedHashMap<>();
 
   /**

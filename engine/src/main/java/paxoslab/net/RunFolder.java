@@ -44,7 +44,7 @@ public final class RunFolder {
     return HostCodecs.SOLUTION.of(Files.readAllBytes(solution(folder)));
   }
 
-  /** The turn file of one incarnation. */
+  /** The {@link TurnFile} of one incarnation. */
   static Path turns(Path folder, int life) {
     return folder.resolve(life + TURNS);
   }

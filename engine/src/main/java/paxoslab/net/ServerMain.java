@@ -28,8 +28,8 @@ public final class ServerMain {
   /**
    * Serves until its input ends, or the student's code fails.
    *
-   * @param arguments the turn file, which identifies the server and may hold turns of an earlier
-   *     process; the time at which the run began; the HTTP port
+   * @param arguments the {@link TurnFile}, which identifies the server and may hold turns of an
+   *     earlier process; the time at which the run began; the HTTP port
    */
   public static void main(String[] arguments) {
     // The same locale as in the launcher, which may replay these turns, and for HTTP clients.

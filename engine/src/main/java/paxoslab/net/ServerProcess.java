@@ -29,7 +29,7 @@ final class ServerProcess {
    * Starts a process, which connects to the others once {@link #link} has given it their ports.
    *
    * @param name the server's name
-   * @param turns the turn file of the incarnation that it begins or continues
+   * @param turns the {@link TurnFile} of the incarnation that it begins or continues
    * @param begun the time at which the run began
    * @param http the HTTP port; 0 for any free one
    * @param token the run's token

@@ -24,8 +24,9 @@ import paxoslab.trace.TraceEvent.Why;
 import paxoslab.wire.Value;
 
 /**
- * The on-disk log of one {@link Incarnation}'s turns. Each entry is written before its turn's
- * messages leave the process, so even after a kill, every recorded receipt has a recorded send.
+ * The on-disk log of one {@link Incarnation}'s {@linkplain paxoslab.host.Host turns}. Each entry is
+ * written before its turn's messages leave the process, so even after a kill, every recorded
+ * receipt has a recorded send.
  */
 record TurnFile(FileChannel channel, long mostBytes) {
   /**

@@ -15,8 +15,8 @@ public record NodeInput(
   /**
    * One stimulus.
    *
-   * @param answers true if the run has a new result of status, min or max in this turn; only then
-   *     are the lines of these methods recorded
+   * @param answers true if the run has a new result of status, min or max after this stimulus; only
+   *     then are the lines of these methods recorded
    */
   public record Turn(long nowMicros, Stimulus stimulus, boolean answers) {}
 

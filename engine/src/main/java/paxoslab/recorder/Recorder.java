@@ -13,7 +13,10 @@ import paxoslab.solution.Solution;
 
 /** Replays one node alone, and records it on a tape. No other node or invariant check runs. */
 public final class Recorder {
-  /** The last turns of a long run keep their lines, because that is where the run fails. */
+  /**
+   * The last {@linkplain paxoslab.host.Host turns} of a long run keep their lines, because that is
+   * where the run fails.
+   */
   private static final int LAST_TURNS = 200;
 
   private final NodeInput input;

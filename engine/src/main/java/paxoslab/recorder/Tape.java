@@ -8,7 +8,8 @@ import java.util.List;
  *
  * <p>A <i>value</i> is the number of an object, or the complement ({@code ~}) of the number of a
  * text. A <i>list</i> is its length and its elements. Types, objects, tasks and lines are numbered
- * from 0, in the order in which the tape introduces them.
+ * from 0, in the order in which the tape introduces them. A <i>turn</i> is the node's handling of
+ * one stimulus, until all its tasks wait.
  */
 public record Tape(IntBuffer words, List<String> texts) {
   /** The most items of a collection that are recorded. */

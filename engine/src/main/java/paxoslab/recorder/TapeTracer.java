@@ -15,7 +15,10 @@ import paxoslab.recorder.Tape.Role;
 
 /** Writes the steps of traced classes to a tape, tracking each task's call stack. */
 final class TapeTracer implements TaskTracer {
-  /** The most lines, values and writes recorded per turn, which bounds an endless loop. */
+  /**
+   * The most lines, values and writes recorded per {@linkplain paxoslab.host.Host turn}, which
+   * bounds an endless loop.
+   */
   private static final int MOST_STEPS = 100_000;
 
   private static final int VIEWS_KEPT = 64;
@@ -67,7 +70,7 @@ final class TapeTracer implements TaskTracer {
   private boolean cut;
   private long checksLeft = 1_000L * CHECKS_OF_TURN;
 
-  /** Volatile, because a stuck task's thread may still call when its turn was abandoned. */
+  /** Volatile, because a stuck task's thread may still call after its turn was abandoned. */
   private volatile boolean inTurn;
 
   TapeTracer(TapeWriter tape, HeapMirror heap) {

@@ -11,7 +11,7 @@ final class CostTable {
 
   private CostTable() {}
 
-  /** Empty if no test measured anything. */
+  /** The table; empty if no test measured anything. */
   static String of(Grading grading, Palette palette) {
     List<Measurement> costs =
         grading.results().stream().flatMap(result -> result.measurements().stream()).toList();

@@ -55,7 +55,7 @@ enum SameBug {
       (a, b) ->
           (b.cause() == null || is(b, Cause.WRITE_LOST)) && breakOneRule(a, b) && isProven(a)),
 
-  /** The same for a proposer: a shorter run identifies its wrong condition. */
+  /** Like {@link #PROVEN}, for a proposer: a shorter run identifies its wrong condition. */
   MISCOUNTS(
       (a, b) ->
           is(a, Cause.NO_COUNTED)
@@ -65,7 +65,10 @@ enum SameBug {
                   || is(b, Cause.MISCOUNTED)
                   || is(b, Cause.NO_COUNTED))),
 
-  /** The same for a wrong comparison, which a long run shows only by the next reply or request. */
+  /**
+   * Like {@link #PROVEN}, for a wrong comparison, which a long run shows only by the next reply or
+   * request.
+   */
   COMPARES(
       (a, b) ->
           a.cause() == null && b.cause() == null && a.rule().equals(b.rule()) && isComparison(a)),

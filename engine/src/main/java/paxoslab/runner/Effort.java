@@ -15,7 +15,7 @@ final class Effort {
   /** The cost of constructing a run's nodes. */
   private static final int START = 200;
 
-  /** The cost of a loop that runs until its turn's limit. */
+  /** The cost of a loop that runs until the simulator stops it as endless. */
   private static final int BUSY_LOOP = 50_000;
 
   /** The budget for failing runs, and separately for replays that explain a failure. */

@@ -17,7 +17,10 @@ final class Explainer {
   /** The most events in a run that is searched for lost state, which takes about twenty replays. */
   private static final int LONGEST_SEARCHED = 30_000;
 
-  /** The same limit for a run that the report may only list; each failed test has one. */
+  /**
+   * Replaces {@link #LONGEST_SEARCHED} for a run that the report may only list; each failed test
+   * has one.
+   */
   private static final int LONGEST_OF_MANY = 2_000;
 
   private final LessonRuns runs;

@@ -33,7 +33,8 @@ final class FaultEvidence {
   }
 
   /**
-   * The latest event, unless that is only what the network did to a message of the failing turn.
+   * The latest event, unless that is only what the network did to a message of the failing
+   * {@linkplain paxoslab.host.Host turn}.
    */
   private static Optional<TraceEvent> latest(PeerFault fault, RunIndex run) {
     return run.event(fault.at())

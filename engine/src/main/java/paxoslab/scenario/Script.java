@@ -12,7 +12,8 @@ import paxoslab.sim.Choices;
 
 /**
  * Numbers a test's steps (the actions of the application and the network) and decides which to
- * execute. Omitting a step is a choice, so a failing run can be replayed with fewer steps.
+ * execute. An omitted step is recorded in {@link Choices}, so a failing run can be replayed with
+ * fewer steps.
  */
 final class Script {
   private final Choices choices;

@@ -38,7 +38,7 @@ final class Stalls {
     restart();
   }
 
-  /** True if the wait should end early; call it after each turn. */
+  /** True if the wait should end early; call it after each {@linkplain paxoslab.host.Host turn}. */
   boolean end(WaitCondition awaited) {
     if (!over && world.length() >= nextLook) {
       nextLook = world.length() + EVENTS_PER_LOOK;

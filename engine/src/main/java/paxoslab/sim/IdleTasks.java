@@ -14,8 +14,8 @@ import paxoslab.host.Stimulus;
  *
  * <p>A task that only polls its peer's fields can't notice, because it wakes on time again as soon
  * as anything else happens at its peer. A task that counts its wake-ups or reads the clock can
- * notice. So this applies only to runs with the choice {@link Choices#IDLE}, and such a run alone
- * must not fail a solution.
+ * notice. So this applies only to runs that take {@link Shortcut#LONG_SLEEPS}, and a failure must
+ * be confirmed by a run without it.
  */
 final class IdleTasks {
   /** Idle wake-ups in a run before sleeps are lengthened; fewer cost too little to matter. */
@@ -24,10 +24,16 @@ final class IdleTasks {
   /** Consecutive idle wake-ups of a task before its sleeps are lengthened. */
   private static final int MIN_IDLE_WAKES_PER_TASK = 10;
 
-  /** A loop with shorter pauses is a bug in itself, which the limit on events reports. */
+  /**
+   * The shortest sleep that may be lengthened. Faster polling is a bug, which the run's event limit
+   * reports.
+   */
   private static final long SHORTEST_MICROS = 1_000;
 
-  /** Short enough that a task that counts its wake-ups still ends in tests that wait minutes. */
+  /**
+   * The longest lengthened sleep. It is short enough that a task that counts its wake-ups still
+   * finishes in tests that wait minutes.
+   */
   private static final long LONGEST_MICROS = 500_000;
 
   /** A sleep that ends later than its task requested. */
@@ -38,7 +44,7 @@ final class IdleTasks {
   /** By peer and timer: the number of consecutive idle wake-ups of its task. */
   private final List<Map<Integer, Integer>> wakes = new ArrayList<>();
 
-  /** By peer and timer. */
+  /** The lengthened sleeps, by peer and timer. */
   private final List<Map<Integer, LongSleep>> sleeps = new ArrayList<>();
 
   private int wakesOfRun;
@@ -59,9 +65,10 @@ final class IdleTasks {
   }
 
   /**
-   * Inspects a finished turn, and lengthens the task's next sleep if it was idle.
+   * Inspects a peer's effects for one stimulus. If a task only woke and slept again, this may
+   * lengthen that sleep.
    *
-   * @return true if the turn's only effect is a timer, and this method has scheduled it
+   * @return true if the only effect is a timer, and this method has scheduled it
    */
   boolean setsTimer(int peer, Stimulus stimulus, List<Effect> effects, int cause) {
     if (stimulus instanceof Stimulus.TimerFired fired) {

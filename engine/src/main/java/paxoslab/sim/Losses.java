@@ -8,7 +8,7 @@ import paxoslab.trace.Choice;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
-/** Lists, for each message of a run, the choice that would drop it. */
+/** Lists, for each message of a run, the {@linkplain Choices choice} that would drop it. */
 public final class Losses {
   private Losses() {}
 

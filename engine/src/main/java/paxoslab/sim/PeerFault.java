@@ -13,8 +13,8 @@ import paxoslab.trace.TraceEvent;
  */
 public record PeerFault(int peer, Effect.Fault fault, int at) {
   /**
-   * An exception belongs to the event that began its turn, because whatever the peer sent or wrote
-   * since then has succeeded.
+   * An exception belongs to the event that began its {@linkplain paxoslab.host.Host turn}, because
+   * whatever the peer sent or wrote since then has succeeded.
    */
   static PeerFault inTurn(int peer, Effect.Fault fault, int began, int latest) {
     boolean thrown = fault.rule().equals(HostRules.EXCEPTION_ESCAPED.id());

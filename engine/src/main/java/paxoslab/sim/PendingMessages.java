@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 final class PendingMessages {
   private record Waiting(long since, Agenda.Arrival arrival) {}
 
-  /** Longer than any run: a message that never arrived. */
+  /** The latency recorded for a message that never arrives, in microseconds. It exceeds any run. */
   private static final long NEVER = 1_000_000_000_000L;
 
   private final Picker picker;
@@ -33,8 +33,8 @@ final class PendingMessages {
   }
 
   /**
-   * The message that arrives next, a microsecond from now, or null. Its latency is recorded as a
-   * choice, so that the same run can be replayed without a picker.
+   * The message that arrives next, a microsecond from now, or null. Its latency is recorded in the
+   * run's {@link Choices}, so that the same run can be replayed without a picker.
    */
   Agenda.@Nullable Item next(long now) {
     if (waiting.isEmpty()) {
@@ -58,7 +58,8 @@ final class PendingMessages {
   }
 
   private void record(Waiting message, long micros) {
-    // An exhaustive search picks millions of messages, and doesn't need their keys.
+    // An exhaustive search records no choices, so skip building a key for each of its millions of
+    // messages.
     if (!choices.isUnheard()) {
       choices.record(Choices.key(Latency.KEY, message.arrival().message()), micros);
     }

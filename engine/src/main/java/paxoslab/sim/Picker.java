@@ -5,7 +5,7 @@ import paxoslab.api.Request;
 
 /**
  * Chooses the next message to deliver, in place of simulated latencies, for example in a search of
- * schedules. A peer's message to itself is delivered immediately, without a choice.
+ * schedules. A peer's message to itself is delivered immediately, without asking the picker.
  */
 @FunctionalInterface
 public interface Picker {

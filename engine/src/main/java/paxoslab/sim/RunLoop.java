@@ -73,7 +73,7 @@ final class RunLoop implements Conductor {
     return immediate.isEmpty();
   }
 
-  /** True during a node's turn, or while the loop searches for the next event. */
+  /** True during a node's {@linkplain Host turn}, or while the loop searches for the next event. */
   boolean isBusy() {
     return busy;
   }

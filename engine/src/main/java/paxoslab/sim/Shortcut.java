@@ -4,8 +4,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A way to make an expensive run cheaper. A run that uses one records it as a choice, so that it
- * can be replayed. A shortcut may change the run, so a failure needs a run without it as proof.
+ * A way to make an expensive run cheaper. A run that uses one records it in its {@link Choices}, so
+ * that it can be replayed. A shortcut may change the run, so a failure needs a run without it as
+ * proof.
  */
 public enum Shortcut {
   /** Lengthens the sleeps of tasks that repeatedly wake and do nothing; see {@link IdleTasks}. */

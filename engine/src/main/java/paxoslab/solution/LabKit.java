@@ -10,14 +10,15 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * Describes the API that a lab other than Paxos provides, and the classes that students must write.
+ * Describes a lab's API and the classes that students must write. {@link #PAXOS} is an empty
+ * placeholder for the Paxos lab.
  *
  * @param lab its name, such as {@code counter}; "" for Paxos
  * @param servers the kinds of server, in the order of a run's nodes
  * @param clients the client; a list of one, empty for Paxos
  * @param api its messages and interfaces: class bytes by binary name
  * @param below the server and the client of the consensus lab that replicates these servers; empty
- *     for Paxos
+ *     if they run on Paxos or on no other lab
  */
 public record LabKit(
     String lab,
@@ -52,20 +53,20 @@ public record LabKit(
     return lab.isEmpty();
   }
 
-  /** The package of the lab's messages and interfaces; that of Paxos for Paxos. */
+  /** The package of the lab's messages and interfaces; {@code paxoslab.api} for Paxos. */
   public String apiPackage() {
     return isPaxos() ? "paxoslab.api" : origin() + ".api";
   }
 
   /**
-   * The lab in which students begin these classes, and whose messages they use: this one, or an
-   * earlier one that it continues.
+   * The lab that introduces these classes and their messages: this lab, or an earlier one that it
+   * continues.
    */
   public String origin() {
     return isPaxos() ? lab : servers.get(0).type().split("/", 2)[0];
   }
 
-  /** All classes that students write. */
+  /** All classes that students write; empty for the Paxos lab. */
   public List<SolutionRole> roles() {
     List<SolutionRole> all = new ArrayList<>(servers);
     all.addAll(clients);
@@ -97,7 +98,7 @@ public record LabKit(
   }
 
   /**
-   * The nodes that share a Paxos, by index: one list for each group.
+   * The node indexes of each replica group.
    *
    * @param of the number of servers' nodes
    */
@@ -116,9 +117,10 @@ public record LabKit(
   }
 
   /**
-   * The addresses of some servers' nodes: s0 and up, or, where there are several kinds, each kind
-   * by its first letter, or two where that is c, as clients are c0 and up. Where tests have any
-   * number of groups, these are g1, g2 and so on, and the nodes of the first one g1a, g1b and g1c.
+   * The server nodes' addresses. With one kind of server they are s0, s1 and so on. With several
+   * kinds, the prefix is the first letter of the class name, or the first two if it starts with c,
+   * because clients are c0, c1 and so on. Among several kinds, a replicated one whose count varies
+   * uses g1a, g1b, g1c, g2a and so on.
    */
   public List<String> names(int of) {
     Map<String, Integer> next = new HashMap<>();
@@ -140,7 +142,7 @@ public record LabKit(
     return names;
   }
 
-  /** The source files of the classes that students write. */
+  /** The source files of the classes that students write; empty for the Paxos lab. */
   public List<String> files() {
     return roles().stream().map(role -> role.simpleName() + ".java").toList();
   }

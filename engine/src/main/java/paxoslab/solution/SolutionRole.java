@@ -10,8 +10,8 @@ import paxoslab.solution.bytecode.CompiledClasses;
  * @param constructor the descriptor of its constructor
  * @param parameters the constructor's parameters in words
  * @param count how many servers of a run have it; 0: all that no other role has
- * @param replicas how many nodes make up one server, and share a Paxos; 0 if a server is one node
- *     without a peer, and in Paxos itself
+ * @param replicas how many nodes form one server's replica group; 0 if a server is one node without
+ *     a peer, and in the Paxos lab
  */
 public record SolutionRole(
     String simpleName,

@@ -31,7 +31,7 @@ public final class SourceLine {
         : Optional.empty();
   }
 
-  /** The same, followed by the lines that continue a condition in it. */
+  /** The source line at a place, followed by the lines that continue a condition in it. */
   public static Optional<String> withCondition(String place, Map<String, String> files) {
     Matcher found = PLACE.matcher(place);
     if (!found.find()) {

@@ -20,8 +20,8 @@ public final class Folders {
   private Folders() {}
 
   /**
-   * The files below a folder, sorted: without those of hidden folders, but with links, and with
-   * whatever can't be read.
+   * The files below a folder, sorted: skips hidden folders, but includes links and unreadable
+   * entries.
    *
    * @param levels how deep to look; a folder on the last level is among the files
    * @param withFolders true to have all folders among them

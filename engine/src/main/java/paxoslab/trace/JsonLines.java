@@ -51,7 +51,7 @@ public final class JsonLines implements Closeable {
     return open(file, bytes -> {});
   }
 
-  /** The same, and periodically reports how many bytes of the file have been read. */
+  /** Opens a file, and periodically reports how many bytes of the file have been read. */
   static JsonLines open(Path file, LongConsumer listener) throws IOException {
     if (Files.isDirectory(file)) {
       throw new IOException(file + " is a directory; name a file in it");

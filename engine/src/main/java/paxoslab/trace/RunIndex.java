@@ -150,7 +150,7 @@ public class RunIndex {
     return events.stream().filter(type::isInstance).map(type::cast);
   }
 
-  /** The line at which most of some events happened; null if none has a line. */
+  /** The line at which the largest number of these events happened; null if none has a line. */
   public static @Nullable String mostCommonLine(List<? extends TraceEvent> events) {
     return events.stream()
         .map(TraceEvent::at)

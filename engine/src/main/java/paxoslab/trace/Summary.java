@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * @param brief the same in at most {@link #BRIEF} characters, or ""
  * @param symptom the text before a cause was added to it; "" if none was
  * @param asides the parts of the text that only a terminal needs, such as {@code " (event 12)"}
- * @param captions the clauses of the text, by event, if it describes its marked events one by one
+ * @param captions the clauses of the text, by event, if it describes its key events ({@link
+ *     Finding#marks}) one by one
  */
 public record Summary(
     String headline,

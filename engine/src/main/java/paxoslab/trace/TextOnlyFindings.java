@@ -112,7 +112,8 @@ public final class TextOnlyFindings {
 
   /**
    * The clauses after the colon, as in {@code c1 read b = "", c0 made it "1", and c1 overwrote
-   * that}. Empty unless each mark has one, which begins with a node that took part in that event.
+   * that}. Empty unless each key event ({@link Finding#marks}) has one, which begins with a node
+   * that took part in that event.
    */
   private static List<Step> captions(Finding finding, Header header, RunIndex run) {
     String text = finding.text().replaceFirst("\\.$", "");

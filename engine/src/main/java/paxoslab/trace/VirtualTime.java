@@ -8,7 +8,7 @@ public final class VirtualTime {
   private static final int MILLI_DIGITS = 3;
   private static final int SECOND_DIGITS = 6;
 
-  /** Shorter times are shown in microseconds, since they would round to 0 or 0.1 ms. */
+  /** Times below this are shown in microseconds, since they would round to 0 or 0.1 ms. */
   private static final int SHOWN_IN_MICROS = 100;
 
   private VirtualTime() {}

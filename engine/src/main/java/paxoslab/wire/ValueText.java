@@ -54,7 +54,7 @@ public final class ValueText {
     return request.with((Value.Struct) request.body().withTexts(ValueText::withoutEnumTypes));
   }
 
-  /** The same for the text of one record. */
+  /** Removes the type names of enum constants from the text of one record. */
   public static String withoutEnumTypes(String text) {
     return RECORD.matcher(text).matches() ? QUOTED_OR_ENUM.matcher(text).replaceAll("$1") : text;
   }

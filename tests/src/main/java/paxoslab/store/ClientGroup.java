@@ -16,7 +16,7 @@ final class ClientGroup {
     return "(" + client + "." + number + ")";
   }
 
-  /** Each client appends this many marks to a key, in order. */
+  /** Each client appends this many {@linkplain #mark unique strings} to a key, in order. */
   static void appendMarks(Store store, String key, int each) {
     for (int client = 0; client < store.clients(); client++) {
       for (int number = 0; number < each; number++) {
@@ -67,7 +67,8 @@ final class ClientGroup {
   }
 
   /**
-   * A client reads a key at some servers, one after another, reaching only that server each time.
+   * A client reads a key at each of these servers, one after another, and can reach only that
+   * server each time.
    */
   static void readAtEach(Store store, int client, List<Integer> servers, String key) {
     for (int server : servers) {

@@ -52,7 +52,7 @@ class ExactlyOnceLessons {
     store.await();
     store.run(seconds(6));
     ClientGroup.read(store, 1, "k");
-    // The same a minute later, after operations of many other clients.
+    // A duplicate arrives a minute later, after operations of many other clients.
     store.clearRules();
     store.rule(MessageFilter.requests(AppendArgs.class).twice(seconds(60)));
     store.client(0).append("k", "(late)");

@@ -136,7 +136,8 @@ class PartitionedStoreLessons {
   }
 
   /**
-   * Repeatedly assigns each server and client to a random partition, and then heals the network.
+   * Partitions the servers and clients at random {@code times} times. Heals the network once, at
+   * the end.
    */
   private static void repartition(Store store, int times) {
     for (int i = 0; i < times; i++) {

@@ -29,7 +29,7 @@ public final class LostRounds {
     private int rounds;
   }
 
-  /** By instance and proposer. */
+  /** The rejected rounds, by instance and proposer. */
   private final Map<List<Integer>, Loser> losers = new HashMap<>();
 
   /**

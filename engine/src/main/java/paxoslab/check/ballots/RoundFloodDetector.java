@@ -26,7 +26,7 @@ public final class RoundFloodDetector {
     private int rounds;
   }
 
-  /** By instance and proposer. */
+  /** The rounds in the current second, by instance and proposer. */
   private final Map<List<Integer>, Pace> paces = new HashMap<>();
 
   /** True if this event begins one round too many. */

@@ -133,7 +133,10 @@ public final class PaxosChecks {
     }
   }
 
-  /** Called before a peer's next stimulus, when the results of its previous turn are complete. */
+  /**
+   * Called before a peer's next stimulus, when the results of its previous {@linkplain
+   * paxoslab.host.Host turn} are complete.
+   */
   private void before(int peer) {
     believed.before(peer);
     maxLaw.before(peer);

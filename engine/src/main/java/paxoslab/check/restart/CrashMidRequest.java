@@ -25,8 +25,9 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
 /**
- * Explains a violation by a crash in the middle of a handler, after one of its writes. The peer had
- * sent no reply, but if that write depends on a later one, its disk is inconsistent.
+ * Attributes a violation to a crash that interrupted a handler after a disk write and before its
+ * reply. If the handler needed a further write, the restarted peer has half of an update. {@link
+ * CrashExplainer} tries this when the peer contradicts no earlier message.
  */
 record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
   /** Adds such a crash to a violation about a reply that the peer sent after its restart. */
@@ -40,7 +41,10 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
         .orElse(finding);
   }
 
-  /** The last surviving write of a handler that a crash interrupted, in the request's instance. */
+  /**
+   * The last write that survived the crash, by a handler that never replied and was handling the
+   * same instance as this request.
+   */
   private Optional<Disk> before(Send asked) {
     int peer = asked.to();
     @Nullable Restart back =

@@ -83,7 +83,7 @@ final class DiskHistory {
 
   /**
    * The writes of the task that sent a message, because those of concurrent tasks explain nothing.
-   * If that task had written nothing by then, all writes since its turn began.
+   * If that task had written nothing by then, all writes since the event that caused the message.
    */
   List<Disk> byTheTaskOf(TraceEvent said, List<Disk> since, List<Disk> all) {
     int task = task(said.cause());
@@ -92,8 +92,8 @@ final class DiskHistory {
   }
 
   /**
-   * True if replies led to a request from an earlier turn whose writes survived. Such a request
-   * needs no separate write, so the lack of one explains nothing.
+   * True if replies led to a request from an earlier {@linkplain paxoslab.host.Host turn} whose
+   * writes survived. Such a request needs no separate write, so the lack of one explains nothing.
    */
   boolean continuesSavedWork(TraceEvent said, List<Disk> all) {
     Set<Integer> tasks = new HashSet<>();

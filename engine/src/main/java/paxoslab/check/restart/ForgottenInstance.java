@@ -19,9 +19,9 @@ import paxoslab.wire.Messages;
 /**
  * An instance that a peer forgot before a restart.
  *
- * @param rose the first min() above the instance
+ * @param rose the first result of min() that exceeds {@code seq}
  * @param back the next restart
- * @param fell the first min() after that restart if it isn't above the instance; else null
+ * @param fell the first result of min() after that restart, if it is at most {@code seq}; else null
  */
 record ForgottenInstance(int seq, Result rose, Restart back, @Nullable Result fell) {
   /** The instance of a message, if its sender later forgot it and then restarted. */
@@ -47,13 +47,17 @@ record ForgottenInstance(int seq, Result rose, Restart back, @Nullable Result fe
             .filter(min -> min.id() > back.id())
             .findFirst()
             .filter(min -> min.number() <= seq);
-    // A done number is meant to raise min(), so only a fall is worth a sentence.
+    // SeqArgs carries a done() value, which should raise min(). So report it only if min() fell
+    // after the restart.
     return fell.isEmpty() && request.msg() instanceof SeqArgs
         ? Optional.empty()
         : Optional.of(new ForgottenInstance(seq, rose, back, fell.orElse(null)));
   }
 
-  /** The last write of the task that raised min(), if min() fell though the disk lost nothing. */
+  /**
+   * The last write before min() rose, by the task that raised it. Empty unless min() fell after the
+   * restart, all of that task's writes survived, and {@link DiskHistory#deletion} finds nothing.
+   */
   Optional<Disk> savedBy(DiskHistory disks) {
     int task = disks.task(rose.cause());
     List<Disk> own =

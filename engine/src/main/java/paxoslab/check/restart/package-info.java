@@ -1,5 +1,5 @@
 /**
- * Explains a violation by a crash: a disk write that was missing, late or lost.
+ * Attributes a violation to a crash: a disk write that was missing, late or lost.
  *
  * <p>Imports {@code rules}, {@code trace}, {@code wire}.
  *

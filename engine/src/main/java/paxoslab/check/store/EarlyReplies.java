@@ -66,7 +66,7 @@ final class EarlyReplies {
   }
 
   /**
-   * Explains the violation by the first call of done for an undecided instance. That server can't
+   * Attributes the violation to the first call of done for an undecided instance. That server can't
    * have read the decision before its peer forgot it.
    */
   Optional<Finding> done(Finding finding, Result read) {
@@ -89,7 +89,7 @@ final class EarlyReplies {
   }
 
   /**
-   * Explains the violation by a reply to a write, if that reply came too early.
+   * Attributes the violation to a reply to a write, if that reply came too early.
    *
    * @param write the write's description, such as {@code put(k, "x")}
    * @param operation the fields that identify the write in a server's own record of it

@@ -129,7 +129,10 @@ final class ServerLog {
         .orElse(null);
   }
 
-  /** The last call of done in the turn in which a server replied, or null. */
+  /**
+   * The last call of done in the {@linkplain paxoslab.host.Host turn} in which a server replied, or
+   * null.
+   */
   @Nullable Call doneWith(Reply answer) {
     return before(answer, dones, done -> done.t() == answer.t())
         .reduce((earlier, later) -> later)

@@ -14,8 +14,8 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 
 /**
- * Explains an undecided instance by the last action of the last peer that worked on it, and the
- * replies to that action. It reports only what the trace shows; a proposer may have its own
+ * Explains why an instance is undecided, from the last action of the last peer that worked on it,
+ * and the replies to that action. It reports only what the trace shows; a proposer may have its own
  * acceptor's vote without a message.
  */
 public record UndecidedCause(InstanceLog log) {

@@ -38,7 +38,7 @@ final class ClientRequests {
     Collections.reverse(asked);
   }
 
-  /** Empty unless the client itself keeps the operation from completing. */
+  /** The client's bug; empty unless the client itself keeps the operation from completing. */
   Optional<Diagnosis> diagnosis() {
     if (asked.isEmpty()) {
       String text = who + " has not asked any server";

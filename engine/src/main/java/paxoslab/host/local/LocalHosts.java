@@ -13,7 +13,8 @@ import paxoslab.solution.Solution;
 public record LocalHosts(Solution solution) implements HostFactory {
   @Override
   public List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy) {
-    // Uses up the copy of the classes that the first peer would get again.
+    // Take a spare copy of the classes, so that the first peer doesn't get the previous run's copy
+    // again.
     Solution.LoadedPeer spare = copy == ClassCopy.OTHER ? solution.load() : null;
     List<Host> hosts = new ArrayList<>();
     for (int node = 0; node < cast.size(); node++) {

@@ -26,7 +26,10 @@ final class LocalTask extends Task {
   /** True if it is known to end without a wait. */
   boolean neverWaits;
 
-  /** True if status spawned it: its actions before its first wait count as those of status. */
+  /**
+   * True if status() spawned this task. Its actions before its first wait count as part of that
+   * call.
+   */
   boolean ofStatus;
 
   /** True if the task must unwind at its next call of the simulator. */

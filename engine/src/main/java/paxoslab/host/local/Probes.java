@@ -14,7 +14,7 @@ import paxoslab.host.Stimulus;
 final class Probes {
   private final GuardControl guard;
 
-  /** The changes to the next turn. */
+  /** The probe for the next {@linkplain paxoslab.host.Host turn}. */
   private @Nullable Probe probe;
 
   /** The first instance for which the server's calls of status are recorded as effects. */
@@ -63,7 +63,7 @@ final class Probes {
     stoppedAt = at;
   }
 
-  /** Where the turn that ends was cut short, if it was. */
+  /** Returns and clears the place at which a probe stopped this turn, if any. */
   Optional<Effect> takeStop() {
     Optional<Effect> stop = Optional.ofNullable(stoppedAt);
     stoppedAt = null;

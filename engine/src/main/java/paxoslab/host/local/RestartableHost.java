@@ -34,12 +34,12 @@ public final class RestartableHost implements Host {
   /** Volatile: the watchdog reads it from another thread. */
   private volatile LocalHost life;
 
-  /** A host for the node of this index; {@code seed} is that of its own random numbers. */
+  /** A host for the node of this index; {@code seed} seeds the node's random numbers. */
   public RestartableHost(Stage stage, Solution solution, NodeList cast, int me, long seed) {
     this(stage, solution, cast, me, seed, null);
   }
 
-  /** The same for traced classes, which report to the tracer. */
+  /** A host for traced classes, which report to the tracer. */
   public RestartableHost(
       Stage stage,
       Solution solution,

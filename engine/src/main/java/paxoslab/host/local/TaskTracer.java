@@ -20,7 +20,10 @@ public interface TaskTracer extends Tracer {
   /** A task, callback or API call begins; {@code request} names a handler's request. */
   void begins(@Nullable String request);
 
-  /** The rest of this turn answers the host's own questions: status, min and max. */
+  /**
+   * The rest of this {@linkplain paxoslab.host.Host turn} runs the host's own calls of status, min
+   * and max.
+   */
   void questionsBegin();
 
   /** An exception has ended the running task or callback. */

@@ -11,7 +11,10 @@ import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Encoder;
 
-/** Collects the effects of a peer's code, turn by turn, up to the error that ends the test. */
+/**
+ * Collects the effects of a peer's code, {@linkplain paxoslab.host.Host turn} by turn, up to the
+ * error that ends the test.
+ */
 final class TurnEffects {
   final UsageMeter limits = new UsageMeter();
   private final Runnable halt;
@@ -81,13 +84,13 @@ final class TurnEffects {
     return fault(new Effect.Fault(rule.id(), text, where, List.of()));
   }
 
-  /** The same for a misuse of the API that counts as an exception, though none was thrown. */
+  /** Reports a misuse of the API that counts as an exception, though none was thrown. */
   Error misuse(Cause cause, String text, @Nullable String where) {
     String rule = HostRules.EXCEPTION_ESCAPED.id();
     return fault(new Effect.Fault(rule, text, where, List.of(), cause.id()));
   }
 
-  /** The same for a value that can't be sent. */
+  /** Reports a value that can't be sent. */
   Error unsendable(Encoder.UnsendableException e, @Nullable String where) {
     String text = String.valueOf(e.getMessage());
     if (e instanceof Encoder.TooLongException) {

@@ -16,7 +16,9 @@ import paxoslab.solution.Solution;
 record TwinAudit(NodeExecutor node, Solution.LoadedPeer loaded) {
   private static final String RULE = LabRules.SAVE_RESTORE.id();
 
-  /** Adds at most one fault to the turn; it doesn't halt the server. */
+  /**
+   * Adds at most one fault to the {@linkplain paxoslab.host.Host turn}; it doesn't halt the server.
+   */
   void run(NodeEnv env, boolean ifRestored) {
     Optional<Twins> twins =
         StudentObjects.twins(loaded, node.cast, node.me, env).filter(Twins::haveCommands);

@@ -23,7 +23,7 @@ final class UsageMeter {
   /** Tasks, or effects such as messages and timers, while no time passes. */
   static final int MOST = 100_000;
 
-  /** The kinds of this turn's effects, in words. */
+  /** The kinds of this {@linkplain paxoslab.host.Host turn}'s effects, in words. */
   private final Set<String> kinds = new LinkedHashSet<>();
 
   private long fuel = FUEL;

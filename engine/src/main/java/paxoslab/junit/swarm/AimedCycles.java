@@ -33,7 +33,10 @@ final class AimedCycles {
   /** An operation is cheap with up to this many servers, so they usually get the large volume. */
   private static final int FEW_SERVERS = 3;
 
-  /** Shorter than a heartbeat interval, longer than that, and longer than a call's timeout. */
+  /**
+   * Upper bounds on a slow sync, in microseconds: one below a heartbeat interval, one above it, and
+   * one above a call's timeout.
+   */
   private static final List<Integer> LONGEST_SYNCS = List.of(20_000, 200_000, 700_000);
 
   /** Bounds the cost of many servers that are busy even when no operation gets anywhere. */

@@ -208,8 +208,8 @@ final class SwarmFaults {
 
   /**
    * Ends the faults for a bare majority of each group and for all servers outside the groups, and
-   * returns these. The others are isolated, though clients still reach those of a sole group. No
-   * running server is restarted, because that could free one that is stuck.
+   * returns these. The others are isolated, though clients still reach them if there is only one
+   * group. No running server is restarted, because that could free one that is stuck.
    */
   List<Integer> healMajorities(SwarmRandom random) {
     List<Integer> away = new ArrayList<>();

@@ -10,15 +10,19 @@ import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 
 /**
- * Instruments a student's code so that the guard can invert any condition or yes/no return value,
- * and observe each computed number. The simulator uses this to find out what a peer would have done
- * otherwise, and where a ballot comes from. Only peers that are replayed alone have such classes.
+ * Instruments a student's code so that {@link paxoslab.guard.Guard} can invert any condition or
+ * yes/no return value, and observe each computed number. The simulator uses this to find out what a
+ * peer would have done otherwise, and where a ballot comes from. Ordinary runs don't use these
+ * classes; replays for locating a bug and for the debugger do.
  */
 final class BranchInstrumenter extends ClassVisitor {
   private static final String NUMBERS = "(II)Z";
   private static final String OBJECTS = "(Ljava/lang/Object;Ljava/lang/Object;)Z";
 
-  /** The guard's methods for conditions: of numbers in the order of their opcodes, of objects. */
+  /**
+   * The guard's methods for conditions: three compare numbers, in the order of their opcodes, and
+   * the last compares objects.
+   */
   static final List<String> CONDITIONS = List.of("equal", "less", "greater", "same");
 
   /** The jumps that are taken if such a method returns false. */
@@ -43,7 +47,7 @@ final class BranchInstrumenter extends ClassVisitor {
     super(Opcodes.ASM9, out);
   }
 
-  /** The same class with these calls of the guard. */
+  /** Returns the class with the guard's calls inserted. */
   static byte[] guarded(byte[] rewritten) {
     ClassReader reader = new ClassReader(rewritten);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);

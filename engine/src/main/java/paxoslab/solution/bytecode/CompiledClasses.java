@@ -59,7 +59,10 @@ public final class CompiledClasses {
     return student.find(className.replace('.', '/')).orElseThrow();
   }
 
-  /** The forbidden code; the sources, by file name, give the lines of fields. */
+  /**
+   * Finds forbidden code. {@code sources} maps file names to their text, and is used to find the
+   * line numbers of fields.
+   */
   public List<Refusal> refusals(Map<String, String> sources) {
     return new ClassScan(student, new SourceLines(sources)).refusals();
   }
@@ -69,7 +72,7 @@ public final class CompiledClasses {
     return new SuspectScan(student).suspects();
   }
 
-  /** The requests whose handlers can't wait, by binary name. */
+  /** The binary names of the request types whose handlers provably never wait. */
   public Set<String> handledWithoutWait() {
     return HandlerWaits.withoutWait(student);
   }
@@ -77,18 +80,22 @@ public final class CompiledClasses {
   /**
    * The classes as a run loads them. Call it last and once, because it changes the parsed classes.
    *
-   * @throws org.objectweb.asm.MethodTooLargeException if a method has no room for the guard's calls
+   * @throws org.objectweb.asm.MethodTooLargeException if the inserted calls push a method over the
+   *     JVM's size limit
    */
   public Map<String, byte[]> rewritten() {
     return rewritten(student, false);
   }
 
-  /** Lazily supplies rewritten classes that can also stop before any line and mutate a step. */
+  /**
+   * Lazily supplies rewritten classes that can also stop before any source line and apply a
+   * {@linkplain MutationPoints mutation}.
+   */
   public Supplier<Map<String, byte[]>> steppable() {
     return steppable(classes, api, apiPackage);
   }
 
-  /** Static, so that the supplier doesn't keep the parsed classes in memory. */
+  /** This overload is static so that the supplier doesn't keep the parsed classes in memory. */
   private static Supplier<Map<String, byte[]>> steppable(
       Map<String, byte[]> classes, Map<String, byte[]> api, String apiPackage) {
     return () -> {
@@ -110,8 +117,8 @@ public final class CompiledClasses {
   }
 
   /**
-   * Removes lines for traces. Students read traces, and may see their own lines, but nothing of the
-   * peers' sources. The lines for the debugger stay.
+   * Removes the source locations that a class reports to traces, because a student's store may run
+   * on someone else's Paxos, whose source must stay hidden. The debugger's line information stays.
    */
   public static byte[] withoutLines(byte[] rewritten) {
     ClassNode node = Lines.tree(rewritten, 0);

@@ -47,7 +47,10 @@ final class Expressions {
     method.instructions.forEach(this::visit);
   }
 
-  /** Null unless the instruction yields a variable, a field, an element or a call's result. */
+  /**
+   * The variable, field, element or call result that an instruction reads; null for other
+   * instructions.
+   */
   @Nullable Read at(AbstractInsnNode insn) {
     return reads.get(insn);
   }

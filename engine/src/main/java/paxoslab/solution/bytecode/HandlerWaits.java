@@ -19,13 +19,14 @@ import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /**
- * Finds the handlers that can't wait, whatever message they get: they don't need their own stack.
+ * Finds the handlers that provably never wait, whatever message they get: they don't need their own
+ * stack.
  *
  * <p>Follows all calls from a handler, by name and descriptor alone, and so includes methods that
  * are never called. The JDK may call back any code that a student passes to it: a lambda wherever
  * one of its type is passed or called, and every lambda where a future is completed or a stream is
  * made; other methods that the JDK knows, such as equals, at any time. So a handler that is
- * reported here can't wait, while one that isn't may still never wait.
+ * reported here never waits, while one that isn't may still never wait.
  */
 final class HandlerWaits {
   private static final String ENV = "paxoslab/api/Env";
@@ -73,7 +74,7 @@ final class HandlerWaits {
   }
 
   /**
-   * The requests whose handlers can't wait.
+   * The request types whose handlers provably never wait.
    *
    * @param classes of a solution, not yet rewritten; a handler is a method whose only parameter is
    *     a request

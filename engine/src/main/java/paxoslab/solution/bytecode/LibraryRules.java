@@ -69,7 +69,7 @@ final class LibraryRules {
             java/util/concurrent/ThreadLocalRandom
           """);
 
-  /** The same for types of packages that aren't listed. */
+  /** Advice for types whose packages aren't in {@link #PACKAGES}. */
   private static final Map<String, String> OTHER_PACKAGES =
       NameTable.advice(
           """
@@ -178,7 +178,7 @@ final class LibraryRules {
 
   private LibraryRules() {}
 
-  /** Advice if a type can't be used; empty if it can. */
+  /** Advice on what to use instead of a forbidden type; empty if the type is allowed. */
   static Optional<String> adviceOnType(String type) {
     if (type.startsWith("[") || TYPES.contains(type)) {
       return Optional.empty();
@@ -200,12 +200,15 @@ final class LibraryRules {
         .findFirst();
   }
 
-  /** True for members that may be used though their type may not. */
+  /** True for members that are allowed although their type is forbidden. */
   static boolean permits(String owner, String name, String descriptor) {
     return MEMBERS.contains(owner + "." + name + descriptor);
   }
 
-  /** Advice if a member can't be used; empty if nothing in its own type forbids it. */
+  /**
+   * Advice on what to use instead of a forbidden member; empty if nothing in its own type forbids
+   * it.
+   */
   static Optional<String> adviceOnMember(String owner, String name, String descriptor) {
     String member = owner + "." + name;
     if (permits(owner, name, descriptor)) {

@@ -15,14 +15,15 @@ import org.objectweb.asm.commons.AnalyzerAdapter;
 
 /**
  * Numbers the points in a student's code that can be mutated: a condition is inverted, a number is
- * off by one, or a call is skipped. The guard applies the mutation that the host selects each time
- * a peer reaches that point. The simulator uses this to find a change that makes a test pass.
+ * off by one, or a call is skipped. {@link paxoslab.guard.Guard} applies the mutation that the host
+ * selects each time a peer reaches that point. The simulator uses this to find a change that makes
+ * a test pass.
  */
 final class MutationPoints extends ClassVisitor {
   private static final Set<Integer> ARITHMETIC =
       Set.of(Opcodes.IADD, Opcodes.ISUB, Opcodes.IMUL, Opcodes.IDIV);
 
-  /** The number of the next step, among those of all classes of a solution. */
+  /** The number of the next mutation point, counted across all classes of a solution. */
   private final AtomicInteger next;
 
   /** The internal name of the class. */
@@ -35,9 +36,9 @@ final class MutationPoints extends ClassVisitor {
   }
 
   /**
-   * The same class with numbered steps.
+   * Returns the class with numbered mutation points.
    *
-   * @param decided a class whose conditions the guard decides, as {@link BranchInstrumenter} has it
+   * @param decided a class that {@link BranchInstrumenter} has instrumented
    */
   static byte[] numbered(byte[] decided, AtomicInteger next) {
     ClassReader reader = new ClassReader(decided);
@@ -59,7 +60,7 @@ final class MutationPoints extends ClassVisitor {
       super(Opcodes.ASM9, owner, access, method, type, out);
     }
 
-    /** Calls the guard's method with the number of a new step as its last argument. */
+    /** Calls the guard's method with the number of a new mutation point as its last argument. */
     private void guard(String name, String descriptor) {
       super.visitLdcInsn(next.getAndIncrement());
       super.visitMethodInsn(Opcodes.INVOKESTATIC, MethodRewriter.GUARD, name, descriptor, false);

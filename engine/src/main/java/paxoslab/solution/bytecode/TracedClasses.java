@@ -26,7 +26,8 @@ import paxoslab.guard.Tracer;
  * @param classes class files by binary name, including the untraced ones
  * @param methods the traced methods, by their numbers in sites
  * @param names the names of variables and expressions, by their numbers
- * @param tooLarge the methods that have no room for tracing, such as {@code Server.handle}
+ * @param tooLarge the methods that tracing would push over the JVM's size limit, such as {@code
+ *     Server.handle}
  */
 public record TracedClasses(
     Map<String, byte[]> classes, List<Method> methods, List<String> names, List<String> tooLarge) {

@@ -1,5 +1,6 @@
 /**
- * Scans a student's class files for forbidden code, and rewrites them to call the guard.
+ * Scans a student's class files for forbidden code, and rewrites them to call {@link
+ * paxoslab.guard.Guard}.
  *
  * <p>{@link paxoslab.solution.bytecode.CompiledClasses} is the entry point for both.
  *
