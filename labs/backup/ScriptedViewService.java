@@ -22,7 +22,7 @@ import paxoslab.sim.Verdict;
  * view changes, but has no clock, so it may consider any server dead.
  */
 final class ScriptedViewService implements HonestServer {
-  private static final int MOST_AHEAD = 4;
+  private static final int MAX_AHEAD = 4;
 
   private final List<String> servers = new ArrayList<>();
   private View view;
@@ -60,7 +60,7 @@ final class ScriptedViewService implements HonestServer {
 
   @Override
   public void act(Random random) {
-    if (silences.size() < MOST_AHEAD) {
+    if (silences.size() < MAX_AHEAD) {
       silences.add(new Silence(random.nextInt(4) > 0, random.nextInt(Integer.MAX_VALUE)));
     }
   }

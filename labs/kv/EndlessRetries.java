@@ -15,7 +15,7 @@ import paxoslab.lab.Moment;
  */
 final class EndlessRetries {
   /** A correct client may ask every server, or wait behind other commands: far fewer rounds. */
-  private static final int MOST_ROUNDS = 50;
+  private static final int MAX_ROUNDS = 50;
 
   /** Replies to one operation, each to a request that was sent after the reply before it. */
   private record Rounds(Operation operation, List<Moment> replies) {}
@@ -49,7 +49,7 @@ final class EndlessRetries {
     if (reply != null && reply.time().equals(now.time()) && reply.isPending()) {
       add(replies, reply);
     }
-    if (replies.size() >= MOST_ROUNDS) {
+    if (replies.size() >= MAX_ROUNDS) {
       now.cause("{p} sends %s again", now.operation())
           .label("still retries")
           .at(".ok()", ".call()")
@@ -72,7 +72,7 @@ final class EndlessRetries {
     }
     List<Moment> replies = rounds(rejected, now.other(), operation, now);
     add(replies, now);
-    if (replies.size() >= MOST_ROUNDS) {
+    if (replies.size() >= MAX_ROUNDS) {
       now.cause("{p} rejects it after waiting for the log")
           .label("still rejects")
           .asks("Where does {p} get its reply's ok from, once submit has returned?")

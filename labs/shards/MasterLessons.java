@@ -67,7 +67,7 @@ class MasterLessons {
 
   private static void unchanged(
       Service<ShardedStore> store, Config before, String what, Consumer<ShardedStore> request) {
-    Config after = after(store, before, request);
+    Config after = configAfter(store, before, request);
     store.expect(
         after.owners().equals(before.owners()),
         "%s changed the shards' owners from %s to %s"
@@ -107,7 +107,7 @@ class MasterLessons {
   /** Makes a change, and checks that the new configuration is balanced with the fewest moves. */
   private static Config changed(
       Service<ShardedStore> store, Config before, Consumer<ShardedStore> change) {
-    Config after = after(store, before, change);
+    Config after = configAfter(store, before, change);
     List<Integer> sizes = sizes(after.owners(), after.groups());
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
@@ -125,7 +125,7 @@ class MasterLessons {
 
   /** Moves a shard, checks that no other owner changes, and returns the new configuration. */
   private static Config move(Service<ShardedStore> store, Config before, int shard, int group) {
-    Config after = after(store, before, c -> c.move(shard, group));
+    Config after = configAfter(store, before, c -> c.move(shard, group));
     List<Integer> owners = new ArrayList<>(before.owners());
     if (before.groups().contains(group)) {
       owners.set(shard, group);
@@ -145,7 +145,7 @@ class MasterLessons {
     return after;
   }
 
-  private static Config after(
+  private static Config configAfter(
       Service<ShardedStore> store, Config before, Consumer<ShardedStore> change) {
     store.client(0).tell(change);
     store.await();

@@ -33,7 +33,7 @@ final class RandomTimeout {
   private static final int CALL = 495;
 
   /** Milliseconds within which the last split vote explains a run without a leader. */
-  private static final int RECENT = 2_000;
+  private static final int RECENT_MILLIS = 2_000;
 
   /** How long a server had waited when it started an election. */
   private record Wait(long millis, int term, Moment until) {}
@@ -108,7 +108,7 @@ final class RandomTimeout {
   }
 
   private void stalled(Moment end) {
-    if (latest != null && end.millisSince(latest.now()) < RECENT) {
+    if (latest != null && end.millisSince(latest.now()) < RECENT_MILLIS) {
       together(latest.now(), latest.other(), latest.term(), latest.terms());
     }
   }

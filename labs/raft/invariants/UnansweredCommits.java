@@ -22,7 +22,7 @@ final class UnansweredCommits {
   private static final int MIN_CONSECUTIVE = 15;
 
   /** Milliseconds before the run's end within which a retry shows that the bug persisted. */
-  private static final int RECENT = 1_000;
+  private static final int RECENT_MILLIS = 1_000;
 
   /** A request without a reply. */
   private static final class Open {
@@ -33,7 +33,7 @@ final class UnansweredCommits {
     private int index;
 
     private int term;
-    private @Nullable Moment announced;
+    private @Nullable Moment commitAnnouncedAt;
 
     Open(WriteArgs write, Moment got) {
       this.write = write;
@@ -43,7 +43,7 @@ final class UnansweredCommits {
 
   private record Operation(String server, int clientId, int opId) {}
 
-  private record Missed(Open request, Moment announced, Moment retry) {}
+  private record Missed(Open request, Moment commitAnnouncedAt, Moment retry) {}
 
   /** By server and operation: the latest request. A client may ask all servers in parallel. */
   private final Map<Operation, Open> open = new LinkedHashMap<>();
@@ -64,11 +64,11 @@ final class UnansweredCommits {
 
   private void receives(Moment now, WriteArgs write) {
     for (Open before : List.copyOf(open.values())) {
-      if (before.announced != null
-          && now.millisSince(before.announced) > DELAY_MILLIS
+      if (before.commitAnnouncedAt != null
+          && now.millisSince(before.commitAnnouncedAt) > DELAY_MILLIS
           && RaftLaws.operation(before.write).equals(RaftLaws.operation(write))) {
         inARow++;
-        latest = new Missed(before, before.announced, now);
+        latest = new Missed(before, before.commitAnnouncedAt, now);
         open.values().remove(before);
       }
     }
@@ -88,8 +88,8 @@ final class UnansweredCommits {
     for (Open its : open.values()) {
       boolean commits =
           its.index > 0 && its.index <= args.leaderCommit() && its.term == args.term();
-      if (commits && its.announced == null && its.got.node().equals(now.node())) {
-        its.announced = now;
+      if (commits && its.commitAnnouncedAt == null && its.got.node().equals(now.node())) {
+        its.commitAnnouncedAt = now;
       }
     }
   }
@@ -102,14 +102,16 @@ final class UnansweredCommits {
   }
 
   private void stalled(Moment end) {
-    if (latest == null || inARow < MIN_CONSECUTIVE || end.millisSince(latest.retry()) > RECENT) {
+    if (latest == null
+        || inARow < MIN_CONSECUTIVE
+        || end.millisSince(latest.retry()) > RECENT_MILLIS) {
       return;
     }
     Open request = latest.request();
     String command = request.got.other() + "'s " + Commands.of(request.write);
-    long waited = latest.retry().millisSince(latest.announced());
+    long waited = latest.retry().millisSince(latest.commitAnnouncedAt());
     latest
-        .announced()
+        .commitAnnouncedAt()
         .step("{p} announces that entry as committed")
         .label("announces the commit")
         .asks("What does {p}'s handler wait for before it replies, and what ends that wait?")

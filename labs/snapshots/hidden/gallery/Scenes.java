@@ -16,14 +16,14 @@ import raft.api.Writer;
 class Scenes {
   @Lesson(id = "catching-up", title = "A follower needs compacted entries")
   void catchingUp(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    raft.restart(missesTenWords(raft));
+    raft.restart(crashFollowerAndWriteTen(raft));
     raft.run(millis(120));
     write(raft, "k");
   }
 
   @Lesson(id = "late-snapshot", title = "An old snapshot arrives again")
   void lateSnapshot(@Servers(value = 3, clients = 1) Service<Writer> raft) {
-    int away = missesTenWords(raft);
+    int away = crashFollowerAndWriteTen(raft);
     raft.rule(requests(SnapshotArgs.class).twice(millis(300)));
     raft.restart(away);
     raft.run(millis(120));
@@ -31,7 +31,7 @@ class Scenes {
     raft.run(millis(400));
   }
 
-  private static int missesTenWords(Service<Writer> raft) {
+  private static int crashFollowerAndWriteTen(Service<Writer> raft) {
     int away = (firstLeader(raft) + 1) % 3;
     raft.crash(away);
     write(raft, "abcdefghij");

@@ -18,16 +18,16 @@ final class FrameReader {
    * Far more parts of values and messages than a correct peer sends in one {@linkplain
    * paxoslab.host.Host turn}.
    */
-  private static final int MOST_PARTS = 2_000_000;
+  private static final int MAX_PARTS = 2_000_000;
 
   /** An effect with a message, and in that a value of the deepest nesting that a host allows. */
-  private static final int MOST_NESTING = 70;
+  private static final int MAX_NESTING = 70;
 
   private final ByteBuffer bytes;
   private final @Nullable StringInterner texts;
   final int kind;
   final long token;
-  private int partsLeft = MOST_PARTS;
+  private int partsLeft = MAX_PARTS;
   private int nesting;
 
   private FrameReader(byte[] frame, @Nullable StringInterner texts) throws BrokenFrameException {
@@ -154,7 +154,7 @@ final class FrameReader {
   /** Reads a recursive structure, and limits its depth. */
   <T> T nested(String what, Codec.Reading<T> how) throws BrokenFrameException {
     part();
-    if (++nesting > MOST_NESTING) {
+    if (++nesting > MAX_NESTING) {
       throw new BrokenFrameException("a " + what + " nested too deeply");
     }
     T read = how.from(this);
@@ -177,7 +177,7 @@ final class FrameReader {
   /** Counts a part, which takes more memory here than bytes in the frame. */
   private void part() throws BrokenFrameException {
     if (--partsLeft < 0) {
-      throw new BrokenFrameException("a frame of more than " + MOST_PARTS + " parts");
+      throw new BrokenFrameException("a frame of more than " + MAX_PARTS + " parts");
     }
   }
 

@@ -50,7 +50,7 @@ public final class HostCodecs {
   private static final int LONGEST_LINE = 1_000;
 
   private static final int LONGEST_SENTENCE = 100_000;
-  private static final int MOST_FRAMES = 100;
+  private static final int MAX_FRAMES = 100;
 
   private static final Codec<Object> BOXED =
       anyOf(
@@ -155,10 +155,10 @@ public final class HostCodecs {
           List.class,
           (out, lines) ->
               list(text(LONGEST_LINE))
-                  .write(out, lines.subList(0, Math.min(lines.size(), MOST_FRAMES))),
+                  .write(out, lines.subList(0, Math.min(lines.size(), MAX_FRAMES))),
           in -> {
             List<String> lines = list(text(LONGEST_LINE)).read(in);
-            if (lines.size() > MOST_FRAMES) {
+            if (lines.size() > MAX_FRAMES) {
               throw new BrokenFrameException("a stack of " + lines.size() + " lines");
             }
             return lines;

@@ -31,9 +31,9 @@ public final class Jail {
   static final int NOBODY = 65_534;
 
   /** Twice the carrier threads of one run; stops a fork bomb where namespaces count processes. */
-  private static final int MOST_THREADS = 20_000;
+  private static final int MAX_THREADS = 20_000;
 
-  private static final int MOST_FILES = 512;
+  private static final int MAX_FILES = 512;
 
   /** The child reopens its pipes to hide them, which only their owner may do. */
   private static final String GIVE_PIPES =
@@ -208,7 +208,7 @@ public final class Jail {
     List<String> command = new ArrayList<>();
     if (prlimit != null) {
       command.addAll(List.of(prlimit.toString(), "--core=0", "--fsize=0"));
-      command.addAll(List.of("--nofile=" + MOST_FILES, "--nproc=" + MOST_THREADS, "--"));
+      command.addAll(List.of("--nofile=" + MAX_FILES, "--nproc=" + MAX_THREADS, "--"));
     }
     if (bwrap != null) {
       command.addAll(bwrap(bwrap));

@@ -17,7 +17,7 @@ final class StringInterner {
   /** The shortest string that is reused. Comparing a shorter one is faster than looking it up. */
   static final int LEAST_CHARACTERS = 512;
 
-  private static final int MOST_BYTES = 8 << 20;
+  private static final int MAX_BYTES = 8 << 20;
 
   /** A text, and its characters as one byte each. */
   private record Known(WeakReference<String> text, byte[] bytes) {}
@@ -36,7 +36,7 @@ final class StringInterner {
     String text = new String(bytes, StandardCharsets.ISO_8859_1);
     known.addFirst(new Known(new WeakReference<>(text), bytes));
     size += bytes.length;
-    while (size > MOST_BYTES) {
+    while (size > MAX_BYTES) {
       size -= known.removeLast().bytes.length;
     }
     return text;

@@ -42,8 +42,8 @@ import paxoslab.rules.RuleEntry;
  * }</pre>
  */
 public final class JsonFile {
-  private static final int MOST_PROBLEMS = 20;
-  private static final int LARGEST = 1_000_000;
+  private static final int MAX_PROBLEMS = 20;
+  private static final int DEFAULT_MAX_INT = 1_000_000;
 
   /** Gson exposes positions only in its messages. */
   private static final Pattern PLACE = Pattern.compile("line (\\d+) column (\\d+)");
@@ -83,13 +83,13 @@ public final class JsonFile {
    * Reads a JSON file, which may contain comments.
    *
    * @param file its name, for messages
-   * @param meaning converts its fields to the result; invalid fields appear as missing
+   * @param parser converts its fields to the result; invalid fields appear as missing
    * @throws IllegalArgumentException with a line for each of the first 20 errors: its position and
    *     the remedy
    */
-  public static <T> T read(String file, String text, Function<Fields, T> meaning) {
+  public static <T> T read(String file, String text, Function<Fields, T> parser) {
     JsonFile json = new JsonFile(file);
-    T read = meaning.apply(json.new Fields(json.parse(text), "$", "the file", null));
+    T read = parser.apply(json.new Fields(json.parse(text), "$", "the file", null));
     if (!json.problems.isEmpty()) {
       throw new IllegalArgumentException(json.message());
     }
@@ -120,12 +120,12 @@ public final class JsonFile {
   }
 
   private String message() {
-    int more = problems.size() - MOST_PROBLEMS;
+    int more = problems.size() - MAX_PROBLEMS;
     return problems.stream()
         .sorted(
             Comparator.comparingInt((Problem p) -> p.place.line)
                 .thenComparingInt(p -> p.place.column))
-        .limit(MOST_PROBLEMS)
+        .limit(MAX_PROBLEMS)
         .map(p -> "%s:%d:%d: %s".formatted(file, p.place.line, p.place.column, p.text))
         .collect(
             joining("\n", "", more > 0 ? "\n%s: and %d more errors".formatted(file, more) : ""));
@@ -318,16 +318,15 @@ public final class JsonFile {
      * Parses the value of a field.
      *
      * @param remedy how to correct an invalid value, such as {@code use true or false}
-     * @param meaning parses its text; returns empty if it is invalid
+     * @param parser parses its text; returns empty if it is invalid
      */
-    public <T> @Nullable T value(
-        String name, String remedy, Function<String, Optional<T>> meaning) {
+    public <T> @Nullable T value(String name, String remedy, Function<String, Optional<T>> parser) {
       JsonElement value = get(name);
-      return value == null ? null : value(name, value, remedy, meaning);
+      return value == null ? null : value(name, value, remedy, parser);
     }
 
     /** The values in a list, each parsed as by {@link #value}. A single value needs no brackets. */
-    public <T> List<T> values(String name, String remedy, Function<String, Optional<T>> meaning) {
+    public <T> List<T> values(String name, String remedy, Function<String, Optional<T>> parser) {
       JsonElement value = get(name);
       List<T> values = new ArrayList<>();
       if (value == null) {
@@ -335,7 +334,7 @@ public final class JsonFile {
       }
       List<JsonElement> all = value instanceof JsonArray list ? parts(list) : List.of(value);
       for (JsonElement one : all) {
-        T read = value(name, one, remedy, meaning);
+        T read = value(name, one, remedy, parser);
         if (read != null) {
           values.add(read);
         }
@@ -344,10 +343,10 @@ public final class JsonFile {
     }
 
     private <T> @Nullable T value(
-        String name, JsonElement value, String remedy, Function<String, Optional<T>> meaning) {
+        String name, JsonElement value, String remedy, Function<String, Optional<T>> parser) {
       Optional<T> read =
           value instanceof JsonPrimitive one
-              ? meaning.apply(one.getAsString().strip())
+              ? parser.apply(one.getAsString().strip())
               : Optional.empty();
       if (read.isEmpty()) {
         String shown;
@@ -376,7 +375,7 @@ public final class JsonFile {
 
     /** An integer from {@code least} to one million. */
     public @Nullable Integer whole(String name, int least) {
-      return whole(name, least, LARGEST);
+      return whole(name, least, DEFAULT_MAX_INT);
     }
 
     /** An integer within inclusive bounds. */

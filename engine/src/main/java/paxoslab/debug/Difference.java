@@ -16,7 +16,7 @@ import paxoslab.recorder.Tape.Shape;
  * @param after null if it was removed; "" for a new element of a set, which its label shows
  */
 public record Difference(String label, @Nullable String before, @Nullable String after) {
-  private static final int MOST_PARTS = 4;
+  private static final int MAX_PARTS = 4;
   private static final int DEEPEST = 3;
 
   /** Two collections with at most this many characters in total are compared as a whole. */
@@ -27,7 +27,7 @@ public record Difference(String label, @Nullable String before, @Nullable String
     for (int depth = DEEPEST; depth > 0; depth--) {
       List<Difference> found = new ArrayList<>();
       collect("", before, after, depth, found);
-      if (!found.isEmpty() && found.size() <= MOST_PARTS) {
+      if (!found.isEmpty() && found.size() <= MAX_PARTS) {
         return List.copyOf(found);
       }
     }
@@ -69,7 +69,7 @@ public record Difference(String label, @Nullable String before, @Nullable String
       HeapValue was = gone.remove(part.label());
       if (was == null && after.has(Shape.SET)) {
         found.add(new Difference(label + part.label(), null, ""));
-      } else if (found.size() <= MOST_PARTS && !HeapValue.same(was, part.value())) {
+      } else if (found.size() <= MAX_PARTS && !HeapValue.same(was, part.value())) {
         collect(label + part.label(), was, part.value(), depth - 1, found);
       }
     }

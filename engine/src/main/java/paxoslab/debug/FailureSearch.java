@@ -18,7 +18,7 @@ import paxoslab.trace.TraceEvent;
  * blames.
  */
 final class FailureSearch {
-  private static final int MOST_FIELDS = 4;
+  private static final int MAX_FIELDS = 4;
   private static final Set<String> LIMITS =
       Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
 
@@ -50,7 +50,7 @@ final class FailureSearch {
     List<String> fields =
         line == null
             ? List.of()
-            : debugger.record(at.node()).fieldsRead(at.event(), line).limit(MOST_FIELDS).toList();
+            : debugger.record(at.node()).fieldsRead(at.event(), line).limit(MAX_FIELDS).toList();
     return new FailingStep(at, fields, restoreOf(at), found.isEmpty());
   }
 

@@ -27,7 +27,7 @@ final class TapeReader {
   private static final int EARLIER_PIECES = 3;
 
   /** Bounds the memory that the versions of huge collections take. */
-  private static final long MOST_SLOTS = 30_000_000;
+  private static final long MAX_SLOTS = 30_000_000;
 
   /** A wait, from the end of one turn to the beginning of another. */
   static final class Waiting {
@@ -108,7 +108,7 @@ final class TapeReader {
   /** Reads all turns that the tape has in full. */
   void read() throws DebugException {
     try {
-      while (words.hasRemaining() && !differs && heap.stored() < MOST_SLOTS) {
+      while (words.hasRemaining() && !differs && heap.stored() < MAX_SLOTS) {
         read(OPS[words.get()]);
       }
     } catch (IndexOutOfBoundsException | BufferUnderflowException e) {

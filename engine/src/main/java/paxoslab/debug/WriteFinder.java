@@ -17,10 +17,10 @@ import paxoslab.recorder.Tape.Shape;
  */
 final class WriteFinder {
   /** If one call changes more parts of a collection than this, they are shown as one change. */
-  private static final int MOST_PARTS = 4;
+  private static final int MAX_PARTS = 4;
 
-  private static final int MOST_PATHS = 4;
-  private static final int MOST_HOLDERS = 200;
+  private static final int MAX_PATHS = 4;
+  private static final int MAX_HOLDERS = 200;
 
   private record Way(int from, String path) {}
 
@@ -73,7 +73,7 @@ final class WriteFinder {
     }
     gone.forEach((label, was) -> found.add(new Part(label, was, null)));
     boolean beyond = found.isEmpty() && old.size() != now.size();
-    return beyond || (found.size() > MOST_PARTS && !now.hasFields()) ? whole : found;
+    return beyond || (found.size() > MAX_PARTS && !now.hasFields()) ? whole : found;
   }
 
   /**
@@ -86,7 +86,7 @@ final class WriteFinder {
     String ofTask = null;
     Set<Integer> seen = new HashSet<>();
     Queue<Way> open = new ArrayDeque<>(List.of(new Way(object.value(), "")));
-    while (!open.isEmpty() && paths.size() < MOST_PATHS) {
+    while (!open.isEmpty() && paths.size() < MAX_PATHS) {
       Way way = open.remove();
       roots.stream()
           .filter(root -> root.id() == way.from)
@@ -98,7 +98,7 @@ final class WriteFinder {
         continue;
       }
       for (int holder : heap.holders(way.from)) {
-        if (seen.size() < MOST_HOLDERS && seen.add(holder)) {
+        if (seen.size() < MAX_HOLDERS && seen.add(holder)) {
           labels(object.of(holder), way.from)
               .forEach(label -> open.add(new Way(holder, label + way.path)));
         }
@@ -131,7 +131,7 @@ final class WriteFinder {
   private static List<String> labels(HeapValue holder, int id) {
     int[] slots = holder.slots();
     List<String> labels = new ArrayList<>();
-    for (int i = 0; i < slots.length && labels.size() < MOST_PATHS; i++) {
+    for (int i = 0; i < slots.length && labels.size() < MAX_PATHS; i++) {
       if (slots[i] == id) {
         labels.add(holder.label(slots, i - i % holder.stride()));
       }

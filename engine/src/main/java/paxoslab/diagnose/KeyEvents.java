@@ -17,8 +17,8 @@ import paxoslab.trace.TraceEvent.Call;
 /** Selects the events that a report lists when the whole run is too long. */
 final class KeyEvents {
   static final int MOST_EVIDENCE = 12;
-  private static final int MOST_CRASHES = 4;
-  private static final int MOST_DELAYS = 2;
+  private static final int MAX_CRASHES = 4;
+  private static final int MAX_DELAYS = 2;
 
   private KeyEvents() {}
 
@@ -93,7 +93,7 @@ final class KeyEvents {
   private static Stream<TraceEvent> crashes(
       Finding finding, List<TraceEvent> evidence, Trace trace) {
     List<TraceEvent> all = allCrashes(finding, evidence, trace);
-    return all.stream().skip(Math.max(0, all.size() - (isOneStep(finding) ? 1 : MOST_CRASHES)));
+    return all.stream().skip(Math.max(0, all.size() - (isOneStep(finding) ? 1 : MAX_CRASHES)));
   }
 
   /** The latest pauses and slow syncs at the nodes of the evidence. */
@@ -104,7 +104,7 @@ final class KeyEvents {
             .filter(note -> note.peer() != TraceEvent.NONE && note.id() < finding.at())
             .filter(note -> evidence.stream().anyMatch(one -> isRelevant(note, one, trace)))
             .toList();
-    return all.stream().skip(Math.max(0, all.size() - MOST_DELAYS)).map(note -> note);
+    return all.stream().skip(Math.max(0, all.size() - MAX_DELAYS)).map(note -> note);
   }
 
   /** True if the note follows this evidence at its node, or is about a sync that lasts until it. */

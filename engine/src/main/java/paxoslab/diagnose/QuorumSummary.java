@@ -39,8 +39,8 @@ record QuorumSummary(EventText eventText, int majority) {
           Rules.CHOOSE_EARNED.id(),
           Rules.AGREEMENT.id(),
           Rules.STABLE.id());
-  private static final int MOST_BALLOTS = 5;
-  private static final int MOST_SHARED = 2;
+  private static final int MAX_BALLOTS = 5;
+  private static final int MAX_SHARED = 2;
 
   /**
    * The votes for one proposer's ballot, as a map from each acceptor to its reply. Another proposer
@@ -103,7 +103,7 @@ record QuorumSummary(EventText eventText, int majority) {
             .filter(votes -> !votes.heard().isEmpty() || !votes.accepted.isEmpty())
             .sorted(Comparator.comparingInt(Votes::ballot))
             .toList();
-    List<Votes> shown = all.subList(Math.max(0, all.size() - MOST_BALLOTS), all.size());
+    List<Votes> shown = all.subList(Math.max(0, all.size() - MAX_BALLOTS), all.size());
     List<String> lines = new ArrayList<>();
     shown.forEach(votes -> lines.add(line(votes)));
     if (!lines.isEmpty()) {
@@ -172,7 +172,7 @@ record QuorumSummary(EventText eventText, int majority) {
                 name(earlier.round.proposer),
                 later.ballot,
                 name(later.round.proposer)));
-    both.stream().limit(MOST_SHARED).forEach(a -> lines.add(describeReplies(a, earlier, later)));
+    both.stream().limit(MAX_SHARED).forEach(a -> lines.add(describeReplies(a, earlier, later)));
     return lines;
   }
 

@@ -19,7 +19,7 @@ import paxoslab.wire.Messages;
  */
 final class SentRequests {
   /** Two operations are shown: the one with the wrong result, and the one before it. */
-  private static final int MOST = 2;
+  private static final int MAX_OPERATIONS = 2;
 
   private SentRequests() {}
 
@@ -35,7 +35,7 @@ final class SentRequests {
             .filter(Result::isStores)
             .toList();
     return results.stream()
-        .skip(Math.max(0, results.size() - MOST))
+        .skip(Math.max(0, results.size() - MAX_OPERATIONS))
         .flatMap(result -> lastRequest(result, index).stream())
         .map(send -> sentence(send, index))
         .toList();

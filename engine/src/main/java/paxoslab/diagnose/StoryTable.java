@@ -16,8 +16,8 @@ record StoryTable(List<Step> steps, String pointer) {
   static final int WIDTH = Block.WIDTH - INDENT.length();
 
   private static final String GAP = "  ";
-  private static final int MOST_WHAT = 36;
-  private static final int MOST_OUTCOME = 20;
+  private static final int MAX_WHAT = 36;
+  private static final int MAX_OUTCOME = 20;
 
   /** Line limits for a step's message or outcome: for evidence, and for other steps. */
   private static final int OF_EVIDENCE = 4;
@@ -48,7 +48,7 @@ record StoryTable(List<Step> steps, String pointer) {
     for (String part : wrapped(step.what(), WIDTH - head.length(), most)) {
       rows.add((rows.isEmpty() ? head : below) + part);
     }
-    int column = Math.min(MOST_WHAT, widest(one -> one.who().isEmpty() ? "" : one.what()));
+    int column = Math.min(MAX_WHAT, widest(one -> one.who().isEmpty() ? "" : one.what()));
     String outcome = GAP + step.outcome();
     if (!outcome.isBlank()
         && !append(rows, head.length() + column, outcome)
@@ -59,7 +59,7 @@ record StoryTable(List<Step> steps, String pointer) {
     if (last && !pointer.isEmpty()) {
       String remark = "   ← " + pointer;
       int end =
-          head.length() + column + GAP.length() + Math.min(MOST_OUTCOME, widest(Step::outcome));
+          head.length() + column + GAP.length() + Math.min(MAX_OUTCOME, widest(Step::outcome));
       if (!append(rows, end, remark) && !append(rows, 0, remark)) {
         rows.add(" ".repeat(Math.max(0, WIDTH - remark.length())) + remark);
       }

@@ -21,10 +21,10 @@ import paxoslab.trace.Trace;
  */
 public record Divergence(int event, String text) {
   /** The most choices to try; each costs a run. */
-  private static final int MOST_TRIED = 60;
+  private static final int MAX_TRIED = 60;
 
   /** Limits a passing run, which continues beyond the event at which the failing run stopped. */
-  private static final int MOST_TIMES_LONGER = 20;
+  private static final int MAX_TIMES_LONGER = 20;
 
   /**
    * The event at which a short failing run diverges from the nearest passing one among those that
@@ -39,13 +39,13 @@ public record Divergence(int event, String text) {
     List<Choice> free =
         failing.choices().stream().filter(choice -> Choices.isRandom(choice.key())).toList();
     List<Divergence> passing = new ArrayList<>();
-    for (Choice choice : free.size() > MOST_TRIED ? List.<Choice>of() : free) {
+    for (Choice choice : free.size() > MAX_TRIED ? List.<Choice>of() : free) {
       if (budget.left() < failing.length()) {
         break;
       }
       Map<String, Long> others = failing.choiceValues();
       others.remove(choice.key());
-      RunResult other = experiment.play(others, MOST_TIMES_LONGER * failing.length());
+      RunResult other = experiment.play(others, MAX_TIMES_LONGER * failing.length());
       budget.spend(Shrinker.price(other.trace()));
       if (other.failure().isEmpty()) {
         of(failing, other.trace()).ifPresent(passing::add);
@@ -70,7 +70,7 @@ public record Divergence(int event, String text) {
                   + " in the other run, %s.";
           // A run of that length was cut off, and might have failed later.
           String fate =
-              passing.length() < MOST_TIMES_LONGER * failing.length()
+              passing.length() < MAX_TIMES_LONGER * failing.length()
                   ? "has no failure"
                   : "has no failure in its first %,d events".formatted(passing.length());
           return Optional.of(new Divergence(event, text.formatted(fate, event, fails, instead)));

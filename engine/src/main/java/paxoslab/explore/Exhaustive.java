@@ -38,7 +38,7 @@ import paxoslab.wire.Value;
 public final class Exhaustive {
   private static final int SEQ = 0;
 
-  private static final int MOST_EVENTS = 100_000;
+  private static final int MAX_EVENTS = 100_000;
 
   /** Much longer than all arrivals take, at a microsecond each, and shorter than any timeout. */
   private static final long MOMENT_MICROS = 1_000;
@@ -114,7 +114,7 @@ public final class Exhaustive {
   private final class SingleRun implements Picker {
     private final Choices choices;
     private final CheckingRecorder watcher =
-        new CheckingRecorder(peers.header(0), rule -> true, MOST_EVENTS);
+        new CheckingRecorder(peers.header(0), rule -> true, MAX_EVENTS);
 
     /** The number of each message, by the event that sent it. */
     private final Map<Integer, Integer> numberOf = new HashMap<>();

@@ -34,13 +34,13 @@ import paxoslab.wire.Value;
  */
 public final class Schedules {
   private static final int SEQ = 0;
-  private static final int MOST_EVENTS = 100_000;
+  private static final int MAX_EVENTS = 100_000;
 
   /** The number of further seeds tried to find a shorter run. */
   private static final int ALIKE = 150;
 
   /** The number of their failing runs that are shortened. */
-  private static final int MOST_SHRUNK = 6;
+  private static final int MAX_SHRUNK = 6;
 
   /** The virtual microseconds that a correct peer may take after the network has healed. */
   private static final long LIVENESS_MICROS = 30_000_000;
@@ -92,7 +92,7 @@ public final class Schedules {
 
   /** Runs the schedule of a seed. */
   public RunResult play(long seed) {
-    return new SingleRun(seed, Choices.seeded(seed), MOST_EVENTS, true).attempt();
+    return new SingleRun(seed, Choices.seeded(seed), MAX_EVENTS, true).attempt();
   }
 
   /** Runs with these choices; all others take their defaults. */
@@ -144,7 +144,7 @@ public final class Schedules {
             .mapToObj(this::play)
             .filter(attempt -> attempt.violates(rule))
             .sorted(Comparator.comparing(RunResult::trace, ShrinkResult.ORDER))
-            .limit(MOST_SHRUNK);
+            .limit(MAX_SHRUNK);
     return Stream.concat(Stream.of(failing), alike)
         .map(this::shrink)
         .min(Comparator.comparing(ShrinkResult::trace, ShrinkResult.ORDER))

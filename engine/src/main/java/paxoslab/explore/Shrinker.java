@@ -31,7 +31,7 @@ public final class Shrinker {
   public static final long MOST_EVENTS = 1_000_000;
 
   /** Values are lowered only in runs with at most this many choices, which a reader can follow. */
-  private static final int MOST_CHOICES_TO_LOWER = 100;
+  private static final int MAX_CHOICES_TO_LOWER = 100;
 
   /** Long values take time to copy and to collect: this many characters count as one event. */
   private static final int CHARACTERS_PER_EVENT = 128;
@@ -40,10 +40,10 @@ public final class Shrinker {
   private static final int COST_OF_A_RUN = 100;
 
   /** The most chunks into which one kind of part is split while random choices are redrawn. */
-  private static final int MOST_CHUNKS_REDRAWN = 4;
+  private static final int MAX_CHUNKS_REDRAWN = 4;
 
   /** The most chunks in the next phase, which keeps the recorded choices. */
-  private static final int MOST_CHUNKS = 16;
+  private static final int MAX_CHUNKS = 16;
 
   /**
    * Hard rules that depend on the test's expectations, and so don't apply once a step is omitted.
@@ -130,10 +130,10 @@ public final class Shrinker {
   private void removeLargeChunks() {
     // Choices are keyed by a message's number on its link. Removing an early part shifts those
     // numbers, so the recorded choices would no longer hit the later faults' messages: redraw them.
-    for (int chunks = 1; chunks <= MOST_CHUNKS_REDRAWN; chunks *= 2) {
+    for (int chunks = 1; chunks <= MAX_CHUNKS_REDRAWN; chunks *= 2) {
       removeParts(chunks, experiment::redraw);
     }
-    for (int chunks = 1; chunks <= MOST_CHUNKS; chunks *= 2) {
+    for (int chunks = 1; chunks <= MAX_CHUNKS; chunks *= 2) {
       removeChunks(Shrinker::randomChoices, chunks, Shrinker::without, experiment);
       removeParts(chunks, experiment);
     }
@@ -221,7 +221,7 @@ public final class Shrinker {
   /** Shorter delays are easier to read; the order of events is what matters. */
   private void lowerValues() {
     List<Choice> left = best.trace().choices();
-    if (left.size() > MOST_CHOICES_TO_LOWER) {
+    if (left.size() > MAX_CHOICES_TO_LOWER) {
       return;
     }
     for (Choice choice : left) {

@@ -30,10 +30,10 @@ import paxoslab.wire.Value;
  */
 public abstract class AnswerChecks {
   /** A lower search limit for guessing the cause than for reaching the verdict. */
-  private static final int MOST_GUESSES = 20_000;
+  private static final int MAX_GUESSES = 20_000;
 
   /** How many of the latest operations that determine the correct result are shown. */
-  private static final int MOST_BASIS = 3;
+  private static final int MAX_BASIS = 3;
 
   private final ClientLog log;
   protected final Header header;
@@ -170,7 +170,7 @@ public abstract class AnswerChecks {
         basis.stream()
             .filter(one -> one.isCompleteBy(misfit.result().id()))
             .sorted(Comparator.comparingInt(one -> -one.result().id()))
-            .limit(MOST_BASIS)
+            .limit(MAX_BASIS)
             .flatMap(one -> Stream.of(one.call().id(), one.result().id()));
     return finding.shownBy(
         Stream.concat(finding.evidence().stream(), more).sorted().toList(), finding.where());
@@ -212,7 +212,7 @@ public abstract class AnswerChecks {
   }
 
   final boolean fits(List<Operation> history) {
-    int most = Math.min(limits.configurations(), MOST_GUESSES + 10 * history.size());
+    int most = Math.min(limits.configurations(), MAX_GUESSES + 10 * history.size());
     return Linearizability.outcome(
             new History(model, history), new SearchLimits(limits.concurrent(), most))
         == Outcome.LINEARIZABLE;

@@ -17,10 +17,10 @@ import paxoslab.wire.Value;
  */
 final class CorrectResults {
   /** The most correct results that a report names. */
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
   /** Each operation that may be left out costs a search of the whole history. */
-  private static final int MOST_DEPENDENCIES = 500;
+  private static final int MAX_DEPENDENCIES = 500;
 
   private final Call misfit;
   private final List<Call> calls;
@@ -46,7 +46,7 @@ final class CorrectResults {
     Operation asked = misfit.operation().withoutResult();
     Set<Value> found = new LinkedHashSet<>();
     Value next = rightAnswer(asked, found);
-    while (next != null && found.add(next) && found.size() <= MOST_NAMED) {
+    while (next != null && found.add(next) && found.size() <= MAX_NAMED) {
       next = rightAnswer(asked, found);
     }
     return found;
@@ -58,7 +58,7 @@ final class CorrectResults {
    */
   Optional<List<Call>> dependencies() {
     List<Call> kept = new ArrayList<>(misfit.knownAmong(calls));
-    if (right.isEmpty() || kept.size() > MOST_DEPENDENCIES) {
+    if (right.isEmpty() || kept.size() > MAX_DEPENDENCIES) {
       return Optional.empty();
     }
     kept.add(misfit);
@@ -95,7 +95,7 @@ final class CorrectResults {
   }
 
   private List<String> named() {
-    return right.stream().limit(MOST_NAMED).map(OperationText::value).toList();
+    return right.stream().limit(MAX_NAMED).map(OperationText::value).toList();
   }
 
   /** Describes the correct results in a clause. */

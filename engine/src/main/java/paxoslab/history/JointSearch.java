@@ -21,7 +21,7 @@ import paxoslab.history.LinearizationProblem.Precedence;
  */
 final class JointSearch {
   /** The most operations that are put in order again; ends the search after some seconds. */
-  private static final long MOST_WORK = 20_000_000;
+  private static final long MAX_WORK = 20_000_000;
 
   /** The most pairs that may be swapped together. */
   private static final int DEEPEST = 1_000;
@@ -104,7 +104,7 @@ final class JointSearch {
     for (Precedence change : changes) {
       String key = change.earlier().key();
       involved.add(key);
-      if (work > MOST_WORK || depth > DEEPEST) {
+      if (work > MAX_WORK || depth > DEEPEST) {
         return Outcome.UNKNOWN;
       }
       LinearizationProblem problem = Objects.requireNonNull(problems.get(key));

@@ -18,7 +18,7 @@ import paxoslab.trace.VirtualTime;
  * pending operation took effect at some moment after its invocation, or never.
  */
 public final class Linearizability {
-  private static final int MOST_CANDIDATES = 10;
+  private static final int MAX_CANDIDATES = 10;
 
   private Linearizability() {}
 
@@ -124,7 +124,7 @@ public final class Linearizability {
     CorrectResults right = new CorrectResults(misfit, calls, limits);
     Optional<List<Call>> dependencies = right.dependencies();
     // A model that names no keys makes every operation a candidate: too many for that search.
-    List<Call> candidates = calls.size() <= MOST_CANDIDATES ? calls : dependencies.orElse(calls);
+    List<Call> candidates = calls.size() <= MAX_CANDIDATES ? calls : dependencies.orElse(calls);
     SubHistory smallest = new SubHistory(misfit, candidates, limits);
     WrongResultExplainer wrong =
         new WrongResultExplainer(misfit, calls, smallest.calls(), right, limits);

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
  */
 final class LostWrite {
   /** Each candidate costs two searches. */
-  private static final int MOST_CANDIDATES = 8;
+  private static final int MAX_CANDIDATES = 8;
 
   private LostWrite() {}
 
@@ -31,7 +31,7 @@ final class LostWrite {
             .filter(one -> one.end() < wrong.begin())
             .filter(one -> history.model().effect(one) != Model.Effect.READS)
             .sorted(Comparator.comparing(Operation::begin).reversed())
-            .limit(MOST_CANDIDATES)
+            .limit(MAX_CANDIDATES)
             .toList();
     for (Operation write : candidates) {
       // If dropping only its result is enough, its effect wasn't lost.

@@ -23,7 +23,7 @@ import paxoslab.wire.Value;
  */
 final class Repeats {
   /** The most additional executions of one operation that are considered. */
-  private static final int MOST_REPEATS = 20;
+  private static final int MAX_REPEATS = 20;
 
   private final AnswerChecks checks;
   private final RuleEntry once;
@@ -70,7 +70,7 @@ final class Repeats {
     int nobody = checks.header.nodes().size();
     for (Map.Entry<ClientOperation, Integer> one : again.entrySet()) {
       Operation first = checks.operation(one.getKey(), misfit.result().id());
-      for (int i = 0; i < Math.min(one.getValue(), MOST_REPEATS); i++) {
+      for (int i = 0; i < Math.min(one.getValue(), MAX_REPEATS); i++) {
         history.add(first.again(nobody++));
       }
     }

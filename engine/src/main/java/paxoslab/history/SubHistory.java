@@ -18,16 +18,16 @@ import paxoslab.wire.Value;
  */
 final class SubHistory {
   /** The limit for one search; an operation in doubt stays in, which is never wrong. */
-  private static final int MOST_CONFIGURATIONS = 20_000;
+  private static final int MAX_CONFIGURATIONS = 20_000;
 
   /** Ends the work on a key after about a second; it never gets more than the verdict does. */
-  private static final int MOST_WORK = 1_000_000;
+  private static final int MAX_WORK = 1_000_000;
 
   /** How many of the latest operations are tried alone, to rule out a proof by a single one. */
-  private static final int MOST_SINGLES = 1_000;
+  private static final int MAX_SINGLES = 1_000;
 
   /** Up to this many pairs are tried, to be sure that no three operations prove it. */
-  private static final int MOST_PAIRS = 3_000;
+  private static final int MAX_PAIRS = 3_000;
 
   private final Call misfit;
   private final List<Call> candidates;
@@ -50,8 +50,8 @@ final class SubHistory {
     this.misfit = misfit;
     this.limits =
         new SearchLimits(
-            limits.concurrent(), Math.min(limits.configurations(), MOST_CONFIGURATIONS));
-    mostWork = Math.min(MOST_WORK, Math.max(MOST_CONFIGURATIONS, limits.configurations()));
+            limits.concurrent(), Math.min(limits.configurations(), MAX_CONFIGURATIONS));
+    mostWork = Math.min(MAX_WORK, Math.max(MAX_CONFIGURATIONS, limits.configurations()));
     candidates = candidates(misfit, calls);
     writes = alike(candidates);
     kept = new HashSet<>(candidates);
@@ -107,9 +107,9 @@ final class SubHistory {
     int size = candidates.size();
     if (kept.size() > 1) {
       Set<Call> latest = new HashSet<>(candidates);
-      if (size > MOST_SINGLES) {
+      if (size > MAX_SINGLES) {
         List<Call> early = candidates.stream().sorted(Call.BY_COMPLETION).toList();
-        early.subList(0, size - MOST_SINGLES).forEach(latest::remove);
+        early.subList(0, size - MAX_SINGLES).forEach(latest::remove);
       }
       candidates.stream()
           .filter(latest::contains)
@@ -118,7 +118,7 @@ final class SubHistory {
           .findFirst()
           .ifPresent(found -> kept = found);
     }
-    if (kept.size() > 2 && size * (size - 1L) / 2 <= MOST_PAIRS) {
+    if (kept.size() > 2 && size * (size - 1L) / 2 <= MAX_PAIRS) {
       IntStream.range(1, size)
           .boxed()
           .flatMap(i -> candidates.subList(0, i).stream().map(c -> Set.of(candidates.get(i), c)))

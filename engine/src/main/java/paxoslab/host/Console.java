@@ -9,8 +9,8 @@ import paxoslab.wire.OutputLine;
  * default, because traces keep the lines. Safe for parallel runs.
  */
 final class Console {
-  private static final int MOST_LINES = 5_000;
-  private static final int MOST_LETTERS = 300_000;
+  private static final int MAX_LINES = 5_000;
+  private static final int MAX_LETTERS = 300_000;
 
   private int lines;
   private long letters;
@@ -31,10 +31,10 @@ final class Console {
       return;
     }
     letters += text.length();
-    full = ++lines > MOST_LINES || letters > MOST_LETTERS;
+    full = ++lines > MAX_LINES || letters > MAX_LETTERS;
     if (full) {
       String notice = "lab: no more output is shown after %,d lines or %,d characters%n";
-      stream.printf(Locale.ROOT, notice, MOST_LINES, MOST_LETTERS);
+      stream.printf(Locale.ROOT, notice, MAX_LINES, MAX_LETTERS);
     } else {
       OutputLine.of(micros, node, text).forEach(stream::println);
     }

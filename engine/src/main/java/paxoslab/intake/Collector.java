@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * sources.
  */
 final class Collector {
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
   private final SourceSpec wanted;
   private final String packageName;
@@ -291,7 +291,7 @@ final class Collector {
   }
 
   private static String listed(List<String> names) {
-    return String.join(", ", names.stream().limit(MOST_NAMED).toList())
-        + (names.size() > MOST_NAMED ? ", …" : "");
+    return String.join(", ", names.stream().limit(MAX_NAMED).toList())
+        + (names.size() > MAX_NAMED ? ", …" : "");
   }
 }

@@ -36,7 +36,7 @@ public sealed class ServiceClient<C> permits Client {
   private record QueuedOperation(Invoke what, Consumer<@Nullable Value> listener) {}
 
   /** The number of distinct random arguments; small, so that operations conflict. */
-  private static final int FEW = 4;
+  private static final int DISTINCT_ARGUMENTS = 4;
 
   /** The most characters of a string that a report shows. */
   private static final int LONGEST = 61;
@@ -121,11 +121,11 @@ public sealed class ServiceClient<C> permits Client {
 
   /** Appends a number to a string, so that a result shows which operations came before it. */
   String unique(String text) {
-    return text + (asked++ * FEW + node - world.peers());
+    return text + (asked++ * DISTINCT_ARGUMENTS + node - world.peers());
   }
 
   private static Value randomArgument(Class<?> wanted, Random random) {
-    int number = random.nextInt(FEW);
+    int number = random.nextInt(DISTINCT_ARGUMENTS);
     if (wanted == int.class) {
       return new Value.Scalar(number);
     } else if (wanted == long.class) {

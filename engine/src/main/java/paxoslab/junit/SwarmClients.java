@@ -19,8 +19,8 @@ final class SwarmClients implements SwarmWorkload {
   /** A wait has a limit on events, which hundreds of writes that each time out once can exceed. */
   private static final int WRITES_PER_WAIT = 40;
 
-  private static final int MOST_COMPETITORS = 4;
-  private static final int MOST_OPERATIONS_PER_COMPETITOR = 3;
+  private static final int MAX_COMPETITORS = 4;
+  private static final int MAX_OPERATIONS_PER_COMPETITOR = 3;
 
   /** The key for which clients compete. Random operations use it too. */
   private static final String HOT_KEY = "a";
@@ -106,8 +106,8 @@ final class SwarmClients implements SwarmWorkload {
 
   @Override
   public void compete(SwarmRandom random) {
-    int each = random.from(1, MOST_OPERATIONS_PER_COMPETITOR);
-    for (int node : random.some(clients, Math.min(MOST_COMPETITORS, clients.size()))) {
+    int each = random.from(1, MAX_OPERATIONS_PER_COMPETITOR);
+    for (int node : random.some(clients, Math.min(MAX_COMPETITORS, clients.size()))) {
       for (int i = 0; i < each; i++) {
         request(node, random.one(allowed), HOT_KEY, random);
       }

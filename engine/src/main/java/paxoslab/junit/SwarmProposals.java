@@ -8,7 +8,7 @@ import paxoslab.scenario.ScriptPlayer.Part;
 
 /** The proposals in a {@link Swarm} of Paxos peers: each seed draws who proposes how much. */
 final class SwarmProposals implements SwarmWorkload {
-  private static final int MOST_INSTANCES_PER_BURST = 3;
+  private static final int MAX_INSTANCES_PER_BURST = 3;
 
   /** Few enough that a peer with one task for all instances decides them within the limit. */
   private static final int INSTANCES_PER_BATCH = 20;
@@ -31,7 +31,7 @@ final class SwarmProposals implements SwarmWorkload {
     this.cluster = cluster;
     this.peers = IntStream.range(0, cluster.size()).boxed().toList();
     this.proposers = random.allOrSubset(peers);
-    this.instancesPerBurst = random.from(1, MOST_INSTANCES_PER_BURST);
+    this.instancesPerBurst = random.from(1, MAX_INSTANCES_PER_BURST);
   }
 
   @Override

@@ -102,8 +102,8 @@ public record InstalledLab(
   }
 
   /** Whether a search may crash this server, given the number of servers. */
-  public boolean mayCrash(int server, int of) {
-    return crashing.isEmpty() || crashing.contains(kit.role(server, of).simpleName());
+  public boolean mayCrash(int server, int serverNodes) {
+    return crashing.isEmpty() || crashing.contains(kit.role(server, serverNodes).simpleName());
   }
 
   /** Its invariants as rules, in the author's order. */

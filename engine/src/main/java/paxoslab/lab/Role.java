@@ -20,12 +20,12 @@ public record Role(
   public static final String PAXOS = "paxos";
 
   /** The largest Paxos group that a lab may use. */
-  private static final int MOST_REPLICAS = 9;
+  private static final int MAX_REPLICAS = 9;
 
   public Role {
-    if (replicas < 0 || replicas > MOST_REPLICAS) {
+    if (replicas < 0 || replicas > MAX_REPLICAS) {
       throw new IllegalArgumentException(
-          "%s: %d replicas; a server has 1 to %d".formatted(className, replicas, MOST_REPLICAS));
+          "%s: %d replicas; a server has 1 to %d".formatted(className, replicas, MAX_REPLICAS));
     }
   }
 

@@ -37,8 +37,8 @@ final class AgreeingPeers implements Iterator<Turn> {
   private static final long NUMBER = 1_000_000;
   private static final long REPLY_MICROS = 1_000;
   private static final long PATIENCE_MICROS = 3_000_000;
-  private static final int MOST_TURNS = 2_000;
-  private static final int MOST_REQUESTS = 5;
+  private static final int MAX_TURNS = 2_000;
+  private static final int MAX_REQUESTS = 5;
 
   /** A number above those of all deliveries in a run. */
   private static final int FIRST_OF_OWN = 1 << 30;
@@ -96,7 +96,7 @@ final class AgreeingPeers implements Iterator<Turn> {
     return given < recorded.size()
         || (answer == null
             && !agenda.isEmpty()
-            && given < recorded.size() + MOST_TURNS
+            && given < recorded.size() + MAX_TURNS
             && now < asked + PATIENCE_MICROS);
   }
 
@@ -113,7 +113,7 @@ final class AgreeingPeers implements Iterator<Turn> {
   }
 
   private void ask() {
-    if (requests < MOST_REQUESTS) {
+    if (requests < MAX_REQUESTS) {
       requests++;
       after(0, new Stimulus.Deliver(PeerReplay.ALL - requests, new GetArgs(key, CLIENT, NUMBER)));
     }
@@ -135,7 +135,7 @@ final class AgreeingPeers implements Iterator<Turn> {
     } else if (effect instanceof Effect.SendRequest call) {
       after(REPLY_MICROS, new Stimulus.ReplyArrived(call.call(), yes(call.request())));
     } else if (effect instanceof Effect.SendReply reply
-        && reply.delivery() >= PeerReplay.ALL - MOST_REQUESTS) {
+        && reply.delivery() >= PeerReplay.ALL - MAX_REQUESTS) {
       if (Messages.result(reply.reply()) == KvResult.DONE) {
         answer = ((GetReply) reply.reply()).value();
       } else {

@@ -27,10 +27,10 @@ final class BlamedLine {
   static final int LATEST_TURN = 2_000;
 
   /** Limits the causal chain, because a task may go from sync to sync for a whole run. */
-  private static final int MOST_CAUSES = 6;
+  private static final int MAX_CAUSES = 6;
 
   /** An inverted condition may make a peer sync forever. */
-  private static final int MOST_SYNCS = 4;
+  private static final int MAX_SYNCS = 4;
 
   private final PeerReplay node;
   private final TraceEvent event;
@@ -45,7 +45,7 @@ final class BlamedLine {
     this.node = run.replay(event.peer());
     this.clue = step.clue();
     this.names = new LineNames(solution);
-    Stream<Integer> began = causes(event, run, MOST_CAUSES).map(node::turn);
+    Stream<Integer> began = causes(event, run, MAX_CAUSES).map(node::turn);
     Stream<Integer> all = Stream.concat(began, Stream.of(node.turnBefore(event.id() + 1)));
     this.turns = all.filter(turn -> turn >= 0 && turn <= LATEST_TURN).distinct().sorted().toList();
   }
@@ -115,7 +115,7 @@ final class BlamedLine {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
     long now = turns.get(turns.size() - 1).nowMicros();
     List<Effect> effects = new ArrayList<>(node.last(turns));
-    for (int i = 0; i < effects.size() && turns.size() < before.size() + MOST_SYNCS; i++) {
+    for (int i = 0; i < effects.size() && turns.size() < before.size() + MAX_SYNCS; i++) {
       if (effects.get(i) instanceof Effect.DiskSync sync) {
         turns.add(new IsolatedPeer.Turn(now, new Stimulus.TimerFired(sync.timer())));
         effects.addAll(node.last(turns));

@@ -177,9 +177,9 @@ final class ChosenOperations {
    * that alone explains the returned value, then the first whose text occurs the wrong number of
    * times in it.
    *
-   * @param named events that the report cites; their writes come first
+   * @param citedEvents events that the report cites; their writes come first
    */
-  List<Write> misapplied(String returned, List<Integer> named) {
+  List<Write> misapplied(String returned, List<Integer> citedEvents) {
     // Writes before the last put no longer have an effect.
     int reset =
         IntStream.range(0, writes.size())
@@ -189,7 +189,8 @@ final class ChosenOperations {
     List<Integer> places =
         IntStream.range(0, writes.size())
             .boxed()
-            .sorted(Comparator.comparing(at -> !named.contains(writes.get(at).decision().id())))
+            .sorted(
+                Comparator.comparing(at -> !citedEvents.contains(writes.get(at).decision().id())))
             .toList();
     return Stream.concat(
             places.stream()
@@ -211,13 +212,13 @@ final class ChosenOperations {
         .filter(
             write ->
                 writes.stream().filter(o -> o.operation().equals(write.operation())).count() == 1)
-        .filter(write -> tooMany(write, value) > 0)
+        .filter(write -> extraOccurrences(write, value) > 0)
         .toList();
   }
 
   private boolean isMiscounted(int place, String returned) {
     Write write = writes.get(place);
-    int more = tooMany(write, returned);
+    int more = extraOccurrences(write, returned);
     return write.isRepeated() ? more > 0 : more < 0;
   }
 
@@ -225,10 +226,10 @@ final class ChosenOperations {
    * The absolute difference between a write's actual and correct number of occurrences in a value.
    */
   int error(Write write, String answer) {
-    return Math.abs(tooMany(write, answer));
+    return Math.abs(extraOccurrences(write, answer));
   }
 
-  private int tooMany(Write write, String returned) {
+  private int extraOccurrences(Write write, String returned) {
     String text = StoreChecks.text(write.operation);
     return count(text, returned) - count(text, value());
   }

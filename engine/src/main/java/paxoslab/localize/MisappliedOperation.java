@@ -33,10 +33,10 @@ import paxoslab.wire.Value;
 record MisappliedOperation(
     TraceIndex index, WrongGet get, Write wrong, PeerReplay server, List<List<PeerCalled>> reads) {
   /** An upper bound on the conditions evaluated in one turn. */
-  private static final int MOST_DECIDED = 1 << 16;
+  private static final int MAX_DECIDED = 1 << 16;
 
   /** The most writes that are checked individually for a wrong effect. */
-  private static final int MOST_WRITES = 20;
+  private static final int MAX_WRITES = 20;
 
   /** The last turn whose lines are examined. Each line costs a replay of all earlier turns. */
   private static final int LATEST_TURN = 500;
@@ -70,7 +70,7 @@ record MisappliedOperation(
         return found;
       }
     }
-    for (Write write : chosen.effective().stream().limit(MOST_WRITES).toList()) {
+    for (Write write : chosen.effective().stream().limit(MAX_WRITES).toList()) {
       MisappliedOperation suspect = new MisappliedOperation(run.index, get, write, server, reads);
       if (suspect.isWrongSince()) {
         return suspect.miswritten(finding);
@@ -313,7 +313,7 @@ record MisappliedOperation(
 
   /** The number of conditions that a turn evaluates before the server reads the instance. */
   private int decidedBefore(int turn) {
-    return PeerReplay.firstWrong(0, MOST_DECIDED, condition -> isAfterRead(condition, turn)) - 1;
+    return PeerReplay.firstWrong(0, MAX_DECIDED, condition -> isAfterRead(condition, turn)) - 1;
   }
 
   private boolean isAfterRead(int condition, int turn) {

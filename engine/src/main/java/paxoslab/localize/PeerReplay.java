@@ -34,7 +34,7 @@ final class PeerReplay {
   static final int MOST_CONDITIONS = 40;
 
   /** The most lines that are examined individually in one turn. */
-  private static final int MOST_LINES = 200;
+  private static final int MAX_LINES = 200;
 
   private final ReplayableRun run;
   private final int peer;
@@ -121,14 +121,14 @@ final class PeerReplay {
     return next == null || methodOf(first).equals(methodOf(next)) ? first : next;
   }
 
-  /** The lines of a turn in execution order, up to {@link #MOST_LINES}. */
+  /** The lines of a turn in execution order, up to {@link #MAX_LINES}. */
   List<String> lines(int turn) {
     return eachLine(turn).toList();
   }
 
   /** Like {@link #lines}, but lazy, because each line costs a replay. */
   Stream<String> eachLine(int turn) {
-    return IntStream.range(0, MOST_LINES)
+    return IntStream.range(0, MAX_LINES)
         .mapToObj(lines -> lineAfter(turn, lines))
         .takeWhile(Objects::nonNull);
   }

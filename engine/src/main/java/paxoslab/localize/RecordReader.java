@@ -42,13 +42,16 @@ record RecordReader(FailedRun run) {
     if (restart < 0) {
       return Optional.empty();
     }
-    Stimulus.Restart back = (Stimulus.Restart) peer.heard(restart).stimulus();
+    Stimulus.Restart restartStimulus = (Stimulus.Restart) peer.heard(restart).stimulus();
     return evidence(Disk.class, restart)
         .filter(write -> write.op() == TraceEvent.DiskOp.WRITE)
         .flatMap(write -> Stream.ofNullable(write.name()))
         .findFirst()
-        .filter(name -> back.disk().containsKey(name) && holdsLost(back.disk().get(name), restart))
-        .flatMap(name -> read(name, back, restart, last));
+        .filter(
+            name ->
+                restartStimulus.disk().containsKey(name)
+                    && holdsLost(restartStimulus.disk().get(name), restart))
+        .flatMap(name -> read(name, restartStimulus, restart, last));
   }
 
   /** The blamed peer's evidence events before a {@linkplain paxoslab.host.Host turn}. */
@@ -80,12 +83,14 @@ record RecordReader(FailedRun run) {
         && (!(asked instanceof AcceptArgs accept) || record.contains((Value) accept.v()));
   }
 
-  private Optional<Finding> read(String name, Stimulus.Restart back, int restart, int last) {
-    Map<String, Value> disk = new HashMap<>(back.disk());
+  private Optional<Finding> read(
+      String name, Stimulus.Restart restartStimulus, int restart, int last) {
+    Map<String, Value> disk = new HashMap<>(restartStimulus.disk());
     disk.put(name, new Value.Scalar(true));
     List<IsolatedPeer.Turn> replay = run.peer().upTo(last);
     long now = replay.get(restart).nowMicros();
-    replay.set(restart, new IsolatedPeer.Turn(now, new Stimulus.Restart(disk, back.watched())));
+    replay.set(
+        restart, new IsolatedPeer.Turn(now, new Stimulus.Restart(disk, restartStimulus.watched())));
     List<List<Effect>> turns = run.peer().untilFault(replay);
     int event = run.peer().heard(turns.size() - 1).event();
     return turns.get(turns.size() - 1).stream()

@@ -33,7 +33,7 @@ final class RepairSearch {
   private static final int UNCHANGED = -1;
 
   /** If more lines than this help, the search can't say which is wrong. */
-  private static final int MOST_LINES = 2;
+  private static final int MAX_LINES = 2;
 
   /** For each bug, the mutation points that help, with their lines. */
   private final Map<List<String>, Map<Integer, String>> known = new HashMap<>();
@@ -89,7 +89,7 @@ final class RepairSearch {
       }
     }
     long lines = helping.values().stream().distinct().count();
-    return left <= 0 || lines > MOST_LINES ? Map.of() : helping;
+    return left <= 0 || lines > MAX_LINES ? Map.of() : helping;
   }
 
   /** True for a test that passes without a mutation, or that violates the same rule. */

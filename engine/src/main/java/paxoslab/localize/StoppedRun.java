@@ -38,7 +38,7 @@ import paxoslab.wire.Messages;
  */
 final class StoppedRun {
   /** The most lines with waiting tasks that a report names. */
-  private static final int MOST_LINES = 2;
+  private static final int MAX_LINES = 2;
 
   /** The rules that are violated when requests pile up at a server. */
   private static final Set<String> PILING_UP =
@@ -343,7 +343,7 @@ final class StoppedRun {
   /** The lines at which a node's handlers wait. Its other tasks may be waiting legitimately. */
   private List<Map.Entry<String, Integer>> waiting(Diagnosis why) {
     List<WaitingTask> all = state.hosts().get(why.peer()).waiting();
-    return lines(all.stream().filter(WaitingTask::handler)).limit(MOST_LINES).toList();
+    return lines(all.stream().filter(WaitingTask::handler)).limit(MAX_LINES).toList();
   }
 
   private String text(int who, List<Map.Entry<String, Integer>> lines) {

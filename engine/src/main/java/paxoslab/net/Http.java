@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 final class Http {
   private static final int LONGEST_LINE = 16 << 10;
-  private static final int MOST_HEADERS = 200;
+  private static final int MAX_HEADERS = 200;
 
   private Http() {}
 
@@ -48,7 +48,7 @@ final class Http {
     Map<String, String> headers = new HashMap<>();
     for (String line = line(in); !line.isEmpty(); line = line(in)) {
       int colon = line.indexOf(':');
-      if (colon < 0 || headers.size() == MOST_HEADERS) {
+      if (colon < 0 || headers.size() == MAX_HEADERS) {
         throw new ProtocolException("this is no header of HTTP: " + line);
       }
       headers.put(

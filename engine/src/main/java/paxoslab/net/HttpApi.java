@@ -39,7 +39,7 @@ record HttpApi(Reactor reactor, boolean store, int port, long timeoutMillis) {
 
   private static final int LONGEST_KEY = 1_000;
   private static final int LONGEST_SILENCE_MILLIS = 10_000;
-  private static final int MOST_THREADS = 4 * Reactor.MOST_CLIENTS;
+  private static final int MAX_THREADS = 4 * Reactor.MOST_CLIENTS;
   private static final Pattern INSTANCE = Pattern.compile("/paxos/(\\d{1,9})");
   private static final Pattern NO_ESCAPE = Pattern.compile("%(?![0-9a-fA-F]{2}).{0,2}");
   private static final Pattern HERE =
@@ -58,7 +58,7 @@ record HttpApi(Reactor reactor, boolean store, int port, long timeoutMillis) {
     HttpApi front = new HttpApi(reactor, store, listener.getLocalPort(), timeoutMillis);
     ExecutorService threads =
         Executors.newFixedThreadPool(
-            MOST_THREADS,
+            MAX_THREADS,
             work -> {
               Thread thread = new Thread(work, "paxoslab-http");
               thread.setDaemon(true);

@@ -24,8 +24,8 @@ import paxoslab.trace.TraceEvent.Why;
  * ignored.
  */
 final class Links implements Reactor.Transport, Closeable {
-  private static final int MOST_WAITING = 10_000;
-  private static final int MOST_BYTES = 16 << 20;
+  private static final int MAX_WAITING = 10_000;
+  private static final int MAX_BYTES = 16 << 20;
 
   private final ServerSocket socket;
   private final byte[] token;
@@ -33,7 +33,7 @@ final class Links implements Reactor.Transport, Closeable {
 
   /** The connection to one server. It has its own thread, so a slow server delays no other. */
   private static final class Link {
-    private final BlockingQueue<Waiting> waiting = new LinkedBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<Waiting> waiting = new LinkedBlockingQueue<>(MAX_WAITING);
     private volatile int port;
     private volatile boolean cut;
     private volatile long delayNanos;
@@ -179,7 +179,7 @@ final class Links implements Reactor.Transport, Closeable {
       }
       while (true) {
         int length = in.readInt();
-        if (length < 0 || length > MOST_BYTES) {
+        if (length < 0 || length > MAX_BYTES) {
           return;
         }
         here.receive(Envelope.CODEC.of(in.readNBytes(length)));

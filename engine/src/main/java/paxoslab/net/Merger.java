@@ -229,12 +229,12 @@ final class Merger {
     } else if (effect instanceof Effect.SendReply r) {
       Delivery delivery = Objects.requireNonNull(actor.deliveries.remove(r.delivery()));
       Sent sent = sent(delivery.call);
-      TraceEvent.Send asked = sent.event;
+      TraceEvent.Send request = sent.event;
       sent.reply = journal.next();
       journal.write(
           (id, t) ->
               new TraceEvent.Reply(
-                  id, t, asked.rpc(), node, asked.from(), r.reply(), delivery.at, r.at()));
+                  id, t, request.rpc(), node, request.from(), r.reply(), delivery.at, r.at()));
     } else if (effect instanceof Effect.SetTimer t) {
       actor.timers.put(t.timer(), cause);
     } else if (effect instanceof Effect.Completed c) {

@@ -19,7 +19,7 @@ final class TapeTracer implements TaskTracer {
    * The most lines, values and writes recorded per {@linkplain paxoslab.host.Host turn}, which
    * bounds an endless loop.
    */
-  private static final int MOST_STEPS = 100_000;
+  private static final int MAX_STEPS = 100_000;
 
   private static final int VIEWS_KEPT = 64;
 
@@ -248,7 +248,7 @@ final class TapeTracer implements TaskTracer {
   }
 
   private boolean isRecording() {
-    if (withLines && inTurn && (++steps > MOST_STEPS || tape.isFull())) {
+    if (withLines && inTurn && (++steps > MAX_STEPS || tape.isFull())) {
       cut();
     }
     return withLines && inTurn;

@@ -10,7 +10,7 @@ import java.util.Map;
 /** Writes a {@link Tape}. */
 final class TapeWriter {
   /** The tape's capacity, chosen so that it fits into one frame of a child JVM with its texts. */
-  private static final int MOST_WORDS = 8_000_000;
+  private static final int MAX_WORDS = 8_000_000;
 
   /**
    * The fixed cost of a text, because a child's frame counts each as a part and limits its parts.
@@ -59,11 +59,11 @@ final class TapeWriter {
   }
 
   boolean isHalfFull() {
-    return length + textWords > MOST_WORDS / 2;
+    return length + textWords > MAX_WORDS / 2;
   }
 
   boolean isFull() {
-    return length + textWords > MOST_WORDS;
+    return length + textWords > MAX_WORDS;
   }
 
   Tape tape() {

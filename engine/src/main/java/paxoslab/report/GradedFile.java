@@ -46,8 +46,8 @@ record GradedFile(RunAgain again, CodeLines code) {
           "reference-solution");
 
   private static final String GRADED = "graded      ";
-  private static final int MOST_FILES = 20_000;
-  private static final int MOST_NAMED = 2;
+  private static final int MAX_FILES = 20_000;
+  private static final int MAX_NAMED = 2;
 
   /** One line, which ends with a line feed. */
   String solution() {
@@ -100,7 +100,7 @@ record GradedFile(RunAgain again, CodeLines code) {
         .distinct()
         .filter(file -> !file.equals(graded))
         .filter(file -> !text(file).equals(text) && same.matcher(text(file)).find())
-        .limit(MOST_NAMED)
+        .limit(MAX_NAMED)
         .forEach(file -> out.append("not graded  ").append(file).append('\n'));
     return out.toString();
   }
@@ -147,7 +147,7 @@ record GradedFile(RunAgain again, CodeLines code) {
               if (each.toString().endsWith(".java")) {
                 found.add(each);
               }
-              return ++seen < MOST_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+              return ++seen < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
 
             @Override

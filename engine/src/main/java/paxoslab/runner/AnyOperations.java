@@ -61,8 +61,8 @@ public final class AnyOperations {
       if (kinds.size() < lab.kit().servers().size()) {
         SeedRun run = runner.quietly(() -> runner.run(lesson, 1));
         for (TraceEvent event : run.trace().events()) {
-          if (event instanceof TraceEvent.Restart back) {
-            kinds.add(lab.kit().role(back.peer(), lesson.peers()).simpleName());
+          if (event instanceof TraceEvent.Restart restart) {
+            kinds.add(lab.kit().role(restart.peer(), lesson.peers()).simpleName());
           }
         }
       }

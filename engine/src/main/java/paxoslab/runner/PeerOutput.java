@@ -12,7 +12,7 @@ import paxoslab.diagnose.Output;
  * report, so they are only counted, unless the user ran a single test and it passed.
  */
 public final class PeerOutput {
-  private static final int MOST_LINES = 5_000;
+  private static final int MAX_LINES = 5_000;
 
   private record Run(LessonMethod test, long seed) {}
 
@@ -47,9 +47,9 @@ public final class PeerOutput {
       return String.format(Locale.ROOT, hint, lines, lines == 1 ? "" : "s", first.test.id());
     }
     List<String> all = new Output(runner.get().run(first.test, first.seed).trace()).lines();
-    int more = all.size() - MOST_LINES;
+    int more = all.size() - MAX_LINES;
     return "\nOutput with seed %d\n".formatted(first.seed)
-        + all.stream().limit(MOST_LINES).map(line -> line + "\n").collect(Collectors.joining())
+        + all.stream().limit(MAX_LINES).map(line -> line + "\n").collect(Collectors.joining())
         + (more > 0
             ? String.format(
                 Locale.ROOT, "and %,d more lines; add --trace-all, and replay the trace\n", more)

@@ -45,7 +45,7 @@ final class SecondRun {
           HostRules.PEER_PROCESS.id(),
           HostRules.SOLO_REPLAY.id());
 
-  private static final int MOST_SUSPECTS = 2;
+  private static final int MAX_SUSPECTS = 2;
 
   private SecondRun() {}
 
@@ -112,9 +112,9 @@ final class SecondRun {
     if (suspects.isEmpty()) {
       return "; look for what a JVM is free to choose, such as hash codes of objects";
     }
-    String more = suspects.size() > MOST_SUSPECTS ? ", and elsewhere" : "";
+    String more = suspects.size() > MAX_SUSPECTS ? ", and elsewhere" : "";
     return suspects.stream()
-        .limit(MOST_SUSPECTS)
+        .limit(MAX_SUSPECTS)
         .map(Suspect::toString)
         .collect(Collectors.joining("; or ", "; likely cause: ", more));
   }

@@ -26,7 +26,7 @@ public final class Shortener {
   private static final int CLEARER = 10;
 
   /** The budget in events for all failures of a grading; it takes about as long as the tests. */
-  private static final long MOST_EVENTS = 1_000_000;
+  private static final long MAX_EVENTS = 1_000_000;
 
   /**
    * The shrinking budget per event of the failing run, in labs other than Paxos. Their events cost
@@ -58,7 +58,7 @@ public final class Shortener {
   /** By bug: the number of events in the run that the report shows. */
   private final Map<List<String>, Integer> done = new HashMap<>();
 
-  private long left = MOST_EVENTS;
+  private long left = MAX_EVENTS;
 
   /** Adds a shrunk run to the result if the report will show its failure in full. */
   public LessonResult shorten(LessonRunner runner, LessonResult result) {

@@ -30,12 +30,12 @@ import paxoslab.trace.VirtualTime;
 record BoundedWait(
     World world, Supervisor supervisor, boolean partial, boolean untried, @Nullable Channel lossy) {
   /** The limit of one wait: far beyond what a decision takes, and reached within seconds. */
-  private static final int MOST_EVENTS = 200_000;
+  private static final int MAX_EVENTS = 200_000;
 
   void until(WaitCondition awaited, Duration bound, String rule) {
     long began = world.now();
     int first = world.nextEvent();
-    long last = supervisor.load() + MOST_EVENTS;
+    long last = supervisor.load() + MAX_EVENTS;
     Stalls stalls = supervisor.stalls();
     stalls.begin(awaited);
     BooleanSupplier over =
@@ -54,9 +54,9 @@ record BoundedWait(
       stalls.recovered();
     } else if (!partial) {
       // A wait that ended early is busy if it would have reached the limit at the same rate.
-      long load = supervisor.load() - last + MOST_EVENTS;
+      long load = supervisor.load() - last + MAX_EVENTS;
       long micros = Math.min(Math.max(1, world.now() - began), MICROSECONDS.convert(bound));
-      boolean busy = load * MICROSECONDS.convert(bound) / micros > MOST_EVENTS;
+      boolean busy = load * MICROSECONDS.convert(bound) / micros > MAX_EVENTS;
       long from = Math.max(began, awaited.since());
       Duration waited = Duration.ofMillis((world.now() - from) / 1_000);
       if (untried && reachNoMajority(supervisor.events(), first, world.peers())) {

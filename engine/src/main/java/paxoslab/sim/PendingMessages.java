@@ -14,7 +14,7 @@ final class PendingMessages {
   private final Picker picker;
   private final Choices choices;
   private final List<Waiting> waiting = new ArrayList<>();
-  private final List<Picker.MessageInFlight> shown = new ArrayList<>();
+  private final List<Picker.MessageInFlight> candidates = new ArrayList<>();
 
   PendingMessages(Picker picker, Choices choices) {
     this.picker = picker;
@@ -24,7 +24,7 @@ final class PendingMessages {
   void add(long now, Agenda.Arrival arrival) {
     Message m = arrival.message();
     waiting.add(new Waiting(now, arrival));
-    shown.add(
+    candidates.add(
         new Picker.MessageInFlight(m.reply(), m.from(), m.to(), m.request(), arrival.sent().id()));
   }
 
@@ -40,11 +40,11 @@ final class PendingMessages {
     if (waiting.isEmpty()) {
       return null;
     }
-    int index = picker.pick(shown);
+    int index = picker.pick(candidates);
     if (index == Picker.NOTHING) {
       return null;
     }
-    shown.remove(index);
+    candidates.remove(index);
     Waiting picked = waiting.remove(index);
     record(picked, now + 1 - picked.since());
     return picked.arrival();
@@ -54,7 +54,7 @@ final class PendingMessages {
   void giveUp() {
     waiting.forEach(w -> record(w, NEVER));
     waiting.clear();
-    shown.clear();
+    candidates.clear();
   }
 
   private void record(Waiting message, long micros) {

@@ -36,7 +36,7 @@ public final class RequestLoops {
   private static final int EVENTS_OF_A_CALL = 4;
 
   /** Bounds the memory of a run whose requests all differ. */
-  private static final int MOST_LOOPS = 20_000;
+  private static final int MAX_LOOPS = 20_000;
 
   private record Call(int from, int to, Request<?> request) {}
 
@@ -130,7 +130,7 @@ public final class RequestLoops {
   long delay(Agenda.Rpc call, Reply reply) {
     if (world.journal.withoutOutput(reply.id()) < EVENTS_OF_A_RUN) {
       return 0;
-    } else if (loops.size() == MOST_LOOPS) {
+    } else if (loops.size() == MAX_LOOPS) {
       loops.clear();
     }
     Send request = call.sent;

@@ -100,13 +100,13 @@ public record LabKit(
   /**
    * The node indexes of each replica group.
    *
-   * @param of the number of servers' nodes
+   * @param serverNodes the number of server nodes
    */
-  public List<List<Integer>> groups(int of) {
+  public List<List<Integer>> groups(int serverNodes) {
     List<List<Integer>> groups = new ArrayList<>();
     int node = 0;
-    while (node < of) {
-      SolutionRole role = role(node, of);
+    while (node < serverNodes) {
+      SolutionRole role = role(node, serverNodes);
       int next = node + role.nodes(1);
       if (role.hasPeers()) {
         groups.add(IntStream.range(node, next).boxed().toList());
@@ -122,11 +122,11 @@ public record LabKit(
    * because clients are c0, c1 and so on. Among several kinds, a replicated one whose count varies
    * uses g1a, g1b, g1c, g2a and so on.
    */
-  public List<String> names(int of) {
+  public List<String> names(int serverNodes) {
     Map<String, Integer> next = new HashMap<>();
     List<String> names = new ArrayList<>();
-    for (int node = 0; node < of; node++) {
-      SolutionRole role = role(node, of);
+    for (int node = 0; node < serverNodes; node++) {
+      SolutionRole role = role(node, serverNodes);
       if (role.hasPeers() && role.count() == 0 && servers.size() > 1) {
         int number = next.merge("groups", 1, Integer::sum) - 1;
         int each = role.nodes(1);
@@ -150,20 +150,20 @@ public record LabKit(
   /**
    * The role of a node.
    *
-   * @param of the number of servers' nodes; the nodes after them are clients
+   * @param serverNodes the number of server nodes; the nodes after them are clients
    */
-  public SolutionRole role(int node, int of) {
-    if (node >= of) {
+  public SolutionRole role(int node, int serverNodes) {
+    if (node >= serverNodes) {
       return clients.get(0);
     }
     int counted = servers.stream().mapToInt(role -> role.nodes(role.count())).sum();
     int first = 0;
     for (SolutionRole role : servers) {
-      first += role.count() == 0 ? of - counted : role.nodes(role.count());
+      first += role.count() == 0 ? serverNodes - counted : role.nodes(role.count());
       if (node < first) {
         return role;
       }
     }
-    throw new IllegalArgumentException("no kind of server for node " + node + " of " + of);
+    throw new IllegalArgumentException("no kind of server for node " + node + " of " + serverNodes);
   }
 }

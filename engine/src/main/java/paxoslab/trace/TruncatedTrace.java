@@ -17,15 +17,15 @@ import paxoslab.wire.Value;
  * file would. The choices are always kept, so the whole run can be replayed.
  */
 public final class TruncatedTrace {
-  private static final int MOST_EVENTS = 10_000;
+  private static final int MAX_EVENTS = 10_000;
 
   /** The last step is stored to its end, unless it needs more events than this. */
-  private static final int MOST_OF_A_STEP = 100;
+  private static final int MAX_OF_A_STEP = 100;
 
-  private static final int MOST_LETTERS = 200_000;
+  private static final int MAX_LETTERS = 200_000;
 
   /** The most bytes of events in the beginning of a run whose file would be too large. */
-  private static final long MOST_BYTES = 10_000_000;
+  private static final long MAX_BYTES = 10_000_000;
 
   /** A placeholder is shorter than this, so it is never replaced again. */
   private static final int LONGEST_DISK_VALUE = 200;
@@ -37,7 +37,7 @@ public final class TruncatedTrace {
     if (!reachedLimit(trace)) {
       return trace;
     }
-    int length = length(trace.events(), TruncatedTrace::letters, MOST_LETTERS);
+    int length = length(trace.events(), TruncatedTrace::letters, MAX_LETTERS);
     List<TraceEvent> events = trace.events().subList(0, length);
     RunIndex whole = new RunIndex(trace.events());
     List<Finding> findings = trace.findings().stream().map(f -> within(events, whole, f)).toList();
@@ -92,7 +92,7 @@ public final class TruncatedTrace {
     ToLongFunction<TraceEvent> size =
         event -> Objects.requireNonNull(encoder.event(event)).length();
     // A character takes up to three bytes, and the choices and findings need room too.
-    long most = Math.min(MOST_BYTES, limit / 4);
+    long most = Math.min(MAX_BYTES, limit / 4);
     List<TraceEvent> first = events.subList(0, length(events, size, most));
     // The event that crosses the bound may be of any size.
     return first.stream().mapToLong(size).sum() > most ? first.subList(0, first.size() - 1) : first;
@@ -159,8 +159,8 @@ public final class TruncatedTrace {
     }
     List<TraceEvent> events = trace.events();
     return reachedLimit(trace)
-        && (events.size() >= MOST_EVENTS
-            || events.stream().mapToLong(TruncatedTrace::letters).sum() > MOST_LETTERS);
+        && (events.size() >= MAX_EVENTS
+            || events.stream().mapToLong(TruncatedTrace::letters).sum() > MAX_LETTERS);
   }
 
   private static boolean reachedLimit(Trace trace) {
@@ -170,8 +170,8 @@ public final class TruncatedTrace {
   private static int length(List<TraceEvent> events, ToLongFunction<TraceEvent> size, long most) {
     long total = 0;
     int length = 0;
-    while (length < Math.min(events.size(), MOST_EVENTS + MOST_OF_A_STEP)
-        && (length < MOST_EVENTS || continuesStep(events.get(length)))
+    while (length < Math.min(events.size(), MAX_EVENTS + MAX_OF_A_STEP)
+        && (length < MAX_EVENTS || continuesStep(events.get(length)))
         && total <= most) {
       total += size.applyAsLong(events.get(length));
       length++;

@@ -141,13 +141,13 @@ class PartitionedStoreLessons {
    */
   private static void repartition(Store store, int times) {
     for (int i = 0; i < times; i++) {
-      store.partition(parts(store));
+      store.partition(randomPartition(store));
       store.run(millis(200 + store.random().nextInt(800)));
     }
     store.heal();
   }
 
-  private static String parts(Store store) {
+  private static String randomPartition(Store store) {
     List<String> nodes = new ArrayList<>();
     for (int server = 0; server < store.servers(); server++) {
       nodes.add("s" + server);
@@ -204,7 +204,7 @@ class PartitionedStoreLessons {
     List<Integer> order = new ArrayList<>(List.of(0, 1, 2, 3, 4));
     Collections.shuffle(order, store.random());
     for (int i = 0; i < 4; i++) {
-      store.partition(parts(store));
+      store.partition(randomPartition(store));
       store.run(seconds(2));
       store.heal();
       store.run(seconds(1));

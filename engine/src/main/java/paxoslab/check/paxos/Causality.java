@@ -46,7 +46,7 @@ import paxoslab.wire.Value;
  */
 public final class Causality extends Monitor {
   /** The number of bits in a mask of peers. No Paxos group is larger. */
-  private static final int MOST_PEERS = Long.SIZE;
+  private static final int MAX_PEERS = Long.SIZE;
 
   /**
    * The shortest string that counts as a secret. Shorter ones, such as "none", may mean no value.
@@ -91,8 +91,8 @@ public final class Causality extends Monitor {
    */
   public Causality(BallotBook book, Consumer<Finding> sink) {
     super(Rules.NO_TELEPATHY, new Run(book, sink, new ArrayList<>()));
-    if (book.peers() > MOST_PEERS) {
-      throw new IllegalArgumentException("more than " + MOST_PEERS + " peers");
+    if (book.peers() > MAX_PEERS) {
+      throw new IllegalArgumentException("more than " + MAX_PEERS + " peers");
     }
   }
 

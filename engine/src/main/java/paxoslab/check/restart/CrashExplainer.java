@@ -71,13 +71,13 @@ public final class CrashExplainer {
       return finding;
     }
     return contradictedMessage(finding)
-        .map(said -> explain(finding, said, disks.restartAfter(said).orElseThrow()))
+        .map(message -> explain(finding, message, disks.restartAfter(message).orElseThrow()))
         .orElseGet(() -> new CrashMidRequest(header, events, index).explain(finding));
   }
 
   /** The message from before a crash that its sender now contradicts, if the evidence has one. */
   private Optional<TraceEvent> contradictedMessage(Finding finding) {
-    List<TraceEvent> said =
+    List<TraceEvent> messages =
         finding.evidence().stream()
             .flatMap(
                 id -> Stream.concat(index.answer(id).stream(), index.event(id).stream()).limit(1))
@@ -87,73 +87,74 @@ public final class CrashExplainer {
             .filter(event -> !header.lab().isEmpty() || event.peer() == finding.peer())
             .toList();
     // The latest reply is the binding one. The first request shows where a ballot came from.
-    return said.stream()
+    return messages.stream()
         .filter(Reply.class::isInstance)
         .reduce((earlier, later) -> later)
-        .or(() -> said.stream().filter(send -> send.peer() == finding.peer()).findFirst());
+        .or(() -> messages.stream().filter(send -> send.peer() == finding.peer()).findFirst());
   }
 
   /** A peer may drop what it has forgotten: then it is its min() that has to survive a crash. */
-  private Finding explain(Finding finding, TraceEvent said, Restart back) {
-    String who = header.nodes().get(said.peer()).name();
-    ForgottenInstance forgot = ForgottenInstance.of(said, events, index, disks).orElse(null);
+  private Finding explain(Finding finding, TraceEvent message, Restart restart) {
+    String peerName = header.nodes().get(message.peer()).name();
+    ForgottenInstance forgot = ForgottenInstance.of(message, events, index, disks).orElse(null);
     if (forgot == null) {
-      return byDisk(finding, who, said, back);
+      return byDisk(finding, peerName, message, restart);
     }
-    int crash = disks.crashBefore(forgot.back());
+    int crash = disks.crashBefore(forgot.restart());
     Disk saved = forgot.savedBy(disks).orElse(null);
     if (saved == null) {
-      return forgot.addTo(byDisk(finding, who, said, back), who);
+      return forgot.addTo(byDisk(finding, peerName, message, restart), peerName);
     }
-    Finding kept = kept(finding, who, forgot.rose(), saved, crash, forgot.back());
-    Finding fell = forgot.addTo(kept, who);
+    Finding kept = kept(finding, peerName, forgot.minBefore(), saved, crash, forgot.restart());
+    Finding fell = forgot.addTo(kept, peerName);
     // The peer may delete what it has forgotten, so the deletion is shown but isn't the cause.
     return disks
-        .deletion(said, disks.writes(said.peer(), said.cause(), forgot.back()))
-        .map(gone -> withDeletion(fell, who, gone))
+        .deletion(message, disks.writes(message.peer(), message.cause(), forgot.restart()))
+        .map(gone -> withDeletion(fell, peerName, gone))
         .orElse(fell);
   }
 
-  private static Finding withDeletion(Finding finding, String who, Disk gone) {
+  private static Finding withDeletion(Finding finding, String peerName, Disk gone) {
     String text = " It had deleted %s from its disk.".formatted(gone.name());
     return with(
         finding,
         text,
-        List.of(new Step(gone.id(), who + " deleted " + gone.name(), "deletes")),
+        List.of(new Step(gone.id(), peerName + " deleted " + gone.name(), "deletes")),
         null,
         gone.id());
   }
 
-  private Finding byDisk(Finding finding, String who, TraceEvent said, Restart back) {
+  private Finding byDisk(Finding finding, String peerName, TraceEvent message, Restart restart) {
     // A handler writes just before its reply; a proposer may have written its ballot long before.
-    int begin = said instanceof Reply ? said.cause() : TraceEvent.NONE;
-    Restart latest = disks.latestRestart(finding, back);
-    List<Disk> until = disks.writes(said.peer(), begin, latest);
-    Optional<Disk> deletion = disks.deletion(said, until);
+    int begin = message instanceof Reply ? message.cause() : TraceEvent.NONE;
+    Restart latest = disks.latestRestart(finding, restart);
+    List<Disk> until = disks.writes(message.peer(), begin, latest);
+    Optional<Disk> deletion = disks.deletion(message, until);
     if (deletion.isPresent()) {
-      return deleted(finding, who, said, deletion.get(), until);
+      return deleted(finding, peerName, message, deletion.get(), until);
     }
-    int crash = disks.crashBefore(back);
-    List<Disk> all = disks.writes(said.peer(), TraceEvent.NONE, back);
-    List<Disk> since = disks.writes(said.peer(), said.cause(), back);
-    List<Disk> own = disks.byTheTaskOf(said, since, all);
+    int crash = disks.crashBefore(restart);
+    List<Disk> all = disks.writes(message.peer(), TraceEvent.NONE, restart);
+    List<Disk> since = disks.writes(message.peer(), message.cause(), restart);
+    List<Disk> own = disks.byTheTaskOf(message, since, all);
     for (Disk write : own) {
       // What another task wrote after the message may have nothing to do with it.
       if (disks.isLost(write)
-          && (write.id() < said.id() || disks.task(write.cause()) == disks.task(said.cause()))) {
+          && (write.id() < message.id()
+              || disks.task(write.cause()) == disks.task(message.cause()))) {
         Finding late =
-            writtenLate(finding, who, said, write, crash).because(Cause.WRITTEN_LATE.id());
+            writtenLate(finding, peerName, message, write, crash).because(Cause.WRITTEN_LATE.id());
         // A handler may write a record twice, and only the last version matches its reply.
         int last =
             own.stream()
-                .filter(its -> its.id() < said.id() && disks.isLost(its))
+                .filter(its -> its.id() < message.id() && disks.isLost(its))
                 .filter(its -> Objects.equals(its.name(), write.name()))
                 .mapToInt(Disk::id)
                 .max()
                 .orElse(write.id());
         Finding told =
             blame(
-                said,
+                message,
                 with(
                     late,
                     "",
@@ -161,48 +162,52 @@ public final class CrashExplainer {
                     write.at(),
                     write.id(),
                     last,
-                    said.id(),
+                    message.id(),
                     crash,
-                    back.id()));
+                    restart.id()));
         // Many handlers share the line that writes, and only this one doesn't wait.
-        return told.blamed().isPresent() ? told.blaming(said.at()) : told;
+        return told.blamed().isPresent() ? told.blaming(message.at()) : told;
       }
     }
-    if (own.stream().noneMatch(write -> write.id() < said.id())) {
-      if (disks.continuesSavedWork(said, all)) {
+    if (own.stream().noneMatch(write -> write.id() < message.id())) {
+      if (disks.continuesSavedWork(message, all)) {
         return finding;
       }
       String deed =
-          said instanceof Reply
+          message instanceof Reply
               ? "not written to its disk between receiving the request and replying at event "
-                  + said.id()
-              : spoke(said) + " without a new write to its disk";
-      String text = " %s %s. It had %s.".formatted(who, crashed(crash), deed);
+                  + message.id()
+              : spoke(message) + " without a new write to its disk";
+      String text = " %s %s. It had %s.".formatted(peerName, crashed(crash), deed);
       Finding unwritten = finding.because(Cause.UNWRITTEN.id());
       List<Step> steps =
           List.of(
-              new Step(said.id(), who + " wrote nothing new to its disk", "saves nothing"),
-              new Step(crash, who + " crashed"));
-      return blame(said, with(unwritten, text, steps, said.at(), said.id(), crash, back.id()));
+              new Step(message.id(), peerName + " wrote nothing new to its disk", "saves nothing"),
+              new Step(crash, peerName + " crashed"));
+      return blame(
+          message, with(unwritten, text, steps, message.at(), message.id(), crash, restart.id()));
     }
     Optional<Disk> record =
         own.stream()
-            .filter(write -> write.id() < said.id() && write.op() == DiskOp.WRITE)
+            .filter(write -> write.id() < message.id() && write.op() == DiskOp.WRITE)
             .reduce((earlier, later) -> later);
     if (record.isEmpty()) {
       return finding; // It has only deleted.
     }
-    Finding kept = blame(said, kept(finding, who, said, record.get(), crash, back));
-    Step unsaved = new Step(said.id(), "It wrote nothing more to its disk before it replied");
-    boolean last = since.stream().filter(write -> write.id() < said.id()).allMatch(own::contains);
+    Finding kept = blame(message, kept(finding, peerName, message, record.get(), crash, restart));
+    Step unsaved = new Step(message.id(), "It wrote nothing more to its disk before it replied");
+    boolean last =
+        since.stream().filter(write -> write.id() < message.id()).allMatch(own::contains);
     return kept.blamed().isPresent() && last ? kept.extended(kept.text(), unsaved) : kept;
   }
 
   /** Blames an invariant's step for a reply that a crash undid, if it has a clue to its line. */
-  private static Finding blame(TraceEvent said, Finding finding) {
+  private static Finding blame(TraceEvent message, Finding finding) {
     Predicate<Step> answers =
         step ->
-            said instanceof Reply && step.event() == said.id() && !step.clue().names().isEmpty();
+            message instanceof Reply
+                && step.event() == message.id()
+                && !step.clue().names().isEmpty();
     return finding.saying(
         finding.text(),
         finding.steps().stream().map(step -> step.blamed(answers.test(step))).toList());
@@ -214,19 +219,19 @@ public final class CrashExplainer {
    * synced them.
    */
   private static Finding writtenLate(
-      Finding finding, String who, TraceEvent said, Disk write, int crash) {
+      Finding finding, String peerName, TraceEvent message, Disk write, int crash) {
     String what = write.op() == DiskOp.WRITE ? "write of" : "deletion of";
     String sentence = finding.text().endsWith(".") ? finding.text() : finding.text() + '.';
     // A write that came after the message may have nothing to do with it.
-    boolean pending = write.id() < said.id();
+    boolean pending = write.id() < message.id();
     Step unsynced =
         new Step(
-            said.id(),
-            who + " didn't wait for its disk",
-            said instanceof Reply ? "replies before a sync" : "");
-    Step lost = new Step(crash, who + " crashed, and its disk lost that change");
-    if (finding.law() != null && said instanceof Reply && pending) {
-      String cause = who + " replied before its disk had synced";
+            message.id(),
+            peerName + " didn't wait for its disk",
+            message instanceof Reply ? "replies before a sync" : "");
+    Step lost = new Step(crash, peerName + " crashed, and its disk lost that change");
+    if (finding.law() != null && message instanceof Reply && pending) {
+      String cause = peerName + " replied before its disk had synced";
       String text =
           "%s, and a crash undid the %s \"%s\". %s".formatted(cause, what, write.name(), sentence);
       return finding.extended(text, unsynced, lost).headed(cause);
@@ -234,7 +239,8 @@ public final class CrashExplainer {
     String omitted = pending ? "syncing its disk" : "making that change on its disk";
     String text =
         "%s %s %s, and its disk lost the %s \"%s\": %2$s had %s before %s."
-            .formatted(sentence, who, crashed(crash), what, write.name(), spoke(said), omitted);
+            .formatted(
+                sentence, peerName, crashed(crash), what, write.name(), spoke(message), omitted);
     return finding.extended(text, unsynced, lost);
   }
 
@@ -243,34 +249,34 @@ public final class CrashExplainer {
     return "crashed at event " + event;
   }
 
-  private static String spoke(TraceEvent said) {
-    if (said instanceof Result min) {
+  private static String spoke(TraceEvent message) {
+    if (message instanceof Result min) {
       return "returned min() = " + min.number();
     }
-    return said instanceof Reply ? "replied" : "sent the request of event " + said.id();
+    return message instanceof Reply ? "replied" : "sent the request of event " + message.id();
   }
 
   private Finding deleted(
-      Finding finding, String who, TraceEvent said, Disk deletion, List<Disk> since) {
+      Finding finding, String peerName, TraceEvent message, Disk deletion, List<Disk> since) {
     String text = " %s deleted %s from its disk, and %s%s.";
     Optional<Disk> late =
         since.stream()
             .filter(write -> write.id() > deletion.id() && disks.isLost(write))
             .filter(write -> write.op() == DiskOp.WRITE)
             .findFirst();
-    Restart back = disks.restartAfter(late.orElse(deletion)).orElseThrow();
+    Restart restart = disks.restartAfter(late.orElse(deletion)).orElseThrow();
     String more = late.map(w -> ", losing its later write of " + w.name()).orElse("");
     return with(
         finding.because(Cause.DELETED_EARLY.id()),
-        text.formatted(who, deletion.name(), crashed(disks.crashBefore(back)), more),
+        text.formatted(peerName, deletion.name(), crashed(disks.crashBefore(restart)), more),
         List.of(
-            new Step(deletion.id(), who + " deleted " + deletion.name()),
-            new Step(disks.crashBefore(back), who + " crashed" + more)),
+            new Step(deletion.id(), peerName + " deleted " + deletion.name()),
+            new Step(disks.crashBefore(restart), peerName + " crashed" + more)),
         late.orElse(deletion).at(), // The write that should have come first.
         deletion.id(),
-        said.id(),
-        disks.crashBefore(back),
-        back.id());
+        message.id(),
+        disks.crashBefore(restart),
+        restart.id());
   }
 
   private String receiver(Reply reply) {
@@ -279,19 +285,20 @@ public final class CrashExplainer {
 
   /** Explains a record that survived the crash, but is incomplete or isn't read. */
   private Finding kept(
-      Finding finding, String who, TraceEvent said, Disk last, int crash, Restart back) {
-    String spoke = said instanceof Reply reply ? "replied to " + receiver(reply) : spoke(said);
+      Finding finding, String peerName, TraceEvent message, Disk last, int crash, Restart restart) {
+    String spoke =
+        message instanceof Reply reply ? "replied to " + receiver(reply) : spoke(message);
     String text =
         " %s %s. Before it %s, it had written %s (%s)."
             .formatted(
-                who,
+                peerName,
                 crashed(crash),
                 spoke,
                 disks.isOnlyRecord(last) ? "to its disk" : "the record " + last.name(),
                 Brief.allParts(last.value()));
     // The restart reads the record's last version, which may lack what the first one held.
     Optional<Disk> newer =
-        disks.writes(said.peer(), said.id(), back).stream()
+        disks.writes(message.peer(), message.id(), restart).stream()
             .filter(write -> write.op() == DiskOp.WRITE && !disks.isLost(write))
             .filter(write -> Objects.equals(write.name(), last.name()))
             .reduce((earlier, later) -> later);
@@ -302,15 +309,15 @@ public final class CrashExplainer {
         List.of(
             new Step(
                 last.id(),
-                who + " wrote to its disk: " + Brief.parts(last.value()),
+                peerName + " wrote to its disk: " + Brief.parts(last.value()),
                 "writes to its disk"),
-            new Step(crash, who + " crashed")),
+            new Step(crash, peerName + " crashed")),
         last.at(),
         last.id(),
         newer.map(Disk::id).orElse(TraceEvent.NONE),
-        said.id(),
+        message.id(),
         crash,
-        back.id());
+        restart.id());
   }
 
   static Finding with(

@@ -36,7 +36,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
         .event(finding.at())
         .filter(Reply.class::isInstance)
         .flatMap(index::request)
-        .flatMap(this::before)
+        .flatMap(this::interruptedWrite)
         .map(write -> withCrash(finding, write))
         .orElse(finding);
   }
@@ -45,14 +45,14 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
    * The last write that survived the crash, by a handler that never replied and was handling the
    * same instance as this request.
    */
-  private Optional<Disk> before(Send asked) {
-    int peer = asked.to();
-    @Nullable Restart back =
+  private Optional<Disk> interruptedWrite(Send request) {
+    int peer = request.to();
+    @Nullable Restart restart =
         RunIndex.all(events, Restart.class)
-            .filter(restart -> restart.peer() == peer && !restart.memory())
+            .filter(event -> event.peer() == peer && !event.memory())
             .reduce((earlier, later) -> later)
             .orElse(null);
-    if (back == null || Messages.isOfStore(asked.msg())) {
+    if (restart == null || Messages.isOfStore(request.msg())) {
       return Optional.empty();
     }
     Set<Integer> over = new HashSet<>();
@@ -62,29 +62,30 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
       }
     }
     return RunIndex.all(events, Disk.class)
-        .filter(disk -> disk.peer() == peer && disk.id() < back.id() && disk.op() == DiskOp.WRITE)
+        .filter(
+            disk -> disk.peer() == peer && disk.id() < restart.id() && disk.op() == DiskOp.WRITE)
         .filter(write -> !over.contains(write.cause()) && !over.contains(write.id()))
         .filter(
             write ->
-                handled(write)
-                    .filter(request -> !(request.msg() instanceof SeqArgs))
-                    .filter(request -> Messages.seq(request.msg()) == Messages.seq(asked.msg()))
+                requestOf(write)
+                    .filter(handled -> !(handled.msg() instanceof SeqArgs))
+                    .filter(handled -> Messages.seq(handled.msg()) == Messages.seq(request.msg()))
                     .isPresent())
         .max(Comparator.comparingInt(Disk::id));
   }
 
-  private Optional<Send> handled(Disk write) {
+  private Optional<Send> requestOf(Disk write) {
     return index.event(write.cause()).filter(Deliver.class::isInstance).flatMap(index::request);
   }
 
   private Finding withCrash(Finding finding, Disk write) {
-    Send request = handled(write).orElseThrow();
+    Send request = requestOf(write).orElseThrow();
     int ballot = Messages.ballot(request.msg());
-    String who = header.nodes().get(write.peer()).name();
+    String peerName = header.nodes().get(write.peer()).name();
     String text =
         " %s had crashed while it handled %s%s, after it wrote %s = %s."
             .formatted(
-                who,
+                peerName,
                 Messages.name(request.msg()).replace("Args", "").toLowerCase(Locale.ROOT),
                 ballot < 0 ? "" : " " + ballot,
                 write.name(),
@@ -101,8 +102,8 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
         List.of(
             new Step(
                 write.id(),
-                "%s wrote %s = %s".formatted(who, write.name(), Brief.parts(write.value()))),
-            new Step(crash, who + " crashed before it had replied"));
+                "%s wrote %s = %s".formatted(peerName, write.name(), Brief.parts(write.value()))),
+            new Step(crash, peerName + " crashed before it had replied"));
     return CrashExplainer.with(
         halfWritten, text, steps, write.at(), request.id(), write.id(), crash);
   }

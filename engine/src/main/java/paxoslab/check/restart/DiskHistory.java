@@ -50,9 +50,9 @@ final class DiskHistory {
   }
 
   /** The first restart of its sender after a message. */
-  Optional<Restart> restartAfter(TraceEvent said) {
+  Optional<Restart> restartAfter(TraceEvent message) {
     return restarts.stream()
-        .filter(restart -> restart.peer() == said.peer() && restart.id() > said.id())
+        .filter(restart -> restart.peer() == message.peer() && restart.id() > message.id())
         .findFirst();
   }
 
@@ -65,19 +65,19 @@ final class DiskHistory {
         .orElse(first);
   }
 
-  int crashBefore(Restart back) {
+  int crashBefore(Restart restart) {
     return events.stream()
-        .filter(event -> event instanceof Kill kill && kill.peer() == back.peer())
+        .filter(event -> event instanceof Kill kill && kill.peer() == restart.peer())
         .mapToInt(TraceEvent::id)
-        .filter(id -> id < back.id())
+        .filter(id -> id < restart.id())
         .max()
         .orElse(TraceEvent.NONE);
   }
 
   /** The writes and deletions of a peer between an event and its restart. */
-  List<Disk> writes(int peer, int after, Restart back) {
+  List<Disk> writes(int peer, int after, Restart restart) {
     return writes.stream()
-        .filter(write -> write.peer() == peer && write.id() > after && write.id() < back.id())
+        .filter(write -> write.peer() == peer && write.id() > after && write.id() < restart.id())
         .toList();
   }
 
@@ -85,19 +85,19 @@ final class DiskHistory {
    * The writes of the task that sent a message, because those of concurrent tasks explain nothing.
    * If that task had written nothing by then, all writes since the event that caused the message.
    */
-  List<Disk> byTheTaskOf(TraceEvent said, List<Disk> since, List<Disk> all) {
-    int task = task(said.cause());
+  List<Disk> byTheTaskOf(TraceEvent message, List<Disk> since, List<Disk> all) {
+    int task = task(message.cause());
     List<Disk> own = all.stream().filter(write -> task(write.cause()) == task).toList();
-    return own.stream().anyMatch(write -> write.id() < said.id()) ? own : since;
+    return own.stream().anyMatch(write -> write.id() < message.id()) ? own : since;
   }
 
   /**
    * True if replies led to a request from an earlier {@linkplain paxoslab.host.Host turn} whose
    * writes survived. Such a request needs no separate write, so the lack of one explains nothing.
    */
-  boolean continuesSavedWork(TraceEvent said, List<Disk> all) {
+  boolean continuesSavedWork(TraceEvent message, List<Disk> all) {
     Set<Integer> tasks = new HashSet<>();
-    for (int task = task(said.cause());
+    for (int task = task(message.cause());
         index.event(task).orElse(null) instanceof DeliverReply got; ) {
       task = task(index.request(got).map(Send::cause).orElse(TraceEvent.NONE));
       tasks.add(task);
@@ -116,14 +116,14 @@ final class DiskHistory {
   }
 
   /** The permanent deletion of a record that the peer wrote before it sent the message. */
-  Optional<Disk> deletion(TraceEvent said, List<Disk> since) {
+  Optional<Disk> deletion(TraceEvent message, List<Disk> since) {
     return since.stream()
         .filter(disk -> disk.op() == DiskOp.DELETE && !isLost(disk))
-        .filter(disk -> disk.id() > said.id())
+        .filter(disk -> disk.id() > message.id())
         .filter(
             disk ->
                 since.stream()
-                    .anyMatch(w -> w.id() < said.id() && Objects.equals(disk.name(), w.name())))
+                    .anyMatch(w -> w.id() < message.id() && Objects.equals(disk.name(), w.name())))
         .filter(disk -> !isUndone(disk, since))
         .findFirst();
   }

@@ -19,39 +19,40 @@ import paxoslab.wire.Messages;
 /**
  * An instance that a peer forgot before a restart.
  *
- * @param rose the first result of min() that exceeds {@code seq}
- * @param back the next restart
- * @param fell the first result of min() after that restart, if it is at most {@code seq}; else null
+ * @param minBefore the first result of min() that exceeds {@code seq}
+ * @param restart the next restart
+ * @param minAfter the first result of min() after that restart, if it is at most {@code seq}; else
+ *     null
  */
-record ForgottenInstance(int seq, Result rose, Restart back, @Nullable Result fell) {
+record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable Result minAfter) {
   /** The instance of a message, if its sender later forgot it and then restarted. */
   static Optional<ForgottenInstance> of(
-      TraceEvent said, List<TraceEvent> events, RunIndex index, DiskHistory disks) {
-    Send request = index.request(said).orElse(null);
+      TraceEvent message, List<TraceEvent> events, RunIndex index, DiskHistory disks) {
+    Send request = index.request(message).orElse(null);
     if (request == null || Messages.seq(request.msg()) < 0) {
       return Optional.empty();
     }
     int seq = Messages.seq(request.msg());
     List<Result> mins =
         RunIndex.all(events, Result.class)
-            .filter(min -> min.peer() == said.peer() && min.op().equals("min"))
-            .filter(min -> min.id() > said.cause())
+            .filter(min -> min.peer() == message.peer() && min.op().equals("min"))
+            .filter(min -> min.id() > message.cause())
             .toList();
-    Result rose = mins.stream().filter(min -> min.number() > seq).findFirst().orElse(null);
-    Restart back = rose == null ? null : disks.restartAfter(rose).orElse(null);
-    if (rose == null || back == null) {
+    Result minBefore = mins.stream().filter(min -> min.number() > seq).findFirst().orElse(null);
+    Restart restart = minBefore == null ? null : disks.restartAfter(minBefore).orElse(null);
+    if (minBefore == null || restart == null) {
       return Optional.empty();
     }
-    Optional<Result> fell =
+    Optional<Result> minAfter =
         mins.stream()
-            .filter(min -> min.id() > back.id())
+            .filter(min -> min.id() > restart.id())
             .findFirst()
             .filter(min -> min.number() <= seq);
     // SeqArgs carries a done() value, which should raise min(). So report it only if min() fell
     // after the restart.
-    return fell.isEmpty() && request.msg() instanceof SeqArgs
+    return minAfter.isEmpty() && request.msg() instanceof SeqArgs
         ? Optional.empty()
-        : Optional.of(new ForgottenInstance(seq, rose, back, fell.orElse(null)));
+        : Optional.of(new ForgottenInstance(seq, minBefore, restart, minAfter.orElse(null)));
   }
 
   /**
@@ -59,30 +60,32 @@ record ForgottenInstance(int seq, Result rose, Restart back, @Nullable Result fe
    * restart, all of that task's writes survived, and {@link DiskHistory#deletion} finds nothing.
    */
   Optional<Disk> savedBy(DiskHistory disks) {
-    int task = disks.task(rose.cause());
+    int task = disks.task(minBefore.cause());
     List<Disk> own =
-        disks.writes(rose.peer(), task, back).stream()
+        disks.writes(minBefore.peer(), task, restart).stream()
             .filter(write -> disks.task(write.cause()) == task)
             .toList();
-    if (fell == null
+    if (minAfter == null
         || own.stream().anyMatch(disks::isLost)
-        || disks.deletion(rose, disks.writes(rose.peer(), task, back)).isPresent()) {
+        || disks.deletion(minBefore, disks.writes(minBefore.peer(), task, restart)).isPresent()) {
       return Optional.empty();
     }
     return own.stream()
-        .filter(write -> write.op() == DiskOp.WRITE && write.id() < rose.id())
+        .filter(write -> write.op() == DiskOp.WRITE && write.id() < minBefore.id())
         .reduce((earlier, later) -> later);
   }
 
   /** Adds to a violation the peer's min() before and after the restart, as far as it is known. */
-  Finding addTo(Finding finding, String who) {
+  Finding addTo(Finding finding, String peerName) {
     String forgot =
-        "%s had forgotten instance %d: its min() was %d".formatted(who, seq, rose.number());
+        "%s had forgotten instance %d: its min() was %d"
+            .formatted(peerName, seq, minBefore.number());
     String text = " " + forgot + " before a restart";
-    List<Step> steps = new ArrayList<>(List.of(new Step(rose.id(), forgot, "forgets")));
-    if (fell != null) {
-      text += ", and %d after it".formatted(fell.number());
-      steps.add(new Step(fell.id(), "%s's min() was %d".formatted(who, fell.number())));
+    List<Step> steps = new ArrayList<>(List.of(new Step(minBefore.id(), forgot, "forgets")));
+    if (minAfter != null) {
+      text += ", and %d after it".formatted(minAfter.number());
+      steps.add(
+          new Step(minAfter.id(), "%s's min() was %d".formatted(peerName, minAfter.number())));
     }
     Integer[] proof = steps.stream().map(Step::event).toArray(Integer[]::new);
     return CrashExplainer.with(finding, text + '.', steps, null, proof);

@@ -98,8 +98,8 @@ public final class InstanceLog {
       if (result.isChosen() || result.fate() == Fate.FORGOTTEN) {
         settled.add(result.peer());
       }
-    } else if (event instanceof TraceEvent.Restart back && !back.memory()) {
-      crashed(back.peer(), back.id());
+    } else if (event instanceof TraceEvent.Restart restart && !restart.memory()) {
+      crashed(restart.peer(), restart.id());
     }
   }
 
@@ -107,8 +107,8 @@ public final class InstanceLog {
    * Resets a restarted peer: the application calls start again, and the peer may have to relearn
    * the decision.
    */
-  private void crashed(int peer, int back) {
-    restarts.put(peer, back);
+  private void crashed(int peer, int restart) {
+    restarts.put(peer, restart);
     byBallot.keySet().removeIf(key -> key.get(0) == peer);
     starts.remove(peer);
     chosen.remove(peer);
@@ -142,9 +142,9 @@ public final class InstanceLog {
 
   /** A proposer's attempts since its last restart; the crash ended the earlier ones. */
   List<BallotAttempt> attemptsOf(int proposer) {
-    int back = restarts.getOrDefault(proposer, TraceEvent.NONE);
+    int restart = restarts.getOrDefault(proposer, TraceEvent.NONE);
     return attempts.stream()
-        .filter(attempt -> attempt.proposer == proposer && attempt.latest().last().id() > back)
+        .filter(attempt -> attempt.proposer == proposer && attempt.latest().last().id() > restart)
         .toList();
   }
 

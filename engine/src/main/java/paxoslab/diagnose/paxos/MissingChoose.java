@@ -22,7 +22,7 @@ import paxoslab.trace.VirtualTime;
  * Explains why a decision that some peers know hasn't reached another, from the choose messages.
  */
 public final class MissingChoose {
-  private static final int MOST_SENDERS = 3;
+  private static final int MAX_SENDERS = 3;
 
   private final InstanceLog log;
 
@@ -123,7 +123,7 @@ public final class MissingChoose {
                     Collectors.mapping(Send::to, Collectors.toCollection(TreeSet::new))));
     String text =
         receivers.entrySet().stream()
-            .limit(MOST_SENDERS)
+            .limit(MAX_SENDERS)
             .map(
                 entry ->
                     "%s sent choose only to %s"

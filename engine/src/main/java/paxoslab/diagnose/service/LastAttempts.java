@@ -32,7 +32,7 @@ import paxoslab.wire.Value;
 /** Summarizes the outcomes of the last requests that a client sent for a stalled operation. */
 public final class LastAttempts {
   /** Enough requests to show a pattern. Earlier ones may have met different network faults. */
-  private static final int MOST = 50;
+  private static final int MAX_REQUESTS = 50;
 
   private enum Outcome {
     ACKNOWLEDGED("answered in time with ok = true"),
@@ -76,10 +76,13 @@ public final class LastAttempts {
     return since(events, client).sentence(client, node -> header.nodes().get(node).name());
   }
 
-  /** True if the client's last {@link #MOST} RPCs were all answered in time and not rejected. */
+  /**
+   * True if the client's last {@link #MAX_REQUESTS} RPCs were all answered in time and not
+   * rejected.
+   */
   public static boolean allAnswered(List<TraceEvent> events, int client) {
     LastAttempts attempts = since(events, client);
-    return attempts.ended.size() >= MOST
+    return attempts.ended.size() >= MAX_REQUESTS
         && attempts.last().stream()
             .map(attempts.outcomes::get)
             .allMatch(outcome -> outcome == Outcome.ACKNOWLEDGED || outcome == Outcome.ANSWERED);
@@ -97,7 +100,7 @@ public final class LastAttempts {
   }
 
   private List<Integer> last() {
-    return ended.subList(Math.max(0, ended.size() - MOST), ended.size());
+    return ended.subList(Math.max(0, ended.size() - MAX_REQUESTS), ended.size());
   }
 
   private void see(TraceEvent event, int client) {

@@ -29,7 +29,7 @@ import paxoslab.trace.VirtualTime;
 /** Looks for servers that keep rejecting a stalled operation's requests, or that don't reply. */
 final class ServerReplies {
   /** The number of requests that a correct server may still be handling when the run ends. */
-  private static final int MOST_PENDING = 2;
+  private static final int MAX_PENDING = 2;
 
   private final StalledOperation operation;
   private final Call call;
@@ -60,7 +60,7 @@ final class ServerReplies {
    * A silent server takes precedence, because the others may then be right to reject the client.
    */
   Optional<Diagnosis> diagnosis() {
-    boolean ignored = pending.values().stream().anyMatch(calls -> calls.size() > MOST_PENDING);
+    boolean ignored = pending.values().stream().anyMatch(calls -> calls.size() > MAX_PENDING);
     return isStillRejected() && !ignored ? rejected() : unanswered();
   }
 
@@ -71,7 +71,7 @@ final class ServerReplies {
   private Optional<Diagnosis> unanswered() {
     return pending.values().stream()
         .map(calls -> calls.values().stream().sorted(Comparator.comparingInt(Deliver::id)).toList())
-        .filter(calls -> calls.size() > MOST_PENDING && isRecent(calls.get(calls.size() - 1)))
+        .filter(calls -> calls.size() > MAX_PENDING && isRecent(calls.get(calls.size() - 1)))
         .max(Comparator.comparingInt(List::size))
         .map(this::unanswered)
         .filter(why -> operation.network.alone(why.peer()).isEmpty());

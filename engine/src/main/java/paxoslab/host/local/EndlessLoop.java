@@ -15,7 +15,7 @@ final class EndlessLoop {
   private static final int SAMPLES = 30;
 
   /** Small, because each extra step may allocate more memory. */
-  private static final int MOST_STEPS = 16;
+  private static final int MAX_STEPS = 16;
 
   private final Random steps = new Random(1);
   private final List<List<StackTraceElement>> stacks = new ArrayList<>();
@@ -35,7 +35,7 @@ final class EndlessLoop {
     List<StackTraceElement> outermostFirst = new ArrayList<>(stack);
     Collections.reverse(outermostFirst);
     stacks.add(outermostFirst);
-    return steps.nextInt(MOST_STEPS);
+    return steps.nextInt(MAX_STEPS);
   }
 
   /** The first line of the loop that was seen, or null if no code of the student's ran. */

@@ -11,7 +11,7 @@ import paxoslab.host.Task;
 final class LocalTask extends Task {
 
   /** The limit on the nesting of a task's methods if another task is to run on its stack. */
-  private static final int MOST_BELOW = Guard.MAX_DEPTH / 10;
+  private static final int MAX_BELOW = Guard.MAX_DEPTH / 10;
 
   private final BiConsumer<LocalTask, Runnable> executor;
 
@@ -78,7 +78,7 @@ final class LocalTask extends Task {
 
   @Override
   protected boolean hasRoom() {
-    return depth <= MOST_BELOW;
+    return depth <= MAX_BELOW;
   }
 
   boolean isDead() {

@@ -21,7 +21,7 @@ import paxoslab.wire.Messages;
 /** Runs one node's code, as tasks or inline, and holds the state that its API calls share. */
 final class NodeExecutor {
   /** How often code may catch the unwinding and continue; often once for each nested call. */
-  private static final int MOST_STOPS = 100_000;
+  private static final int MAX_STOPS = 100_000;
 
   final Stage stage;
   final NodeList cast;
@@ -237,7 +237,7 @@ final class NodeExecutor {
   void checkRunning() {
     if (over()) {
       LocalTask self = current;
-      if (self != null && ++self.stops > MOST_STOPS) {
+      if (self != null && ++self.stops > MAX_STOPS) {
         tasks.ended(self);
         current = null;
         stage.abandonCurrent();

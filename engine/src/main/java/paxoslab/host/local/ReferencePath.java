@@ -26,7 +26,7 @@ import paxoslab.solution.Solution;
  */
 record ReferencePath(
     Object object, @Nullable ReferencePath from, String edge, @Nullable Field field) {
-  private static final int MOST_VISITED = 2_000_000;
+  private static final int MAX_VISITED = 2_000_000;
 
   /** Finds the source line to report for a field that retains too much. */
   interface Keepers {
@@ -92,7 +92,7 @@ record ReferencePath(
         queue.add(new ReferencePath(root, null, simpleName(root), null));
         seen.add(root);
       }
-      while (!queue.isEmpty() && seen.size() < MOST_VISITED) {
+      while (!queue.isEmpty() && seen.size() < MAX_VISITED) {
         ReferencePath step = queue.poll();
         if (wanted.test(step.object)) {
           return Optional.of(step);

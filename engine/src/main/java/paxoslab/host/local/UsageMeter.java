@@ -18,7 +18,7 @@ final class UsageMeter {
   /**
    * Characters sent or written while no time passes: as much as a child process can send at once.
    */
-  private static final int MOST_SENT_AT_ONCE = 30_000_000;
+  private static final int MAX_SENT_AT_ONCE = 30_000_000;
 
   /** Tasks, or effects such as messages and timers, while no time passes. */
   static final int MOST = 100_000;
@@ -95,7 +95,7 @@ final class UsageMeter {
     long letters = Messages.letters(message);
     sent += letters;
     sentAtOnce += letters;
-    if (sentAtOnce + writtenAtOnce > MOST_SENT_AT_ONCE) {
+    if (sentAtOnce + writtenAtOnce > MAX_SENT_AT_ONCE) {
       return tooMuchAtOnce();
     }
     return sent > Limits.MOST_SENT
@@ -106,7 +106,7 @@ final class UsageMeter {
   private @Nullable Excess written(long letters) {
     written += letters;
     writtenAtOnce += letters;
-    if (sentAtOnce + writtenAtOnce > MOST_SENT_AT_ONCE) {
+    if (sentAtOnce + writtenAtOnce > MAX_SENT_AT_ONCE) {
       return tooMuchAtOnce();
     }
     return written > Limits.MOST_SENT
@@ -123,7 +123,7 @@ final class UsageMeter {
     }
     String advice =
         sentAtOnce > writtenAtOnce ? "send fewer values at once" : "write only what changed";
-    return tooMuch(done, MOST_SENT_AT_ONCE, "while no time passed; " + advice);
+    return tooMuch(done, MAX_SENT_AT_ONCE, "while no time passed; " + advice);
   }
 
   @Nullable Excess printed(int letters) {

@@ -36,7 +36,7 @@ final class LabGroup implements Group {
   private static final int POLLS_BETWEEN_READS = 10;
 
   /** Clients retry at both levels, so their number must be bounded while a group is stuck. */
-  private static final int MOST_CLIENTS = 3;
+  private static final int MAX_CLIENTS = 3;
 
   /** Commands between snapshots; about this many are executed again after a crash. */
   private static final int BETWEEN_SAVES = 10;
@@ -216,7 +216,7 @@ final class LabGroup implements Group {
   private LabObject client() {
     if (!idle.isEmpty()) {
       return idle.pop();
-    } else if (clients < MOST_CLIENTS) {
+    } else if (clients < MAX_CLIENTS) {
       return newClient();
     }
     CompletableFuture<LabObject> next = new CompletableFuture<>();

@@ -9,9 +9,9 @@ import paxoslab.wire.Value;
 /** Records the input of one server's state machine across restarts, for {@link Twins} to replay. */
 public final class MachineHistory {
   /** A check costs time for each step, and a real cluster may run forever. */
-  private static final int MOST_STEPS = 200;
+  private static final int MAX_STEPS = 200;
 
-  private static final long MOST_LETTERS = 2_000_000;
+  private static final long MAX_LETTERS = 2_000_000;
 
   /**
    * The commands that a machine applied without a restore or a crash in between.
@@ -48,7 +48,7 @@ public final class MachineHistory {
   }
 
   private boolean isFull() {
-    return steps >= MOST_STEPS || letters >= MOST_LETTERS;
+    return steps >= MAX_STEPS || letters >= MAX_LETTERS;
   }
 
   private Value counted(Object input) {

@@ -40,7 +40,7 @@ final class AimedCycles {
   private static final List<Integer> LONGEST_SYNCS = List.of(20_000, 200_000, 700_000);
 
   /** Bounds the cost of many servers that are busy even when no operation gets anywhere. */
-  private static final int MOST_EVENTS_PER_ROUND = 2_500;
+  private static final int MAX_EVENTS_PER_ROUND = 2_500;
 
   private static final int MILLI = 1_000;
   private static final int SECOND = 1_000_000;
@@ -229,7 +229,7 @@ final class AimedCycles {
   private void compete(SwarmRandom random) {
     for (int round = random.from(1, 3); round > 0; round--) {
       workload.compete(random.fork());
-      int limit = world.length() + MOST_EVENTS_PER_ROUND;
+      int limit = world.length() + MAX_EVENTS_PER_ROUND;
       network.runUntil(() -> workload.isIdle() || world.length() > limit, 2 * SECOND);
     }
   }

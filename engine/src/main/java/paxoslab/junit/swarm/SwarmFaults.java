@@ -60,7 +60,7 @@ final class SwarmFaults {
   private static final long CRASHES_DUE = 10_000;
 
   /** The number of replies, for each group, that tell which servers are active. */
-  private static final int RECENT = 12;
+  private static final int RECENT_REPLIES = 12;
 
   private final SwarmNetwork network;
   private final World world;
@@ -182,7 +182,9 @@ final class SwarmFaults {
   private Comparator<Integer> byRecentReplies(ToIntFunction<TraceEvent.DeliverReply> end) {
     List<TraceEvent> events = network.events();
     int[] replies = new int[world.peers()];
-    for (int i = events.size() - 1, seen = 0; i >= 0 && seen < RECENT * targets.size(); i--) {
+    for (int i = events.size() - 1, seen = 0;
+        i >= 0 && seen < RECENT_REPLIES * targets.size();
+        i--) {
       if (events.get(i) instanceof TraceEvent.DeliverReply reply
           && Math.max(reply.from(), reply.to()) < world.peers()
           && reply.from() != reply.to()) {

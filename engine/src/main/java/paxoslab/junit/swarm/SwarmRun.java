@@ -11,7 +11,7 @@ import paxoslab.scenario.ScriptPlayer.Part;
 public final class SwarmRun {
   private static final int CYCLES = 3;
   private static final int RACES = 4;
-  private static final int MOST_FAULTS_PER_CYCLE = 2;
+  private static final int MAX_FAULTS_PER_CYCLE = 2;
   private static final int LONGEST_FAULT_MILLIS = 2_000;
 
   /** One fault in four is over before anybody's timeout. */
@@ -75,7 +75,7 @@ public final class SwarmRun {
 
   private void randomCycle(boolean last) {
     faults.begin();
-    for (int left = random.from(0, MOST_FAULTS_PER_CYCLE); left > 0; left--) {
+    for (int left = random.from(0, MAX_FAULTS_PER_CYCLE); left > 0; left--) {
       player.part(Part.FAULT, this::randomFault);
     }
     if (last || random.onceIn(3)) {
