@@ -54,12 +54,12 @@ class MasterLessons {
       config = move(store, config, shard, config.owners().get(shard) == 1 ? 2 : 1);
     }
     config = changed(store, config, c -> c.join(3));
-    // The next change begins with uneven shares.
+    // Unbalance the shards before the next change.
     for (int shard = Config.SHARDS / 2; shard < Config.SHARDS; shard++) {
       config = move(store, config, shard, 3);
     }
     config = changed(store, config, c -> c.leave(2));
-    // A request that changes no member must not undo a move.
+    // A join or leave that doesn't change the membership must not undo a move.
     config = move(store, config, config.owners().indexOf(1), 3);
     unchanged(store, config, "a join of a member", c -> c.join(3));
     unchanged(store, config, "a leave of a group that isn't a member", c -> c.leave(2));
@@ -67,7 +67,7 @@ class MasterLessons {
 
   private static void unchanged(
       Service<ShardedStore> store, Config before, String what, Consumer<ShardedStore> request) {
-    Config after = after(store, before, request);
+    Config after = configAfter(store, before, request);
     store.expect(
         after.owners().equals(before.owners()),
         "%s changed the shards' owners from %s to %s"
@@ -79,7 +79,7 @@ class MasterLessons {
     store.rule(repliesTo(JoinArgs.class).lost());
     store.client(0).ask(c -> c.join(2));
     store.run(seconds(1));
-    store.client(1).ask(c -> c.leave(3)); // The reply to that shows that group 2 has joined.
+    store.client(1).ask(c -> c.leave(3)); // Its reply shows that group 2 has joined.
     store.client(1).ask(c -> c.leave(2));
     store.run(seconds(2));
     store.clearRules();
@@ -107,7 +107,7 @@ class MasterLessons {
   /** Makes a change, and checks that the new configuration is balanced with the fewest moves. */
   private static Config changed(
       Service<ShardedStore> store, Config before, Consumer<ShardedStore> change) {
-    Config after = after(store, before, change);
+    Config after = configAfter(store, before, change);
     List<Integer> sizes = sizes(after.owners(), after.groups());
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
@@ -125,7 +125,7 @@ class MasterLessons {
 
   /** Moves a shard, checks that no other owner changes, and returns the new configuration. */
   private static Config move(Service<ShardedStore> store, Config before, int shard, int group) {
-    Config after = after(store, before, c -> c.move(shard, group));
+    Config after = configAfter(store, before, c -> c.move(shard, group));
     List<Integer> owners = new ArrayList<>(before.owners());
     if (before.groups().contains(group)) {
       owners.set(shard, group);
@@ -145,7 +145,7 @@ class MasterLessons {
     return after;
   }
 
-  private static Config after(
+  private static Config configAfter(
       Service<ShardedStore> store, Config before, Consumer<ShardedStore> change) {
     store.client(0).tell(change);
     store.await();

@@ -34,16 +34,16 @@ import paxoslab.diagnose.Hints;
 import paxoslab.rules.RuleEntry;
 
 /**
- * Reads a hand-written JSON file, such as {@code rubric.json}, field by field, and reports every
- * error with its position.
+ * Reads a hand-written JSON file, such as {@code rubric.json}, field by field, and reports errors
+ * with their positions.
  *
  * <pre>{@code
  * String due = JsonFile.read("rubric.json", text, top -> top.only(Set.of("due")).text("due"));
  * }</pre>
  */
 public final class JsonFile {
-  private static final int MOST_PROBLEMS = 20;
-  private static final int LARGEST = 1_000_000;
+  private static final int MAX_PROBLEMS = 20;
+  private static final int DEFAULT_MAX_INT = 1_000_000;
 
   /** Gson exposes positions only in its messages. */
   private static final Pattern PLACE = Pattern.compile("line (\\d+) column (\\d+)");
@@ -59,7 +59,10 @@ public final class JsonFile {
   private final List<Problem> problems = new ArrayList<>();
 
   private record Place(int line, int column) {
-    /** Parses the position of the character before the one that Gson is at. */
+    /**
+     * Parses the line and column in a Gson message. Gson is one character ahead, so this subtracts
+     * one column.
+     */
     static Place in(@Nullable String text) {
       Matcher position = PLACE.matcher(String.valueOf(text));
       return position.find()
@@ -80,12 +83,13 @@ public final class JsonFile {
    * Reads a JSON file, which may contain comments.
    *
    * @param file its name, for messages
-   * @param meaning converts its fields to the result; invalid fields appear as missing
-   * @throws IllegalArgumentException with a line for each error: its position and the remedy
+   * @param parser converts its fields to the result; invalid fields appear as missing
+   * @throws IllegalArgumentException with a line for each of the first 20 errors: its position and
+   *     the remedy
    */
-  public static <T> T read(String file, String text, Function<Fields, T> meaning) {
+  public static <T> T read(String file, String text, Function<Fields, T> parser) {
     JsonFile json = new JsonFile(file);
-    T read = meaning.apply(json.new Fields(json.parse(text), "$", "the file", null));
+    T read = parser.apply(json.new Fields(json.parse(text), "$", "the file", null));
     if (!json.problems.isEmpty()) {
       throw new IllegalArgumentException(json.message());
     }
@@ -116,12 +120,12 @@ public final class JsonFile {
   }
 
   private String message() {
-    int more = problems.size() - MOST_PROBLEMS;
+    int more = problems.size() - MAX_PROBLEMS;
     return problems.stream()
         .sorted(
             Comparator.comparingInt((Problem p) -> p.place.line)
                 .thenComparingInt(p -> p.place.column))
-        .limit(MOST_PROBLEMS)
+        .limit(MAX_PROBLEMS)
         .map(p -> "%s:%d:%d: %s".formatted(file, p.place.line, p.place.column, p.text))
         .collect(
             joining("\n", "", more > 0 ? "\n%s: and %d more errors".formatted(file, more) : ""));
@@ -157,8 +161,8 @@ public final class JsonFile {
   }
 
   /**
-   * The fields of one object. A getter that finds an invalid value records an error and returns
-   * null.
+   * The fields of one object. A getter records an error for an invalid value. A getter of a single
+   * value then returns null.
    */
   public final class Fields {
     private final JsonObject json;
@@ -177,12 +181,12 @@ public final class JsonFile {
       }
     }
 
-    /** Returns these fields, with defaults for missing ones from a more general object. */
+    /** Returns these fields, with defaults for missing ones from a fallback object. */
     public Fields or(Fields other) {
       return new Fields(json, path, owner, other);
     }
 
-    /** The object that has the field: this one, unless only the more general one has it. */
+    /** The object that has the field: this one, unless only the fallback has it. */
     private Fields holding(String name) {
       return json.has(name) || general == null || !general.has(name) ? this : general.holding(name);
     }
@@ -254,7 +258,7 @@ public final class JsonFile {
       return holding(name).json.get(name) instanceof JsonNull;
     }
 
-    /** The more general object that {@link #or} has added. */
+    /** The fallback object that {@link #or} has added. */
     public Optional<Fields> general() {
       return Optional.ofNullable(general);
     }
@@ -314,16 +318,15 @@ public final class JsonFile {
      * Parses the value of a field.
      *
      * @param remedy how to correct an invalid value, such as {@code use true or false}
-     * @param meaning parses its text; returns empty if it is invalid
+     * @param parser parses its text; returns empty if it is invalid
      */
-    public <T> @Nullable T value(
-        String name, String remedy, Function<String, Optional<T>> meaning) {
+    public <T> @Nullable T value(String name, String remedy, Function<String, Optional<T>> parser) {
       JsonElement value = get(name);
-      return value == null ? null : value(name, value, remedy, meaning);
+      return value == null ? null : value(name, value, remedy, parser);
     }
 
     /** The values in a list, each parsed as by {@link #value}. A single value needs no brackets. */
-    public <T> List<T> values(String name, String remedy, Function<String, Optional<T>> meaning) {
+    public <T> List<T> values(String name, String remedy, Function<String, Optional<T>> parser) {
       JsonElement value = get(name);
       List<T> values = new ArrayList<>();
       if (value == null) {
@@ -331,7 +334,7 @@ public final class JsonFile {
       }
       List<JsonElement> all = value instanceof JsonArray list ? parts(list) : List.of(value);
       for (JsonElement one : all) {
-        T read = value(name, one, remedy, meaning);
+        T read = value(name, one, remedy, parser);
         if (read != null) {
           values.add(read);
         }
@@ -340,10 +343,10 @@ public final class JsonFile {
     }
 
     private <T> @Nullable T value(
-        String name, JsonElement value, String remedy, Function<String, Optional<T>> meaning) {
+        String name, JsonElement value, String remedy, Function<String, Optional<T>> parser) {
       Optional<T> read =
           value instanceof JsonPrimitive one
-              ? meaning.apply(one.getAsString().strip())
+              ? parser.apply(one.getAsString().strip())
               : Optional.empty();
       if (read.isEmpty()) {
         String shown;
@@ -372,7 +375,7 @@ public final class JsonFile {
 
     /** An integer from {@code least} to one million. */
     public @Nullable Integer whole(String name, int least) {
-      return whole(name, least, LARGEST);
+      return whole(name, least, DEFAULT_MAX_INT);
     }
 
     /** An integer within inclusive bounds. */
@@ -390,14 +393,14 @@ public final class JsonFile {
           });
     }
 
-    /** The level in the field {@code hints}. */
+    /** The {@link Hints} level that the field {@code hints} names. */
     public @Nullable Hints hints() {
       return value("hints", "use one of " + Hints.NAMES, Hints::named);
     }
 
     /**
-     * Reads the field {@code laws}: the rules whose violation leaves a run meaningful, each with
-     * the ids of the tests that are about it.
+     * Reads the field {@code laws}: the rules that cost points only in some tests and only warn
+     * elsewhere, each with the ids of those tests.
      *
      * @param rules the rules that the tests can violate
      */

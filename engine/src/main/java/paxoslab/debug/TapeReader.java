@@ -16,18 +16,18 @@ import paxoslab.recorder.Tape;
 import paxoslab.solution.bytecode.TracedClasses;
 
 /**
- * Parses a tape into turns and a heap. It validates everything, because the tape may come from an
- * untrusted child JVM.
+ * Parses a tape into {@link Turn}s and a heap. It validates everything, because the tape may come
+ * from an untrusted child JVM.
  */
 final class TapeReader {
   private static final Tape.Op[] OPS = Tape.Op.values();
   private static final Tape.Role[] ROLES = Tape.Role.values();
 
-  /** The number of a task's past waits whose preceding lines a step still shows. */
+  /** The number of a task's past waits whose preceding lines a {@link Step} still shows. */
   private static final int EARLIER_PIECES = 3;
 
   /** Bounds the memory that the versions of huge collections take. */
-  private static final long MOST_SLOTS = 30_000_000;
+  private static final long MAX_SLOTS = 30_000_000;
 
   /** A wait, from the end of one turn to the beginning of another. */
   static final class Waiting {
@@ -108,7 +108,7 @@ final class TapeReader {
   /** Reads all turns that the tape has in full. */
   void read() throws DebugException {
     try {
-      while (words.hasRemaining() && !differs && heap.stored() < MOST_SLOTS) {
+      while (words.hasRemaining() && !differs && heap.stored() < MAX_SLOTS) {
         read(OPS[words.get()]);
       }
     } catch (IndexOutOfBoundsException | BufferUnderflowException e) {

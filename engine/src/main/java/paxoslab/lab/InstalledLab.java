@@ -102,8 +102,8 @@ public record InstalledLab(
   }
 
   /** Whether a search may crash this server, given the number of servers. */
-  public boolean mayCrash(int server, int of) {
-    return crashing.isEmpty() || crashing.contains(kit.role(server, of).simpleName());
+  public boolean mayCrash(int server, int serverNodes) {
+    return crashing.isEmpty() || crashing.contains(kit.role(server, serverNodes).simpleName());
   }
 
   /** Its invariants as rules, in the author's order. */
@@ -318,7 +318,10 @@ public record InstalledLab(
         : first.continuedIn(of.resolve(REFERENCE), of.getFileName() + "." + REFERENCE);
   }
 
-  /** This lab's solution as a base for other labs. The reference is that of its continuation. */
+  /**
+   * This lab's solution as a base for other labs. The reference solution comes from the last lab
+   * that continues this one.
+   */
   public Sources asCarrier(String spec, Path root) {
     return spec.equals(REFERENCE) ? reference(Continuation.furthest(folder)) : sources(spec, root);
   }

@@ -8,13 +8,13 @@ import org.jspecify.annotations.Nullable;
 final class PendingMessages {
   private record Waiting(long since, Agenda.Arrival arrival) {}
 
-  /** Longer than any run: a message that never arrived. */
+  /** The latency recorded for a message that never arrives, in microseconds. It exceeds any run. */
   private static final long NEVER = 1_000_000_000_000L;
 
   private final Picker picker;
   private final Choices choices;
   private final List<Waiting> waiting = new ArrayList<>();
-  private final List<Picker.MessageInFlight> shown = new ArrayList<>();
+  private final List<Picker.MessageInFlight> candidates = new ArrayList<>();
 
   PendingMessages(Picker picker, Choices choices) {
     this.picker = picker;
@@ -24,7 +24,7 @@ final class PendingMessages {
   void add(long now, Agenda.Arrival arrival) {
     Message m = arrival.message();
     waiting.add(new Waiting(now, arrival));
-    shown.add(
+    candidates.add(
         new Picker.MessageInFlight(m.reply(), m.from(), m.to(), m.request(), arrival.sent().id()));
   }
 
@@ -33,18 +33,18 @@ final class PendingMessages {
   }
 
   /**
-   * The message that arrives next, a microsecond from now, or null. Its latency is recorded as a
-   * choice, so that the same run can be replayed without a picker.
+   * The message that arrives next, a microsecond from now, or null. Its latency is recorded in the
+   * run's {@link Choices}, so that the same run can be replayed without a picker.
    */
   Agenda.@Nullable Item next(long now) {
     if (waiting.isEmpty()) {
       return null;
     }
-    int index = picker.pick(shown);
+    int index = picker.pick(candidates);
     if (index == Picker.NOTHING) {
       return null;
     }
-    shown.remove(index);
+    candidates.remove(index);
     Waiting picked = waiting.remove(index);
     record(picked, now + 1 - picked.since());
     return picked.arrival();
@@ -54,11 +54,12 @@ final class PendingMessages {
   void giveUp() {
     waiting.forEach(w -> record(w, NEVER));
     waiting.clear();
-    shown.clear();
+    candidates.clear();
   }
 
   private void record(Waiting message, long micros) {
-    // An exhaustive search picks millions of messages, and doesn't need their keys.
+    // An exhaustive search records no choices, so skip building a key for each of its millions of
+    // messages.
     if (!choices.isUnheard()) {
       choices.record(Choices.key(Latency.KEY, message.arrival().message()), micros);
     }

@@ -11,7 +11,7 @@ import paxoslab.host.Task;
 final class LocalTask extends Task {
 
   /** The limit on the nesting of a task's methods if another task is to run on its stack. */
-  private static final int MOST_BELOW = Guard.MAX_DEPTH / 10;
+  private static final int MAX_BELOW = Guard.MAX_DEPTH / 10;
 
   private final BiConsumer<LocalTask, Runnable> executor;
 
@@ -26,7 +26,10 @@ final class LocalTask extends Task {
   /** True if it is known to end without a wait. */
   boolean neverWaits;
 
-  /** True if status spawned it: its actions before its first wait count as those of status. */
+  /**
+   * True if status() spawned this task. Its actions before its first wait count as part of that
+   * call.
+   */
   boolean ofStatus;
 
   /** True if the task must unwind at its next call of the simulator. */
@@ -75,7 +78,7 @@ final class LocalTask extends Task {
 
   @Override
   protected boolean hasRoom() {
-    return depth <= MOST_BELOW;
+    return depth <= MAX_BELOW;
   }
 
   boolean isDead() {

@@ -33,11 +33,14 @@ final class AimedCycles {
   /** An operation is cheap with up to this many servers, so they usually get the large volume. */
   private static final int FEW_SERVERS = 3;
 
-  /** Shorter than a heartbeat interval, longer than that, and longer than a call's timeout. */
+  /**
+   * Upper bounds on a slow sync, in microseconds: one below a heartbeat interval, one above it, and
+   * one above a call's timeout.
+   */
   private static final List<Integer> LONGEST_SYNCS = List.of(20_000, 200_000, 700_000);
 
   /** Bounds the cost of many servers that are busy even when no operation gets anywhere. */
-  private static final int MOST_EVENTS_PER_ROUND = 2_500;
+  private static final int MAX_EVENTS_PER_ROUND = 2_500;
 
   private static final int MILLI = 1_000;
   private static final int SECOND = 1_000_000;
@@ -226,7 +229,7 @@ final class AimedCycles {
   private void compete(SwarmRandom random) {
     for (int round = random.from(1, 3); round > 0; round--) {
       workload.compete(random.fork());
-      int limit = world.length() + MOST_EVENTS_PER_ROUND;
+      int limit = world.length() + MAX_EVENTS_PER_ROUND;
       network.runUntil(() -> workload.isIdle() || world.length() > limit, 2 * SECOND);
     }
   }
