@@ -27,6 +27,14 @@ final class PaxosGroup implements Group {
   /** Polls for which an idle server leaves the latest instance to its proposer: five seconds. */
   private static final int POLLS_FOR_LATEST = 25;
 
+  /** An instance that takes this long has waited for a timeout. */
+  private static final Duration SLOW_INSTANCE = Duration.ofMillis(500);
+
+  /** A command that has lost this many slow instances is probably far behind the log's end. */
+  private static final int SLOW_LOSSES_BEFORE_BATCHES = 10;
+
+  private static final int BATCH = 50;
+
   /** Commands between snapshots; about this many are executed again after a crash. */
   private static final int BETWEEN_SAVES = 10;
 
@@ -43,6 +51,9 @@ final class PaxosGroup implements Group {
 
   /** The first instance that isn't applied. */
   private int next;
+
+  /** The first instance after the latest batch of no-ops. */
+  private int batchEnd;
 
   private int submitted;
   private final Set<Object> open = new HashSet<>();
@@ -93,10 +104,29 @@ final class PaxosGroup implements Group {
     List<Object> entry = command.isEmpty() ? List.of(name) : List.of(name, command.get(0));
     open.add(name);
     String at = env.line();
+    int slowLosses = 0;
     while (open.contains(name)) {
+      Duration began = env.now();
       propose(entry, at);
+      boolean slow = env.now().minus(began).compareTo(SLOW_INSTANCE) >= 0;
+      if (slow && open.contains(name) && ++slowLosses >= SLOW_LOSSES_BEFORE_BATCHES) {
+        startBatch();
+      }
     }
     return answers.remove(name);
+  }
+
+  /**
+   * Learns the next instances in parallel. With a bare majority, each old instance can cost a
+   * timeout, and a server may be hundreds behind without its {@code max()} showing that.
+   */
+  private void startBatch() {
+    if (next >= batchEnd) {
+      batchEnd = next + BATCH;
+      for (int seq = next; seq < batchEnd; seq++) {
+        paxos.start(seq, NOTHING);
+      }
+    }
   }
 
   private void propose(List<Object> entry, @Nullable String at) {
