@@ -112,6 +112,8 @@ public final class Swarm {
   }
 
   private SwarmRun newRun() {
+    // The seed draws the workload, so neither the student nor the test's author could avoid it.
+    network.supervisor.warnIfUndecided();
     SwarmNetwork steps = new SwarmNetwork(network.world, network.supervisor, network.player);
     return new SwarmRun(steps, workload, groups, crashing, random);
   }

@@ -39,7 +39,7 @@ public final class LabRules {
           .asks(
               "Which server does the client ask, what happens to its requests, and what does it do with a reply?");
 
-  /** The checker gave up. That isn't the student's bug, but the test doesn't pass either. */
+  /** The checker gave up. That isn't the student's bug, but only a swarm test still passes. */
   public static final RuleEntry UNDECIDED =
       rule(HARD, "", "undecided", "The history can be checked")
           .says(

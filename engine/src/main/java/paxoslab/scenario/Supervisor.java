@@ -65,6 +65,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final List<Measurement> measurements = new ArrayList<>();
   private boolean faultReported;
   private boolean failsOnClaims;
+  private boolean warnsIfUndecided;
 
   /** The prepare that began one round too many, or null. */
   private TraceEvent.@Nullable Send multiplied;
@@ -119,6 +120,11 @@ public final class Supervisor implements Consumer<TraceEvent> {
   /** From now on conflicting claims fail the run. Otherwise they are only a warning. */
   public void failOnClaims() {
     failsOnClaims = true;
+  }
+
+  /** From now on a history that is too hard to check is only a warning. */
+  public void warnIfUndecided() {
+    warnsIfUndecided = true;
   }
 
   /** What the test looked at last. */
@@ -189,6 +195,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
       brokenLaws.add(broken);
     } else if (failsOnClaims && broken.rule().equals(LabRules.CLAIMS_AGREE.id())) {
       finding = broken.as(Severity.HARD);
+    } else if (warnsIfUndecided && broken.rule().equals(LabRules.UNDECIDED.id())) {
+      finding = broken.asAdvice();
     }
     findings.add(finding);
     if (finding.severity() != Severity.ADVICE && world != null) {

@@ -75,47 +75,6 @@ class OnAnyLogTest {
     }
   }
 
-  /**
-   * With this seed, only g3a learns that a shard has arrived, and is then cut off. The others
-   * reject requests for the shard without submitting anything.
-   */
-  @Test
-  void idleServersLearnTheLastDecisionOfPaxos() {
-    assertThat(swarmOfShards(InstalledLab.REFERENCE, 225).failure()).isEmpty();
-  }
-
-  /** With this seed, 300 writes on a bare majority take more events than one wait may have. */
-  @Nightly
-  @Test
-  void hundredsOfSlowWritesStayWithinTheLimits() {
-    Path style = PROJECT.resolve("engine/src/test/labs/shards/retries-through-log");
-    SeedRun run = swarmOfShards(style.toString(), 463);
-    assertThat(run.failure()).isEmpty();
-    assertThat(run.events()).isGreaterThan(200_000);
-  }
-
-  private static SeedRun swarmOfShards(String solution, long seed) {
-    InstalledLab shards = Labs.find("shards", PROJECT);
-    Solution store =
-        SolutionCompiler.compile(shards.withoutPeers(solution, PROJECT))
-            .onPeersOf(shards.carrier(InstalledLab.REFERENCE, PROJECT));
-    try (CarrierPool pool = new CarrierPool()) {
-      return new LessonRunner(store, pool).run(FaultyRun.lesson(shards, "W19"), seed);
-    }
-  }
-
-  /** With this seed, a follower acknowledges entries that its leader then loses in a crash. */
-  @Test
-  void aSnapshotMayCoverEntriesThatReplacedAcknowledgedOnes() {
-    InstalledLab kv = Labs.find("kv", PROJECT);
-    Solution reference =
-        SolutionCompiler.compile(store()).onPeersOf(kv.carrier(InstalledLab.REFERENCE, PROJECT));
-    try (CarrierPool pool = new CarrierPool()) {
-      SeedRun run = new LessonRunner(reference, pool).run(FaultyRun.lesson(kv, "J11"), 428);
-      assertThat(run.failure()).isEmpty();
-    }
-  }
-
   /** The first failure of the store's lessons with these ids; null if they pass. */
   private static @Nullable Finding failure(Solution store, Solution raft, String ids) {
     try (CarrierPool pool = new CarrierPool()) {

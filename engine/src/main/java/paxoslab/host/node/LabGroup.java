@@ -35,6 +35,9 @@ final class LabGroup implements Group {
   /** Polls between unconditional reads of the log, since messages need not show every command. */
   private static final int POLLS_BETWEEN_READS = 10;
 
+  /** How long a state machine may stand still before {@link #readIfIdle} checks its log. */
+  private static final Duration LONGEST_IDLE = Duration.ofSeconds(10);
+
   /** Clients retry at both levels, so their number must be bounded while a group is stuck. */
   private static final int MAX_CLIENTS = 3;
 
@@ -53,6 +56,13 @@ final class LabGroup implements Group {
   private final List<String> servers;
   private final int me;
   private final NodeEnv env;
+  private final boolean hasOtherGroups;
+
+  /** The number of applied commands that {@link #readIfIdle} last saw, and since when. */
+  private int lastApplied = -1;
+
+  private Duration idleSince = Duration.ZERO;
+  private boolean reading;
 
   private @Nullable StringStateMachine machine;
   private @Nullable LabObject server;
@@ -82,7 +92,8 @@ final class LabGroup implements Group {
   private final Set<String> open = new HashSet<>();
   private final Map<String, String> answers = new HashMap<>();
 
-  LabGroup(LoadedPeer loaded, List<String> servers, int me, NodeEnv env) {
+  LabGroup(LoadedPeer loaded, List<String> servers, int me, NodeEnv env, boolean hasOtherGroups) {
+    this.hasOtherGroups = hasOtherGroups;
     this.loaded = loaded;
     this.servers = servers;
     this.me = me;
@@ -142,8 +153,31 @@ final class LabGroup implements Group {
   @Nullable Record handle(Object request) {
     if (!keepsMachines) {
       expectEntriesIn(Encoder.encode(request));
+    } else if (hasOtherGroups) {
+      readIfIdle();
     }
     return Objects.requireNonNull(server, "replicate comes first").handle(request);
+  }
+
+  /**
+   * A new Raft leader commits its predecessor's last entries only with one of its own. Groups that
+   * wait for each other submit nothing, so they would stay stale forever. Heartbeats trigger this
+   * check, which therefore needs no timer.
+   */
+  private void readIfIdle() {
+    int applied = Objects.requireNonNull(machine, "replicate comes first").appliedCount();
+    if (applied != lastApplied || reading) {
+      lastApplied = applied;
+      idleSince = env.now();
+    } else if (env.now().minus(idleSince).compareTo(LONGEST_IDLE) >= 0) {
+      reading = true;
+      env.spawn(
+          () -> {
+            var unused = write("");
+            reading = false;
+            idleSince = env.now();
+          });
+    }
   }
 
   private void expectEntriesIn(Value part) {

@@ -36,6 +36,10 @@ final class StringStateMachine implements StateMachine<String, String, String> {
     this.first = text(machine.save());
   }
 
+  int appliedCount() {
+    return appliedCount;
+  }
+
   String text(Object value) {
     return ValueText.of(Encoder.encode(value), api);
   }

@@ -123,7 +123,8 @@ public record StudentObjects(
       log =
           wantsGroup ? new PaxosGroup(watched, servers.get(me), env.withFolder("group")) : watched;
     } else {
-      base = new LabGroup(loaded, replicas, place, env);
+      boolean hasOtherGroups = loaded.kit().groups(servers.size()).size() > 1;
+      base = new LabGroup(loaded, replicas, place, env, hasOtherGroups);
       log = wantsGroup ? base : new GroupLog(base, replicas.size(), place, env);
     }
     Class<?> third = wantsGroup ? Group.class : Paxos.class;
