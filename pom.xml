@@ -63,7 +63,7 @@
     <lab.quickTests>!slow &amp; !nightly</lab.quickTests>
     <lab.slowTests>slow &amp; !nightly</lab.slowTests>
     <lab.root>${maven.multiModuleProjectDirectory}</lab.root>
-    <junit.version>6.1.3</junit.version>
+    <junit.version>5.14.4</junit.version>
     <asm.version>9.11.1</asm.version>
     <javafx.version>21.0.12</javafx.version>
     <!-- Which build of JavaFX: that for Windows, unless a profile knows better. -->

@@ -58,7 +58,7 @@ final class Checkout implements AutoCloseable {
       return context
           .getRoot()
           .getStore(ExtensionContext.Namespace.GLOBAL)
-          .computeIfAbsent(Checkout.class, key -> build(), Checkout.class);
+          .getOrComputeIfAbsent(Checkout.class, key -> build(), Checkout.class);
     }
 
     private static Checkout build() {

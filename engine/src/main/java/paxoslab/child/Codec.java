@@ -66,6 +66,7 @@ public final class Codec<T> {
 
   /** A codec for a fixed set of values, which encodes each as its index. */
   @SafeVarargs
+  @SuppressWarnings("varargs") // List.of only copies the array.
   public static <T> Codec<T> oneOf(T... all) {
     List<T> known = List.of(all);
     return new Codec<>(
@@ -150,7 +151,7 @@ public final class Codec<T> {
    * @param what the union's name in error messages
    */
   @SafeVarargs
-  @SuppressWarnings("unchecked")
+  @SuppressWarnings({"unchecked", "varargs"}) // List.of only copies the array.
   public static <T> Codec<T> anyOf(String what, Codec<? extends T>... codecs) {
     List<Class<?>> types = new ArrayList<>();
     for (Codec<?> codec : codecs) {

@@ -38,7 +38,7 @@ public final class LessonInterceptor implements InvocationInterceptor {
         context
             .getRoot()
             .getStore(NAMESPACE)
-            .computeIfAbsent(LabStart.class, key -> LabStart.now(), LabStart.class)
+            .getOrComputeIfAbsent(LabStart.class, key -> LabStart.now(), LabStart.class)
             .session();
     LessonMethod lesson = LessonMethod.of(method.getExecutable());
     Assumptions.assumeTrue(session.plays(lesson), "another test's trace is being replayed");
