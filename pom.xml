@@ -185,7 +185,7 @@
             <proc>none</proc>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-serial,-processing,-options</arg>
+              <arg>-Xlint:all,-serial,-processing,-options,-try</arg>
               <arg>-XDstringConcat=${lab.stringConcat}</arg>
             </compilerArgs>
           </configuration>

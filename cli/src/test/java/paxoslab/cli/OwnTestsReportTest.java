@@ -81,7 +81,7 @@ class OwnTestsReportTest {
             LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
         .execute(
             LauncherDiscoveryRequestBuilder.request()
-                .selectors(DiscoverySelectors.selectClasses(classes))
+                .selectors(Stream.of(classes).map(DiscoverySelectors::selectClass).toList())
                 .build(),
             report);
     return printed.toString(UTF_8);
