@@ -56,12 +56,12 @@
     <lab.lineFeed></lab.lineFeed>
     <!-- How many random runs each correct peer of the harness's tests plays. -->
     <lab.random.runs>25</lab.random.runs>
-    <!-- Whether tests play all that they know, or in minutes what tells most. -->
-    <lab.nightly>false</lab.nightly>
+    <!-- How many cases the tests run: default, ci or nightly (see TestLevel). -->
+    <lab.level>default</lab.level>
     <!-- JUnit tag expressions: "mvn test" runs the first with Surefire, and "mvn verify" adds the
          second with Failsafe. -->
-    <lab.quickTests>!slow &amp; !nightly</lab.quickTests>
-    <lab.slowTests>slow &amp; !nightly</lab.slowTests>
+    <lab.quickTests>!slow &amp; !ci</lab.quickTests>
+    <lab.slowTests>slow &amp; !ci</lab.slowTests>
     <lab.root>${maven.multiModuleProjectDirectory}</lab.root>
     <junit.version>5.14.4</junit.version>
     <asm.version>9.11.1</asm.version>
@@ -108,6 +108,12 @@
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>
         <version>2.15.0</version>
+      </dependency>
+      <!-- Gradescope's export and GitHub's workflows are YAML. -->
+      <dependency>
+        <groupId>org.yaml</groupId>
+        <artifactId>snakeyaml</artifactId>
+        <version>2.5</version>
       </dependency>
       <!-- JUnit runs the graded suite (tests, main code) and every module's own tests. -->
       <dependency>
@@ -210,7 +216,7 @@
             </properties>
             <systemPropertyVariables>
               <lab.root>${lab.root}</lab.root>
-              <lab.nightly>${lab.nightly}</lab.nightly>
+              <lab.level>${lab.level}</lab.level>
               <lab.random.runs>${lab.random.runs}</lab.random.runs>
             </systemPropertyVariables>
           </configuration>
@@ -241,7 +247,7 @@
             </properties>
             <systemPropertyVariables>
               <lab.root>${lab.root}</lab.root>
-              <lab.nightly>${lab.nightly}</lab.nightly>
+              <lab.level>${lab.level}</lab.level>
               <lab.random.runs>${lab.random.runs}</lab.random.runs>
             </systemPropertyVariables>
           </configuration>
@@ -424,7 +430,7 @@
         <plugins>
           <plugin>
             <!-- One format for all that staff write; a student's own files are left alone. To check
-                 it takes as long as to compile: a nightly build does. -->
+                 it takes as long as to compile: the profile "ci" does. -->
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
             <version>3.11.0</version>
@@ -449,16 +455,28 @@
       </build>
     </profile>
     <profile>
-      <!-- For a long night: what is rare shows, if it is there. -->
+      <!-- The tests of "ci" with all their cases, and without the linters. -->
       <id>nightly</id>
       <properties>
-        <lab.nightly>true</lab.nightly>
-        <lab.slowTests>slow | nightly</lab.slowTests>
+        <lab.level>nightly</lab.level>
+        <lab.slowTests>slow | ci</lab.slowTests>
+        <lab.forks>2</lab.forks>
+        <lab.parallelModules>false</lab.parallelModules>
+        <lab.random.runs>1000</lab.random.runs>
+        <lab.testSeconds>0</lab.testSeconds>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The linters and every test, with a sample of the largest sets of cases. -->
+      <id>ci</id>
+      <properties>
+        <lab.level>ci</lab.level>
+        <lab.slowTests>slow | ci</lab.slowTests>
         <!-- These tests run long enough to pay for a second JVM, and need a heap each. -->
         <lab.forks>2</lab.forks>
         <lab.parallelModules>false</lab.parallelModules>
-        <lab.random.runs>40000</lab.random.runs>
-        <lab.testSeconds>0</lab.testSeconds>
+        <lab.random.runs>100</lab.random.runs>
+        <lab.testSeconds>4500</lab.testSeconds>
         <!-- Checks of Error Prone's that are off everywhere; what a single class does on purpose is
              said there, with @SuppressWarnings and a reason.
              FutureReturnValueIgnored: whenComplete is called to register a callback, in the
@@ -553,7 +571,7 @@
       </build>
     </profile>
     <profile>
-      <!-- A class that -Dtest names runs even if it is slow or nightly. -->
+      <!-- A class that -Dtest names runs even if it is slow or only for CI. -->
       <id>named-tests</id>
       <activation>
         <property>

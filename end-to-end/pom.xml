@@ -19,10 +19,23 @@
   </properties>
 
   <dependencies>
-    <!-- Brings JUnit, Gson and SnakeYAML. The tests run the product only through its commands. -->
+    <!-- No module of the project: the tests run it only through its commands, in a copy. So Maven
+         starts them first, beside the modules that have to wait for each other. -->
     <dependency>
-      <groupId>paxoslab</groupId>
-      <artifactId>cli</artifactId>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Reads Gradescope's results. -->
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Reads the GitHub workflow. -->
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

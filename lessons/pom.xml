@@ -11,6 +11,7 @@
   <name>Paxos Lab: lessons, one's own and the graded ones</name>
 
   <properties>
+    <maven.install.skip>true</maven.install.skip>
     <lab.tests>**/CourseLessons.java</lab.tests>
     <!-- These tests have no tags. -->
     <lab.quickTests></lab.quickTests>
@@ -28,6 +29,12 @@
   <build>
     <testSourceDirectory>src</testSourceDirectory>
     <plugins>
+      <plugin>
+        <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <skipIfEmpty>true</skipIfEmpty>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

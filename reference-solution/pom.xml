@@ -14,7 +14,7 @@
     <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
     <skipTests>${lab.skipOwnTests}</skipTests>
     <!-- These tests run beside those of other modules, so a second JVM would save no time,
-         even in a nightly build. -->
+         even in CI. -->
     <lab.forks>1</lab.forks>
   </properties>
 

@@ -20,4 +20,4 @@ jobs:
       - name: Packages for windows without a screen
         run: sudo apt-get update && sudo apt-get install -y libpangoft2-1.0-0 xvfb
       - name: All tests with all their cases
-        run: mvn -B verify -Pnightly -Dlab.random.runs=1000
+        run: mvn -B verify -Pnightly

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * A fresh copy of the project, which {@code ./lab} builds once for all tests. The property {@code
  * lab.checkout} names another project to copy, such as an earlier commit.
  */
-@SuppressWarnings("try") // JUnit closes it, and passes an interrupt on.
 final class Checkout implements AutoCloseable {
   private final Terminal built;
 

@@ -1,7 +1,6 @@
 package paxoslab.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
@@ -9,17 +8,15 @@ import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.yaml.snakeyaml.Yaml;
 
-/** One course from the students' zip to the grade. A subclass defines the course. */
+/**
+ * The steps from the students' zip to the grade whose outcome depends on the course. A subclass
+ * defines the course, and adds the steps that only it can change.
+ */
 @EndToEnd
 abstract class CourseScenario {
   /** Leaves A01 and B01 to B09 of part A, which have 70 points. */
@@ -32,11 +29,12 @@ abstract class CourseScenario {
   private final Solution solution;
   private final int points;
 
-  private Terminal home;
-  private Terminal staff;
   private Terminal student;
-  private Score draft;
-  private String failingRun;
+
+  Terminal home;
+  Terminal staff;
+  Score draft;
+  String failingRun;
 
   /**
    * A course.
@@ -72,7 +70,7 @@ abstract class CourseScenario {
   @Test
   @Order(1)
   void theStubGetsNoPointsInTwoScreens() throws Exception {
-    Screen maven = testWithBothCommands(1);
+    Screen maven = student.run("mvn test").exitsWith(1);
 
     assertThat(maven.total()).isEqualTo(new Score(0, pointsOfFirstLab()));
     assertThat(maven.text()).contains("Your own tests").doesNotContain("Tests run:", "--lab");
@@ -85,7 +83,7 @@ abstract class CourseScenario {
   void aDraftLosesPointsAndTheCommandsOfItsReportWork() throws Exception {
     solution.writeDraft(staff, student);
 
-    Screen maven = testWithBothCommands(1);
+    Screen maven = testWithBothCommands();
 
     draft = maven.total();
     assertThat(draft.points()).isEqualTo(points);
@@ -98,8 +96,7 @@ abstract class CourseScenario {
       // With --debug, a replay would wait for a debugger.
       assertThat(student.succeed(command.replace(" --debug", "")).text()).isNotBlank();
     }
-    submitAs("ada");
-    home.succeed("cp -a student submissions/bob");
+    home.succeed("mkdir submissions && cp -a student submissions/bob");
   }
 
   @Test
@@ -107,8 +104,9 @@ abstract class CourseScenario {
   void aCorrectSolutionGetsFullPoints() throws Exception {
     solution.writeCorrect(staff, student);
 
-    assertThat(testWithBothCommands(0).total()).isEqualTo(new Score(points, points));
-    submitAs("zoe");
+    assertThat(student.succeed("mvn test").total()).isEqualTo(new Score(points, points));
+    String zip = student.succeed("./lab submit").find("target/lab/submission[\\w-]*\\.zip");
+    home.succeed("cp student/%s submissions/zoe.zip".formatted(zip));
   }
 
   @Test
@@ -118,7 +116,6 @@ abstract class CourseScenario {
         "roster.csv",
         """
         submission,name,submitted
-        ada,Ada,2026-10-01T10:00:00+02:00
         bob,Bob,2026-10-01T10:00:00+02:00
         zoe,Zoe,2026-10-03T10:00:00+02:00
         """);
@@ -126,109 +123,35 @@ abstract class CourseScenario {
     Screen graded =
         staff.succeed("./lab grade --in ../submissions --out ../results --roster ../roster.csv");
 
-    assertThat(graded.text())
-        .containsPattern("(?i)ada .*" + draft.regex())
-        .containsPattern("(?i)bob .*" + draft.regex());
+    assertThat(graded.text()).containsPattern("(?i)bob .*" + draft.regex());
     boolean hasDeadline = staff.run("test -f course.json").status() == 0;
-    assertThat(finalPoints("Ada")).isEqualTo(draft.earned());
     assertThat(finalPoints("Bob")).isEqualTo(draft.earned());
     assertThat(finalPoints("Zoe")).isEqualTo(hasDeadline ? points / 2.0 : points);
   }
 
-  @Test
-  @Order(5)
-  @EnabledOnOs(OS.LINUX)
-  void gradescopeGivesBothWhatTheStudentSaw() throws Exception {
+  /** Checks the autograder, which contains the course's own tests and the code that it hands out. */
+  void assertGradescopeGivesWhatTheStudentSaw() throws Exception {
     staff.succeed("./lab autograder ../autograder.zip --lab " + solution.lab());
     home.succeed("mkdir gradescope && unzip -q autograder.zip -d gradescope/source");
     Terminal gradescope = home.in("gradescope");
 
     // Gradescope unpacks an uploaded zip.
-    for (String upload :
-        List.of(
-            "unzip -q ../submissions/ada.zip -d submission",
-            "cp -a ../submissions/bob submission")) {
-      gradescope.succeed("rm -rf submission results && " + upload);
-      gradescope.succeed("LAB_AUTOGRADER_BASE=$PWD sh source/run_autograder");
-
-      JsonObject result =
-          JsonParser.parseString(gradescope.read("results/results.json")).getAsJsonObject();
-      assertThat(gradescopeScore(result)).as(upload).isEqualTo(draft.earned());
-    }
-  }
-
-  @Test
-  @Order(6)
-  @EnabledOnOs(OS.LINUX)
-  void theGitHubWorkflowShowsBothWhatTheStudentSaw() throws Exception {
-    home.succeed("mkdir github && cd github && unzip -q ../paxos-lab.zip && mv paxos-lab-* lab");
-    Terminal runner = home.in("github");
-
-    for (String push :
-        List.of(
-            "unzip -q ../submissions/ada.zip -d handed-in", "cp -a ../submissions/bob handed-in")) {
-      runner.succeed("rm -rf handed-in results && " + push);
-      String lastShown = "";
-      for (Map<String, Object> step : workflowSteps()) {
-        if (step.get("run") instanceof String command) {
-          String folder = Objects.toString(step.get("working-directory"), ".");
-          lastShown = runner.in(folder).succeed(command).text();
-        } else if (step.get("uses").toString().contains("upload-artifact")) {
-          runner.succeed("ls " + ((Map<?, ?>) step.get("with")).get("path"));
-        }
-      }
-      assertThat(lastShown).as(push).containsPattern("\"scoreboard\":\\[" + draft.earned() + "\\b");
-    }
-  }
-
-  @Test
-  @Order(7)
-  void aLecturerExportsTheFailingRun() throws Exception {
-    staff.succeed("./lab export %s --to ../run.html".formatted(handedInRun()));
-    staff.succeed("./lab export %s --to ../run.svg".formatted(handedInRun()));
-
-    assertThat(home.read("run.html")).contains("<svg", failingTest());
-    assertThat(home.read("run.svg")).contains("<svg", failingTest());
-  }
-
-  @Test
-  @Order(8)
-  void aLecturerOpensTheFailingRun() throws Exception {
-    assumeTrue(home.run("command -v Xvfb").status() == 0, "needs Xvfb");
-
-    try (Terminal.Job screen =
-        home.start("exec Xvfb -displayfd 3 -fbdir . -nolisten tcp 3>display")) {
-      String display = "DISPLAY=:" + home.awaitSuccess("grep . display", screen).text().strip();
-      try (Terminal.Job view = staff.start(display + " ./lab view " + handedInRun())) {
-        // Xvfb keeps its pixels in a file. Only a violation has this red, in either theme.
-        home.awaitSuccess(
-            "LC_ALL=C grep -qaP '\\x04\\x02\\xAD|\\x47\\x40\\xE2' Xvfb_screen0", view);
-
-        assertThat(view.text()).doesNotContain("Exception");
-      }
-    }
+    assertThat(gradescopeScore(gradescope, "unzip -q ../submissions/zoe.zip -d submission"))
+        .isEqualTo(points);
+    assertThat(gradescopeScore(gradescope, "cp -a ../submissions/bob submission"))
+        .isEqualTo(draft.earned());
   }
 
   /** Checks that Maven's screen ends on the report of the launcher, and returns that screen. */
-  private Screen testWithBothCommands(int status) throws Exception {
-    // Otherwise only the first report would compare its points with the previous ones.
+  private Screen testWithBothCommands() throws Exception {
+    // Otherwise the reports would compare their points with different previous ones.
     student.succeed("rm -f target/lab/points.json");
-    Screen maven = student.run("mvn test").exitsWith(status);
+    Screen maven = student.run("mvn test").exitsWith(1);
     student.succeed("rm -f target/lab/points.json");
-    Screen launcher = student.run("./lab test 2>/dev/null").exitsWith(status);
-    assertThat(withoutRandomRuns(maven)).endsWith(withoutRandomRuns(launcher));
+    Screen launcher = student.run("./lab test 2>/dev/null").exitsWith(1);
+    assertThat(maven.text().strip()).endsWith(launcher.text().strip());
     assertThat(maven.total()).isEqualTo(launcher.total());
     return maven;
-  }
-
-  /** After a full score, the number of extra runs depends on the machine's speed. */
-  private static String withoutRandomRuns(Screen screen) {
-    return screen.text().replaceAll("[\\d,]+ extra random runs", "").strip();
-  }
-
-  private void submitAs(String name) throws Exception {
-    String zip = student.succeed("./lab submit").find("target/lab/submission[\\w-]*\\.zip");
-    home.succeed("mkdir -p submissions && cp student/%s submissions/%s.zip".formatted(zip, name));
   }
 
   /** The column "score" of a student's row, in the grades of the solution's lab. */
@@ -242,7 +165,11 @@ abstract class CourseScenario {
   }
 
   /** Gradescope adds up the tests unless the result has a score. */
-  private static double gradescopeScore(JsonObject result) {
+  private static double gradescopeScore(Terminal gradescope, String upload) throws Exception {
+    gradescope.succeed("rm -rf submission results && " + upload);
+    gradescope.succeed("LAB_AUTOGRADER_BASE=$PWD sh source/run_autograder");
+    JsonObject result =
+        JsonParser.parseString(gradescope.read("results/results.json")).getAsJsonObject();
     if (result.has("score")) {
       return result.get("score").getAsDouble();
     }
@@ -252,19 +179,5 @@ abstract class CourseScenario {
       sum += score == null ? 0 : score.getAsDouble();
     }
     return sum;
-  }
-
-  private List<Map<String, Object>> workflowSteps() throws IOException {
-    Map<String, Map<String, Map<String, List<Map<String, Object>>>>> workflow =
-        new Yaml().load(staff.read("docs/instructor/github-students.yml"));
-    return workflow.get("jobs").get("grade").get("steps");
-  }
-
-  private String handedInRun() {
-    return "../submissions/bob/" + failingRun;
-  }
-
-  private String failingTest() {
-    return Path.of(failingRun).getFileName().toString().replaceFirst("-.*", "");
   }
 }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What the handout says about Maven and editors, beyond a plain {@code mvn test}. */
 @EndToEnd
-@Tag("nightly")
+@Tag("ci")
 class MavenOptionsIT {
   private static final String PEER = "lab-skeleton/src/main/java/paxoslab/student/PaxosPeer.java";
   private static final String GRADED_TEST = "tests/java/paxoslab/graded/OneProposerLessons.java";

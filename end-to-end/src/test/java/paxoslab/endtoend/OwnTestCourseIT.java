@@ -1,8 +1,14 @@
 package paxoslab.endtoend;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** A course that grades a test of its own, for 15 more points. */
+@Tag("ci")
 class OwnTestCourseIT extends CourseScenario {
   OwnTestCourseIT() {
     super(Solution.PAXOS, 85);
@@ -31,5 +37,12 @@ class OwnTestCourseIT extends CourseScenario {
         "labs": "A", "leaveOut": "%s", "lessons": [{"id": "Y01", "points": 15}]
         """
             .formatted(MOST_OF_A));
+  }
+
+  @Test
+  @Order(5)
+  @EnabledOnOs(OS.LINUX)
+  void gradescopeRunsTheOwnTest() throws Exception {
+    assertGradescopeGivesWhatTheStudentSaw();
   }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
 /** A course without Paxos. */
-@Tag("nightly")
+@Tag("ci")
 class RaftCourseIT extends CourseScenario {
   RaftCourseIT() {
     super(new Solution("raft", "RaftServer.java", " && free && ", " && "), 12);

@@ -1,10 +1,14 @@
 package paxoslab.endtoend;
 
 import java.io.IOException;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** A course whose students build a store on the Raft that they are given. */
-@Tag("nightly")
+@Tag("ci")
 class StoreCourseIT extends CourseScenario {
   StoreCourseIT() {
     super(new Solution("kv", "Values.java", "List.copyOf(latest.values())", "List.of()"), 8);
@@ -17,5 +21,12 @@ class StoreCourseIT extends CourseScenario {
         """
         "labs": [{"lab": "kv", "leaveOut": "J03 J04 J05 J06 J07 J08 J09 J1"}], "raft": "reference"
         """);
+  }
+
+  @Test
+  @Order(5)
+  @EnabledOnOs(OS.LINUX)
+  void gradescopeHasTheRaftThatStudentsAreGiven() throws Exception {
+    assertGradescopeGivesWhatTheStudentSaw();
   }
 }

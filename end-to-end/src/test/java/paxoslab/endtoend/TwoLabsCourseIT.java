@@ -1,8 +1,23 @@
 package paxoslab.endtoend;
 
-import java.io.IOException;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-/** A course with Paxos and a lab from {@code labs}; the student works on the second. */
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.yaml.snakeyaml.Yaml;
+
+/**
+ * A course with Paxos and a lab from {@code labs}; the student works on the second. It is the course
+ * of {@code mvn verify}, so it also has the steps that are the same in every course.
+ */
 class TwoLabsCourseIT extends CourseScenario {
   TwoLabsCourseIT() {
     super(
@@ -30,5 +45,82 @@ class TwoLabsCourseIT extends CourseScenario {
   @Override
   int pointsOfFirstLab() {
     return 70;
+  }
+
+  @Test
+  @Order(5)
+  @EnabledOnOs(OS.LINUX)
+  void gradescopeGivesBothWhatTheStudentSaw() throws Exception {
+    assertGradescopeGivesWhatTheStudentSaw();
+  }
+
+  @Test
+  @Order(6)
+  @EnabledOnOs(OS.LINUX)
+  void theGitHubWorkflowShowsBothWhatTheStudentSaw() throws Exception {
+    home.succeed("mkdir github && cd github && unzip -q ../paxos-lab.zip && mv paxos-lab-* lab");
+    Terminal runner = home.in("github");
+
+    assertThat(workflowOutput(runner, "unzip -q ../submissions/zoe.zip -d handed-in"))
+        .containsPattern("\"scoreboard\":\\[" + draft.points() + "\\b");
+    assertThat(workflowOutput(runner, "cp -a ../submissions/bob handed-in"))
+        .containsPattern("\"scoreboard\":\\[" + draft.earned() + "\\b");
+  }
+
+  @Test
+  @Order(7)
+  void aLecturerExportsTheFailingRun() throws Exception {
+    staff.succeed("./lab export %s --to ../run.html".formatted(handedInRun()));
+    staff.succeed("./lab export %s --to ../run.svg".formatted(handedInRun()));
+
+    assertThat(home.read("run.html")).contains("<svg", failingTest());
+    assertThat(home.read("run.svg")).contains("<svg", failingTest());
+  }
+
+  @Test
+  @Order(8)
+  void aLecturerOpensTheFailingRun() throws Exception {
+    assumeTrue(home.run("command -v Xvfb").status() == 0, "needs Xvfb");
+
+    try (Terminal.Job screen =
+        home.start("exec Xvfb -displayfd 3 -fbdir . -nolisten tcp 3>display")) {
+      String display = "DISPLAY=:" + home.awaitSuccess("grep . display", screen).text().strip();
+      try (Terminal.Job view = staff.start(display + " ./lab view " + handedInRun())) {
+        // Xvfb keeps its pixels in a file. Only a violation has this red, in either theme.
+        home.awaitSuccess(
+            "LC_ALL=C grep -qaP '\\x04\\x02\\xAD|\\x47\\x40\\xE2' Xvfb_screen0", view);
+
+        assertThat(view.text()).doesNotContain("Exception");
+      }
+    }
+  }
+
+  /** Runs the workflow's steps after a push, and returns what the last one printed. */
+  private String workflowOutput(Terminal runner, String push) throws Exception {
+    runner.succeed("rm -rf handed-in results && " + push);
+    String lastShown = "";
+    for (Map<String, Object> step : workflowSteps()) {
+      if (step.get("run") instanceof String command) {
+        String folder = Objects.toString(step.get("working-directory"), ".");
+        lastShown = runner.in(folder).succeed(command).text();
+      } else if (step.get("uses").toString().contains("upload-artifact")) {
+        runner.succeed("ls " + ((Map<?, ?>) step.get("with")).get("path"));
+      }
+    }
+    return lastShown;
+  }
+
+  private List<Map<String, Object>> workflowSteps() throws IOException {
+    Map<String, Map<String, Map<String, List<Map<String, Object>>>>> workflow =
+        new Yaml().load(staff.read("docs/instructor/github-students.yml"));
+    return workflow.get("jobs").get("grade").get("steps");
+  }
+
+  private String handedInRun() {
+    return "../submissions/bob/" + failingRun;
+  }
+
+  private String failingTest() {
+    return Path.of(failingRun).getFileName().toString().replaceFirst("-.*", "");
   }
 }
