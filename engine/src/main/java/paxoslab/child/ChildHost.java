@@ -16,6 +16,7 @@ final class ChildHost implements Host {
   private final ChildProcess child;
   private final int peer;
   private final EffectValidator rules;
+  private final DiskPatches disk = new DiskPatches();
   private List<Effect> effects = List.of();
 
   /** The number of tasks that run, are ready or wait, and those that wait. */
@@ -41,7 +42,7 @@ final class ChildHost implements Host {
   }
 
   private List<Effect> effects(FrameReader answer, long nowMicros) throws BrokenFrameException {
-    List<Effect> read = HostCodecs.EFFECTS.read(answer);
+    List<Effect> read = disk.unpack(HostCodecs.EFFECTS.read(answer));
     rules.check(read, nowMicros);
     return read;
   }

@@ -2,7 +2,9 @@ package paxoslab.child;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
@@ -23,6 +25,7 @@ final class ChildRun implements Conductor {
   private final ChildChannel channel;
   private final Stage stage;
   private final List<Host> hosts;
+  private final Map<Host, DiskPatches> disks = new IdentityHashMap<>();
   private volatile long token;
 
   ChildRun(
@@ -77,7 +80,7 @@ final class ChildRun implements Conductor {
   @Override
   public void ended(Host host, List<Effect> effects) {
     try {
-      channel.effects(token, effects);
+      channel.effects(token, disks.computeIfAbsent(host, node -> new DiskPatches()).pack(effects));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

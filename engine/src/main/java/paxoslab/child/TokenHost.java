@@ -1,5 +1,6 @@
 package paxoslab.child;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,6 +12,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
 import paxoslab.host.WaitingTask;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
 
 /**
@@ -21,9 +23,13 @@ final class TokenHost implements Host {
   private final Host delegate;
   private final Tokens tokens;
   private final @Nullable Recording recording;
+  private final Map<String, Written> written = new HashMap<>();
   private long now;
   private Stimulus tokenized = new Stimulus.Created();
   private boolean stopping;
+
+  /** The latest value of a name on the disk, with tokens and with the test's strings. */
+  private record Written(Value tokenized, Value plain) {}
 
   /** Records the turns as the wrapped host sees them, if a recording is given. */
   TokenHost(Host delegate, Tokens tokens, @Nullable Recording recording) {
@@ -72,7 +78,20 @@ final class TokenHost implements Host {
     if (recording != null && !stopping) {
       recording.add(now, tokenized, effects);
     }
-    return effects.stream().filter(effect -> !isClaim(effect)).map(this::detokenized).toList();
+    return effects.stream().filter(effect -> !isClaim(effect)).map(this::forSimulator).toList();
+  }
+
+  /** Translates only the changes of a disk value, so that its versions still share their parts. */
+  private Effect forSimulator(Effect effect) {
+    if (!(effect instanceof Effect.DiskWrite write) || write.value() == null) {
+      return detokenized(effect);
+    }
+    Written before = written.get(write.name());
+    Value patch = Patch.between(before == null ? null : before.tokenized, write.value());
+    Value plain =
+        Patch.apply(before == null ? null : before.plain, patch.withTexts(tokens::toParent));
+    written.put(write.name(), new Written(write.value(), plain));
+    return new Effect.DiskWrite(tokens.toParent(write.name()), plain, write.at());
   }
 
   /** The grader never sees a claim, so none can cost points, or the time to explain it. */

@@ -127,6 +127,7 @@ public enum Cause {
   NEVER_WAITS(
       "What would have to change for this loop or call to end, and which code could change it?"),
   VALUE_TOO_LONG("Which part of this value does the receiver still need?"),
+  RECORD_TOO_LONG("Which parts of this value could be deleted, or written under separate names?"),
   TOO_MANY_WAIT(
       "Which code starts these tasks or sends the requests that they handle, and what makes it"
           + " stop? When does each task end?"),

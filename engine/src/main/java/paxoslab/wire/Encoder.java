@@ -12,10 +12,11 @@ import org.jspecify.annotations.Nullable;
  * types.
  */
 public final class Encoder {
-  /** Characters of one value: several times the longest that a lesson proposes. */
+  /** Characters of one value. A test's values must be far shorter, even all of them together. */
   public static final int MOST_LETTERS = 5_000_000;
 
-  private static final int MOST_NESTING = 64;
+  /** Levels of records and lists in one value. */
+  public static final int MOST_NESTING = 64;
 
   private static final int LONG = 512;
 
@@ -64,8 +65,21 @@ public final class Encoder {
   }
 
   public static final class TooLongException extends UnsendableException {
-    TooLongException(String message) {
-      super(message);
+    private final String value;
+
+    TooLongException(String value) {
+      super(sentence(value, "cross the network", "send only what changed"));
+      this.value = value;
+    }
+
+    @Override
+    public String aboutDisk() {
+      return sentence(value, "go to disk", "split it among several names");
+    }
+
+    private static String sentence(String value, String action, String remedy) {
+      String text = "%s can't %s: the limit is %,d; %s";
+      return String.format(Locale.ROOT, text, value, action, MOST_LETTERS, remedy);
     }
   }
 
@@ -99,14 +113,7 @@ public final class Encoder {
    */
   public static void requireShort(long letters, String what) {
     if (letters > MOST_LETTERS) {
-      throw new TooLongException(
-          String.format(
-              Locale.ROOT,
-              "%s of %,d characters can't cross the network: %,d are the most; send what changed,"
-                  + " not all that there is",
-              what,
-              letters,
-              MOST_LETTERS));
+      throw new TooLongException(String.format(Locale.ROOT, "%s of %,d characters", what, letters));
     }
   }
 

@@ -284,12 +284,17 @@ class EndlessPeersTest extends MisbehavingPeers {
         start(
             "valueHasALimit",
             "run-limits",
-            "a value of 5,000,001 characters can't cross the network: 5,000,000 are the most",
+            "a value of 5,000,001 characters can't cross the network: the limit is 5,000,000",
             "env.call(peers.get(1), new ChooseArgs(0, \"x\".repeat(5_000_001))); // here"),
+        start(
+            "diskValueHasALimit",
+            "run-limits",
+            "a value of 5,000,001 characters can't go to disk: the limit is 5,000,000",
+            "env.disk().write(\"state\", \"x\".repeat(5_000_001)); // here"),
         peer(
             "answerOfStatusHasALimit",
             "run-limits",
-            "a value of 5,000,001 characters can't cross the network: 5,000,000 are the most",
+            "a value of 5,000,001 characters can't cross the network: the limit is 5,000,000",
             "public Status status(int seq) {",
             "  return new Status(Fate.CHOSEN, \"x\".repeat(5_000_001)); // here",
             "}"),

@@ -222,7 +222,7 @@ class ForgettingLessons {
   @Attested
   void forgettingFreesMemory(@Peers(3) Cluster cluster) {
     cluster.followValues();
-    String big = "x".repeat(1 << 19);
+    String big = "x".repeat(20_000);
     for (int seq = 0; seq < 10; seq++) {
       // The rival learns the first value from the promises of the peers that accepted it.
       cluster.rule(MessageFilter.repliesTo(AcceptArgs.class).to(seq % 3).lost());

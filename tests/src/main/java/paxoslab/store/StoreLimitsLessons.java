@@ -12,7 +12,10 @@ import paxoslab.sim.Channel;
 
 /** Tests the store's limits on memory, messages, tasks and latency. */
 class StoreLimitsLessons {
-  private static final int MEGABYTE = 1 << 20;
+  /**
+   * Long enough to be tracked, but a test's values together fit into one message or disk record.
+   */
+  private static final int LONG_VALUE = 20_000;
 
   @Lesson(id = "O01")
   void whatIsDoneIsForgotten(@Servers(value = 3, clients = 1) Store store) {
@@ -25,10 +28,10 @@ class StoreLimitsLessons {
 
   @Lesson(id = "O02")
   void memoryIsFreed(@Servers(value = 3, clients = 2) Store store) {
-    // 20 values of a megabyte on few keys, as in MIT's lab. Overwritten values must be freed.
+    // 20 long values on few keys, as in MIT's lab. Overwritten values must be freed.
     store.followTexts();
     for (int i = 0; i < 20; i++) {
-      store.client(i % 2).put("k" + i % 4, String.valueOf((char) ('a' + i)).repeat(MEGABYTE));
+      store.client(i % 2).put("k" + i % 4, String.valueOf((char) ('a' + i)).repeat(LONG_VALUE));
     }
     store.await();
     for (int i = 0; i < 8; i++) {
@@ -45,7 +48,7 @@ class StoreLimitsLessons {
     store.followTexts();
     Client client = store.client(0);
     for (int i = 0; i < 10; i++) {
-      client.put("k", String.valueOf((char) ('a' + i)).repeat(100_000));
+      client.put("k", String.valueOf((char) ('a' + i)).repeat(LONG_VALUE));
       client.get("k");
     }
     client.put("k", "small");

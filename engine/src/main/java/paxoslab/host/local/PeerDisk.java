@@ -7,7 +7,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Disk;
 import paxoslab.host.Effect;
+import paxoslab.rules.Cause;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
 
 /**
@@ -53,11 +55,12 @@ final class PeerDisk implements Disk {
     }
     try {
       String full = folder.concat(name);
-      Value copy = Encoder.encode(value, held.get(full));
+      Value before = held.get(full);
+      Value copy = Patch.shared(before, Encoder.encode(value, before));
       held.put(full, copy);
       node.effects.add(new Effect.DiskWrite(full, copy, at));
     } catch (Encoder.TooLongException e) {
-      throw node.effects.unsendable(e, at);
+      throw node.effects.tooLong(Cause.RECORD_TOO_LONG, e.aboutDisk(), at);
     } catch (Encoder.UnsendableException e) {
       throw node.effects.unsendable(null, e.aboutDisk(), at);
     }

@@ -94,11 +94,14 @@ final class TurnEffects {
   Error unsendable(Encoder.UnsendableException e, @Nullable String where) {
     String text = String.valueOf(e.getMessage());
     if (e instanceof Encoder.TooLongException) {
-      String cause = Cause.VALUE_TOO_LONG.id();
-      return fault(new Effect.Fault(HostRules.RUN_LIMITS.id(), text, where, List.of(), cause));
+      return tooLong(Cause.VALUE_TOO_LONG, text, where);
     }
     return unsendable(
         e instanceof Encoder.NullValueException ? Cause.NULL_VALUE : null, text, where);
+  }
+
+  Error tooLong(Cause cause, String text, @Nullable String where) {
+    return fault(new Effect.Fault(HostRules.RUN_LIMITS.id(), text, where, List.of(), cause.id()));
   }
 
   Error unsendable(@Nullable Cause cause, String text, @Nullable String where) {
