@@ -44,6 +44,7 @@ import paxoslab.config.Nearest;
 import paxoslab.course.CourseException;
 import paxoslab.diagnose.Hints;
 import paxoslab.faults.FaultFileException;
+import paxoslab.host.ThreadRefusedException;
 import paxoslab.report.Shell;
 import paxoslab.solution.SolutionException;
 import picocli.CommandLine;
@@ -323,7 +324,11 @@ public final class Main implements Runnable, RootCommand {
       }
       List<CommandLine> commands = parsed.asCommandLineList();
       CommandSpec command = commands.get(commands.size() - 1).getCommandSpec();
-      complain(e, command.qualifiedName(" "), OutOfMemory.text(command));
+      String reason =
+          ThreadRefusedException.isRefusal(e)
+              ? reason(new ThreadRefusedException())
+              : OutOfMemory.text(command);
+      complain(e, command.qualifiedName(" "), reason);
       return ExitStatus.CANNOT_RUN;
     }
   }
@@ -341,6 +346,7 @@ public final class Main implements Runnable, RootCommand {
         || e instanceof FaultFileException
         || e instanceof CourseException
         || e instanceof ChildStartException
+        || e instanceof ThreadRefusedException
         || e instanceof ProviderNotFoundException
         || e instanceof IOException
         || e instanceof UncheckedIOException;

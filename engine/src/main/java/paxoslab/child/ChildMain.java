@@ -8,6 +8,7 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
+import paxoslab.host.ThreadRefusedException;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
@@ -23,6 +24,7 @@ public final class ChildMain {
   static final int OUT_OF_MEMORY = 77;
 
   static final int BROKEN = 78;
+  static final int THREAD_REFUSED = 79;
 
   private ChildMain() {}
 
@@ -38,6 +40,8 @@ public final class ChildMain {
       serve(channel);
     } catch (EOFException parentIsGone) {
       status = 0;
+    } catch (ThreadRefusedException e) {
+      status = THREAD_REFUSED;
     } catch (Throwable t) {
       status = isOutOfMemory(t) ? OUT_OF_MEMORY : BROKEN;
     }

@@ -16,11 +16,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.host.ThreadRefusedException;
 
 /**
  * The parent's connection to a child JVM: sends one request at a time, and waits for the answer
  * until the {@link Deadline}. Every failure kills the child, and throws a {@link
- * LostChildException} with a one-sentence reason.
+ * LostChildException} with a one-sentence reason, or a {@link ThreadRefusedException} if the
+ * computer is to blame.
  */
 final class ChildProcess implements AutoCloseable {
   private static final long POLL_NANOS = 500_000_000L;
@@ -185,7 +187,12 @@ final class ChildProcess implements AutoCloseable {
     } catch (BrokenFrameException e) {
       throw broken(String.valueOf(e.getMessage()));
     } catch (EOFException e) {
-      throw lose(who + " " + Optional.ofNullable(killedFor).orElseGet(this::howItEnded));
+      LostChildException ended =
+          lose(who + " " + Optional.ofNullable(killedFor).orElseGet(this::howItEnded));
+      if (!process.isAlive() && process.exitValue() == ChildMain.THREAD_REFUSED) {
+        throw new ThreadRefusedException();
+      }
+      throw ended;
     } catch (IOException e) {
       throw lose(who + " can't be heard any more: " + e.getMessage());
     }

@@ -3,6 +3,7 @@ package paxoslab.host;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,10 +27,16 @@ public final class CarrierPool implements AutoCloseable {
   /** So many carriers stay although the last run didn't need them. */
   private static final int SPARE = 100;
 
+  /** Threads that have just ended, such as another job's, count against the limit for a moment. */
+  private static final int START_PAUSES = 10;
+
+  private static final long START_PAUSE_MILLIS = 20;
+
   /** One for all pools, because they share the heap. */
   private static volatile byte @Nullable [] reserve;
 
   private final int jobs;
+  private final Predicate<Thread> starter;
   private final Console console = new Console();
   private volatile @Nullable TurnBreakpoint breakpoint;
   private volatile boolean filled;
@@ -49,11 +56,13 @@ public final class CarrierPool implements AutoCloseable {
   private boolean closed;
 
   public CarrierPool() {
-    this(1);
+    this(1, CarrierPool::start);
   }
 
-  private CarrierPool(int jobs) {
+  /** The starter starts a thread, or returns false if the system refuses it. */
+  CarrierPool(int jobs, Predicate<Thread> starter) {
     this.jobs = jobs;
+    this.starter = starter;
   }
 
   /**
@@ -61,7 +70,7 @@ public final class CarrierPool implements AutoCloseable {
    * one that fails must be repeated alone.
    */
   public static CarrierPool oneOf(int jobs) {
-    return new CarrierPool(jobs);
+    return new CarrierPool(jobs, CarrierPool::start);
   }
 
   int jobs() {
@@ -186,22 +195,52 @@ public final class CarrierPool implements AutoCloseable {
     unused = idle.size();
   }
 
+  /**
+   * An idle carrier, or a new one.
+   *
+   * @throws ThreadRefusedException if the system allows no more threads
+   */
   synchronized Worker take() {
     if (closed) {
       throw new IllegalStateException("the carrier pool is closed");
     }
     Worker worker = idle.pollLast();
     unused = Math.min(unused, idle.size());
-    if (worker == null) {
-      worker = new Worker(this);
+    return worker != null ? worker : started();
+  }
+
+  private Worker started() {
+    // Counts pauses and not attempts, because each carrier that ends interrupts a pause.
+    for (int pauses = 0; pauses < START_PAUSES; pauses += leaving.isEmpty() ? 1 : 0) {
+      Worker worker = new Worker(this);
       Thread thread = new Thread(null, worker, "paxoslab-carrier-" + named++, STACK_BYTES);
       thread.setDaemon(true);
       worker.bind(thread);
-      // Counted once it runs: close() must not wait for a thread that never began.
-      thread.start();
-      live++;
+      if (starter.test(thread)) {
+        // Counted once it runs: close() must not wait for a thread that never began.
+        live++;
+        return worker;
+      }
+      try {
+        wait(START_PAUSE_MILLIS); // Releases the lock, which ending carriers need.
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        break;
+      }
     }
-    return worker;
+    throw new ThreadRefusedException();
+  }
+
+  private static boolean start(Thread thread) {
+    try {
+      thread.start();
+      return true;
+    } catch (OutOfMemoryError e) {
+      if (!ThreadRefusedException.isRefusal(e)) {
+        throw e;
+      }
+      return false;
+    }
   }
 
   synchronized void release(Worker worker) {

@@ -26,6 +26,30 @@ public final class Limits {
   /** Characters that a peer may send in one run, and as many that it may write to its disk. */
   public static final int MOST_SENT = 1_000_000_000;
 
+  /** Characters that a peer may send and write, together, while no time passes. */
+  public static final int MOST_SENT_AT_ONCE = 30_000_000;
+
+  /** Loop iterations and calls while no time passes; reached within a second. */
+  public static final int MOST_STEPS = 20_000_000;
+
+  /** New tasks while no time passes, and as many effects, such as messages and timers. */
+  public static final int MOST_EFFECTS = 100_000;
+
+  /**
+   * Waiting tasks of all nodes together, each with a thread. A computer may allow fewer (a Mac with
+   * 8 GB allows 2,048), so a test must keep correct solutions far below that.
+   */
+  public static final int MOST_WAITING = 10_000;
+
+  /**
+   * The limit on waiting tasks when a run begins. A thread costs a millisecond, so a run whose
+   * first handler spawns thousands of tasks should end early.
+   */
+  public static final int WAITING_AT_FIRST = 2_000;
+
+  /** How much that limit rises with each turn, up to {@link #MOST_WAITING}. */
+  public static final int WAITING_PER_TURN = 10;
+
   /**
    * After {@link Stimulus.LowerLimits}, the limits on a {@linkplain Host turn}'s work are this many
    * times lower.

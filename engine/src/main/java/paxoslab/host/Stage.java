@@ -24,22 +24,9 @@ public final class Stage {
   private static final long LOOK_EVERY_NANOS = 50_000_000L;
 
   /**
-   * The limit on waiting tasks, each with a thread: twice the need of the busiest of eleven correct
-   * peers with a thousand instances at once, and a third of the threads that Linux allows.
+   * The limit on waiting tasks for all parallel runs together; a run above it is repeated alone.
    */
-  private static final int MOST_CARRIERS = 10_000;
-
-  /** The same for all parallel runs together; a run that needs more is repeated alone. */
   private static final int MOST_PARALLEL_CARRIERS = 4_000;
-
-  /**
-   * The limit for a run that has just begun, and how much it rises with each turn: to start a
-   * thousand instances takes a thousand turns. A thread costs a millisecond, so a run whose first
-   * handler spawns thousands of tasks should end before they have them all.
-   */
-  private static final int CARRIERS_AT_FIRST = 2_000;
-
-  private static final int CARRIERS_A_TURN = 10;
 
   /** By how much {@link #turns} rises from one turn to the next. */
   private static final int TICKS_A_TURN = 2;
@@ -81,7 +68,7 @@ public final class Stage {
         pool,
         new Watchdog(),
         LOOK_EVERY_NANOS,
-        pool.jobs() == 1 ? MOST_CARRIERS : MOST_PARALLEL_CARRIERS / pool.jobs(),
+        pool.jobs() == 1 ? Limits.MOST_WAITING : MOST_PARALLEL_CARRIERS / pool.jobs(),
         pool.mostBytes());
   }
 
@@ -102,6 +89,8 @@ public final class Stage {
    * @throws StuckTaskException if a task neither goes on nor waits; the stage is unusable then
    * @throws OutOfMemoryError if the peers have filled the memory, and the lab is the first to see
    *     it
+   * @throws ThreadRefusedException if a task can't get a thread; {@link #stop} still unwinds the
+   *     others
    */
   public void run(Conductor by) {
     if (lost) {
@@ -291,7 +280,7 @@ public final class Stage {
 
   /** True if no more tasks may wait: a run would take all of the machine's threads. */
   public boolean isFull() {
-    long soFar = CARRIERS_AT_FIRST + CARRIERS_A_TURN * turns.get() / TICKS_A_TURN;
+    long soFar = Limits.WAITING_AT_FIRST + Limits.WAITING_PER_TURN * turns.get() / TICKS_A_TURN;
     return held >= Math.min(mostCarriers, soFar);
   }
 
@@ -302,7 +291,16 @@ public final class Stage {
       return;
     }
     CarrierPool.Worker waiting = next.carrier;
-    CarrierPool.Worker worker = waiting != null ? waiting : take();
+    CarrierPool.Worker worker;
+    try {
+      worker = waiting != null ? waiting : take();
+    } catch (ThreadRefusedException e) {
+      // The student's code must not see this in its await, so the main thread throws it.
+      crash = e;
+      active = null;
+      known(main).hand(GO);
+      return;
+    }
     next.carrier = worker;
     holder = worker;
     starting = waiting != null ? null : next;

@@ -4,6 +4,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
+import paxoslab.host.ThreadRefusedException;
 import paxoslab.localize.FaultLocalizer;
 import paxoslab.localize.ReplayableTest;
 import paxoslab.solution.Solution;
@@ -70,7 +72,7 @@ final class Explainer {
     }
     Finding updated =
         withSource(
-            runs.quietly(() -> localizer.explain(test(lesson, trace), trace, finding)),
+            searched(finding, () -> localizer.explain(test(lesson, trace), trace, finding)),
             runs.solution());
     explained.add(updated);
     return replaced(trace, finding, updated);
@@ -89,8 +91,17 @@ final class Explainer {
     if (failure == null || !canBeReplayedAlone(trace, failure)) {
       return trace;
     }
-    Finding blamed = runs.quietly(() -> localizer.blame(test(lesson, trace), trace, failure));
+    Finding blamed = searched(failure, () -> localizer.blame(test(lesson, trace), trace, failure));
     return replaced(trace, failure, withSource(blamed, runs.solution()));
+  }
+
+  /** A replay of mutated code may need more threads than the run did, whose violation stands. */
+  private Finding searched(Finding unexplained, Supplier<Finding> search) {
+    try {
+      return runs.quietly(search);
+    } catch (ThreadRefusedException e) {
+      return unexplained;
+    }
   }
 
   private static boolean canBeReplayedAlone(Trace trace, Finding finding) {

@@ -29,6 +29,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
 import paxoslab.host.StuckTaskException;
+import paxoslab.host.ThreadRefusedException;
 import paxoslab.junit.LessonInvocation;
 import paxoslab.localize.ReplayableRun;
 import paxoslab.rules.Cause;
@@ -297,7 +298,16 @@ final class LessonRun implements ReplayableRun {
     } catch (StuckTaskException e) {
       Finding stuck = supervisor.finding(e.why().rule(), e.why().text(), hosts.indexOf(e.host()));
       return stuck.shownBy(List.of(), e.why().where()).because(e.why().cause());
+    } catch (ThreadRefusedException e) {
+      throw e.among(
+          hosts.stream()
+              .filter(host -> host.inThisJvm() != null)
+              .flatMap(host -> host.waiting().stream())
+              .toList());
     } catch (OutOfMemoryError e) {
+      if (ThreadRefusedException.isRefusal(e)) {
+        throw new ThreadRefusedException();
+      }
       return supervisor
           .finding(HostRules.RUN_LIMITS.id(), Limits.fullMemory())
           .because(Cause.MEMORY_FILLED.id());

@@ -8,6 +8,7 @@ import paxoslab.explore.Budget;
 import paxoslab.explore.Divergence;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.host.StuckTaskException;
+import paxoslab.host.ThreadRefusedException;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
@@ -81,7 +82,7 @@ public final class Shortener {
     LessonResult shortened;
     try {
       shortened = runner.quietly(() -> withShortest(runner, result, failing));
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError | ThreadRefusedException e) {
       shortened = result; // The original run shows the bug too.
     }
     done.put(bug, shortened.told().orElseThrow().length());

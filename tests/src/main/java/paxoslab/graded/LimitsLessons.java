@@ -106,7 +106,7 @@ class LimitsLessons {
 
   @Lesson(id = "G08")
   void threeThousandInstances(@Peers(3) Cluster cluster) {
-    int batch = 250;
+    int batch = PeerGroup.BATCH;
     for (int seq = 0; seq < 3_000; seq += batch) {
       for (int i = seq; i < seq + batch; i++) {
         cluster.peer(0).start(i, i);
@@ -114,6 +114,7 @@ class LimitsLessons {
       cluster.awaitRangeDecided(seq, seq + batch, 3);
       PeerGroup.doneEverywhere(cluster, seq + batch - 1);
       cluster.awaitMin(seq);
+      cluster.run(PeerGroup.AFTER_BATCH);
     }
     PeerGroup.agreeOnOneMore(cluster, 3_000);
     cluster.awaitMin(3_000);

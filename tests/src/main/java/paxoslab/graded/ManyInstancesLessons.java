@@ -36,11 +36,14 @@ class ManyInstancesLessons {
   }
 
   @Lesson(id = "E03")
-  void thousandAtOnce(@Peers(3) Cluster cluster) {
-    for (int seq = 0; seq < 1_000; seq++) {
-      cluster.peer(seq % 3).start(seq, seq);
+  void thousandInBatches(@Peers(3) Cluster cluster) {
+    for (int from = 0; from < 1_000; from += PeerGroup.BATCH) {
+      for (int seq = from; seq < from + PeerGroup.BATCH; seq++) {
+        cluster.peer(seq % 3).start(seq, seq);
+      }
+      cluster.awaitRangeDecided(from, from + PeerGroup.BATCH, 3);
+      cluster.run(PeerGroup.AFTER_BATCH);
     }
-    cluster.awaitAllDecided(1_000, 3);
 
     // p2 misses one instance, and proposes in it after many later ones.
     Rule lost = MessageFilter.requests().to(2).lost();

@@ -3,6 +3,7 @@ package paxoslab.graded;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -17,6 +18,15 @@ import paxoslab.sim.Latency;
 
 /** Actions of many lessons on all peers at once, and expectations of each. */
 public final class PeerGroup {
+  /**
+   * The most instances that a test starts together. Each waiting task needs a thread, a correct
+   * peer may have ten for an instance, and a small Mac allows 2,048.
+   */
+  static final int BATCH = 100;
+
+  /** Lets a batch's tasks end that outlive its decisions, such as those that wait for a timeout. */
+  static final Duration AFTER_BATCH = seconds(2);
+
   private PeerGroup() {}
 
   /** Every peer starts every instance from 0 up, each with a value of its own. */

@@ -12,22 +12,11 @@ import paxoslab.wire.Messages;
 
 /** Counts a node's work and output against the {@link Limits}. */
 final class UsageMeter {
-  /** The most loop iterations and calls while no time passes; reached within a second. */
-  static final long FUEL = 20_000_000;
-
-  /**
-   * Characters sent or written while no time passes: as much as a child process can send at once.
-   */
-  private static final int MAX_SENT_AT_ONCE = 30_000_000;
-
-  /** Tasks, or effects such as messages and timers, while no time passes. */
-  static final int MOST = 100_000;
-
   /** The kinds of this {@linkplain paxoslab.host.Host turn}'s effects, in words. */
   private final Set<String> kinds = new LinkedHashSet<>();
 
-  private long fuel = FUEL;
-  private int most = MOST;
+  private long fuel = Limits.MOST_STEPS;
+  private int most = Limits.MOST_EFFECTS;
   private int spawned;
   private long sentAtOnce;
   private long writtenAtOnce;
@@ -39,8 +28,8 @@ final class UsageMeter {
   record Excess(RuleEntry rule, String text) {}
 
   void lower() {
-    fuel = FUEL / Limits.LOWERED;
-    most = MOST / Limits.LOWERED;
+    fuel = Limits.MOST_STEPS / Limits.LOWERED;
+    most = Limits.MOST_EFFECTS / Limits.LOWERED;
   }
 
   long fuel() {
@@ -95,7 +84,7 @@ final class UsageMeter {
     long letters = Messages.letters(message);
     sent += letters;
     sentAtOnce += letters;
-    if (sentAtOnce + writtenAtOnce > MAX_SENT_AT_ONCE) {
+    if (sentAtOnce + writtenAtOnce > Limits.MOST_SENT_AT_ONCE) {
       return tooMuchAtOnce();
     }
     return sent > Limits.MOST_SENT
@@ -106,7 +95,7 @@ final class UsageMeter {
   private @Nullable Excess written(long letters) {
     written += letters;
     writtenAtOnce += letters;
-    if (sentAtOnce + writtenAtOnce > MAX_SENT_AT_ONCE) {
+    if (sentAtOnce + writtenAtOnce > Limits.MOST_SENT_AT_ONCE) {
       return tooMuchAtOnce();
     }
     return written > Limits.MOST_SENT
@@ -123,7 +112,7 @@ final class UsageMeter {
     }
     String advice =
         sentAtOnce > writtenAtOnce ? "send fewer values at once" : "write only what changed";
-    return tooMuch(done, MAX_SENT_AT_ONCE, "while no time passed; " + advice);
+    return tooMuch(done, Limits.MOST_SENT_AT_ONCE, "while no time passed; " + advice);
   }
 
   @Nullable Excess printed(int letters) {

@@ -14,6 +14,7 @@ import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.api.Status;
 import paxoslab.host.Effect;
+import paxoslab.host.Limits;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Brief;
@@ -37,8 +38,8 @@ final class WatchedPaxos implements Paxos {
     node.watches.watch(seq);
     try {
       Effect.PeerCalled start = new Effect.PeerCalled("start", seq, Encoder.proposal(value), at);
-      long before = node.effects.soFar().size() < UsageMeter.MOST ? 0 : times(start);
-      if (2 * before > UsageMeter.MOST) {
+      long before = node.effects.soFar().size() < Limits.MOST_EFFECTS ? 0 : times(start);
+      if (2 * before > Limits.MOST_EFFECTS) {
         throw node.effects.fault(again(start, before));
       }
       node.effects.add(start);

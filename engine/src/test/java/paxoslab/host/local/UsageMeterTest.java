@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.ChooseArgs;
 import paxoslab.host.Effect;
+import paxoslab.host.Limits;
 import paxoslab.wire.Value;
 
 class UsageMeterTest {
@@ -14,7 +15,7 @@ class UsageMeterTest {
   private final UsageMeter meter = new UsageMeter();
 
   private String tooMany(Effect last) {
-    UsageMeter.Excess excess = meter.effect(last, UsageMeter.MOST);
+    UsageMeter.Excess excess = meter.effect(last, Limits.MOST_EFFECTS);
     return excess == null ? "" : excess.text();
   }
 
