@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import paxoslab.check.ballots.RoundFloodDetector;
 import paxoslab.diagnose.Hints;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
@@ -119,6 +120,40 @@ class HandoutTest {
                     Limits.MOST_TOLD, Limits.MOST_SENT, Limits.LONGEST_LINE, Encoder.MOST_LETTERS)
                 .mapToObj(limit -> String.format(Locale.ROOT, "%,d", limit)))
         .allMatch(text::contains);
+    Map<String, List<Integer>> rows =
+        Map.of(
+            "one value", List.of(Encoder.MOST_LETTERS, Encoder.MOST_NESTING),
+            "sends or writes", List.of(Limits.MOST_SENT, Limits.MOST_SENT_AT_ONCE),
+            "loop iterations", List.of(Limits.MOST_STEPS),
+            "disk operations", List.of(Limits.MOST_EFFECTS),
+            "waiting tasks",
+                List.of(Limits.WAITING_AT_FIRST, Limits.WAITING_PER_TURN, Limits.MOST_WAITING),
+            "rounds that", List.of(RoundFloodDetector.MOST_IN_A_SECOND));
+    rows.forEach(
+        (resource, limits) ->
+            assertThat(page.prose())
+                .as(resource)
+                .anyMatch(
+                    row ->
+                        row.startsWith("|")
+                            && row.contains(resource)
+                            && limits.stream()
+                                .map(limit -> String.format(Locale.ROOT, " %,d ", limit))
+                                .allMatch(row::contains)));
+  }
+
+  @Test
+  void everyLabLinksToTheLimits() throws IOException {
+    List<Path> handouts;
+    try (Stream<Path> labs = Files.list(PagesTest.ROOT.resolve("labs"))) {
+      handouts = labs.map(lab -> lab.resolve("handout.md")).filter(Files::exists).toList();
+    }
+    assertThat(handouts).isNotEmpty();
+    for (Path handout : handouts) {
+      assertThat(Files.readString(handout))
+          .as("%s", handout)
+          .containsPattern("\\[[^]]*limits[^]]*]\\(\\.\\./\\.\\./handout\\.md#11-");
+    }
   }
 
   @ParameterizedTest
