@@ -43,7 +43,7 @@ public final class LostRounds {
       losers.clear();
     }
     Handling answer = event instanceof TraceEvent.DeliverReply ? book.handling() : null;
-    if (answer == null || !answer.isRefusal() || answer.forgotten()) {
+    if (answer == null || !answer.isRefusal() || answer.forgotten() || isDuplicate(answer)) {
       return false;
     }
     int proposer = answer.send.from();
@@ -57,5 +57,19 @@ public final class LostRounds {
     loser.weight = Math.max(known, answer.groundless ? GROUNDLESS : 1);
     loser.rounds += loser.weight - known;
     return loser.rounds >= ENDLESS;
+  }
+
+  /**
+   * True if a prepare may have been rejected only because the acceptor had already promised it, so
+   * no rival has won. A proposer can ask its own acceptor by a method call, which no event shows.
+   */
+  private static boolean isDuplicate(Handling rejection) {
+    Promised before = rejection.promised;
+    if (!rejection.isPrepare() || rejection.groundless || before.ballot() > rejection.ballot()) {
+      return false;
+    }
+    int proposer = rejection.send.from();
+    return rejection.peer() == proposer
+        || (before.ballot() == rejection.ballot() && before.sender() == proposer);
   }
 }

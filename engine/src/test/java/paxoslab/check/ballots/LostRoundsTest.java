@@ -70,6 +70,31 @@ class LostRoundsTest {
   }
 
   @Test
+  void rejectedDuplicatesAreNoLostRounds() {
+    for (int n = 1; n <= 120; n++) {
+      run.prepare(0, 2, n).prepareRefused(0, 2, n);
+    }
+    assertThat(endsAfter(true)).isEqualTo(-1);
+  }
+
+  @Test
+  void proposerMayPromiseByAMethodCallAndRejectItsOwnPrepare() {
+    for (int n = 1; n <= 120; n++) {
+      run.prepareRefused(0, 0, n);
+    }
+    assertThat(endsAfter(true)).isEqualTo(-1);
+  }
+
+  @Test
+  void rivalsPromiseAtTheProposersOwnAcceptorCounts() {
+    run.prepare(1, 0, 1_000);
+    for (int n = 1; n <= 120; n++) {
+      run.prepareRefused(0, 0, n);
+    }
+    assertThat(endsAfter(true)).isEqualTo(1 + LostRounds.ENDLESS);
+  }
+
+  @Test
   void refusalsForAForgottenInstanceAreRight() {
     run.min(2, 1);
     refused(1, 120);
