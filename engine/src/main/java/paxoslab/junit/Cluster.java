@@ -208,11 +208,14 @@ public final class Cluster extends LessonNetwork {
   }
 
   /**
-   * Waits until this many peers have accepted a value in an instance, at whatever ballot. A peer
-   * that accepts its own value without sending itself a message isn't counted.
+   * Waits until this many peers have accepted a value in an instance, at whatever ballot. A
+   * proposer that sends itself no message counts once the instance is decided or its accepts have
+   * ended.
    */
   public void awaitAccepted(int seq, int peers) {
-    await(new AcceptedAt(supervisor().events(), seq, peers), Rules.DECIDES_AFTER_HEAL.id());
+    await(
+        new AcceptedAt(supervisor().events(), seq, peers, majority()),
+        Rules.DECIDES_AFTER_HEAL.id());
   }
 
   /** Expects that the decision of an instance is this value. */
