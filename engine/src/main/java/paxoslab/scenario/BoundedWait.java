@@ -32,19 +32,19 @@ record BoundedWait(
   /** The limit of one wait: far beyond what a decision takes, and reached within seconds. */
   private static final int MAX_EVENTS = 200_000;
 
+  /** The virtual time and the load at which a wait, or its second part, began. */
+  private record Start(long micros, long load) {}
+
   void until(WaitCondition awaited, Duration bound, String rule) {
     long began = world.now();
     int first = world.nextEvent();
-    long last = supervisor.load() + MAX_EVENTS;
     Stalls stalls = supervisor.stalls();
     stalls.begin(awaited);
-    BooleanSupplier over =
-        () -> awaited.getAsBoolean() || supervisor.load() > last || stalls.end(awaited);
-    run(awaited, over, bound);
-    if (lossy != null && !over.getAsBoolean()) {
-      Finding slow = slow(awaited, bound, rule);
+    Start latest = run(awaited, bound);
+    if (lossy != null && !awaited.getAsBoolean() && !stalls.end(awaited)) {
+      Finding slow = slow(awaited, waited(awaited, began), rule);
       world.channel(Channel.reliable());
-      run(awaited, over, Collections.min(List.of(bound, Bounds.USUAL.decide())));
+      latest = run(awaited, Collections.min(List.of(bound, Bounds.USUAL.decide())));
       world.channel(lossy);
       if (awaited.getAsBoolean()) {
         supervisor.findings().add(slow);
@@ -54,11 +54,9 @@ record BoundedWait(
       stalls.recovered();
     } else if (!partial) {
       // A wait that ended early is busy if it would have reached the limit at the same rate.
-      long load = supervisor.load() - last + MAX_EVENTS;
-      long micros = Math.min(Math.max(1, world.now() - began), MICROSECONDS.convert(bound));
+      long load = supervisor.load() - latest.load;
+      long micros = Math.min(Math.max(1, world.now() - latest.micros), MICROSECONDS.convert(bound));
       boolean busy = load * MICROSECONDS.convert(bound) / micros > MAX_EVENTS;
-      long from = Math.max(began, awaited.since());
-      Duration waited = Duration.ofMillis((world.now() - from) / 1_000);
       if (untried && reachNoMajority(supervisor.events(), first, world.peers())) {
         throw new LessonFailed(
             supervisor.finding(
@@ -67,27 +65,41 @@ record BoundedWait(
                     + ", but no node's messages reached a majority while the test waited: heal the"
                     + " network first, or wait for less"));
       }
-      supervisor.missed(rule, waited, awaited, first, busy);
+      supervisor.missed(rule, waited(awaited, began), awaited, first, busy);
     }
   }
 
-  /** Runs until the wait is over, or its oldest pending part has exceeded the bound. */
-  private void run(WaitCondition awaited, BooleanSupplier over, Duration bound) {
-    long began = world.now();
-    long from = began;
+  private Duration waited(WaitCondition awaited, long began) {
+    return Duration.ofMillis((world.now() - Math.max(began, awaited.since())) / 1_000);
+  }
+
+  /**
+   * Runs until the condition holds, its oldest pending part has exceeded the bound, or there have
+   * been too many events.
+   */
+  private Start run(WaitCondition awaited, Duration bound) {
+    Start start = new Start(world.now(), supervisor.load());
+    Stalls stalls = supervisor.stalls();
+    BooleanSupplier over =
+        () ->
+            awaited.getAsBoolean()
+                || supervisor.load() - start.load > MAX_EVENTS
+                || stalls.end(awaited);
+    long from = start.micros;
     do {
       world.runUntil(over, from + MICROSECONDS.convert(bound) - world.now());
       supervisor.check();
-      from = Math.max(began, awaited.since());
+      from = Math.max(start.micros, awaited.since());
     } while (!over.getAsBoolean() && world.now() < from + MICROSECONDS.convert(bound));
+    return start;
   }
 
-  private Finding slow(WaitCondition awaited, Duration bound, String rule) {
+  private Finding slow(WaitCondition awaited, Duration waited, String rule) {
     String text =
         "%s after %s on a lossy network.%s The wait ended once the network was reliable."
             .formatted(
                 awaited.missing(),
-                VirtualTime.of(MICROSECONDS.convert(bound)),
+                VirtualTime.of(MICROSECONDS.convert(waited)),
                 supervisor.lastAttempts(rule, awaited).map(" "::concat).orElse(""));
     RuleEntry warning =
         RuleEntry.ofLab(

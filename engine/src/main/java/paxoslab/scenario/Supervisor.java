@@ -55,6 +55,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final @Nullable Causality causality;
   private final LostRounds lost = new LostRounds();
   private final RoundFloodDetector hurried = new RoundFloodDetector();
+  private final BaseAllowance base;
   private final List<Host> hosts;
   private @Nullable World world;
   private @Nullable Stalls stalls;
@@ -92,6 +93,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     this.hosts = hosts;
     this.mostEvents = mostEvents;
     this.noted = noted;
+    this.base = new BaseAllowance(header);
     this.checks = new Checks(header, this::found);
     this.service = lab == null ? null : lab.checks(header, this::found);
     this.causality = apart || lab != null ? null : new Causality(checks.book(), this::found);
@@ -155,9 +157,13 @@ public final class Supervisor implements Consumer<TraceEvent> {
         || (fault != null && fault.fault().rule().equals(HostRules.BUSY_LOOP.id()));
   }
 
-  /** The number of events without output, including those that slowed loops would have had. */
+  /**
+   * The number of events that count against the limits: no output and no replication by a base, but
+   * those that slowed loops would have had.
+   */
   long load() {
-    return world == null ? events.size() : world.length() + world.loops.skippedEvents();
+    long all = world == null ? events.size() : world.length() + world.loops.skippedEvents();
+    return all - base.excused();
   }
 
   private World world() {
@@ -167,6 +173,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   @Override
   public void accept(TraceEvent event) {
     events.add(event);
+    base.on(event);
     checks.on(event);
     if (service != null) {
       service.accept(event);
