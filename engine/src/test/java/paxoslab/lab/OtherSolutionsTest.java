@@ -1,24 +1,21 @@
 package paxoslab.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.lab.LabStyles.compile;
+import static paxoslab.lab.LabStyles.labOf;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
-import paxoslab.faults.FaultFile;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.Nightly;
 import paxoslab.rules.LabRules;
@@ -26,9 +23,6 @@ import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
-import paxoslab.solution.Solution;
-import paxoslab.solution.SolutionCompiler;
-import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
@@ -36,48 +30,16 @@ import paxoslab.trace.TraceReader;
 /**
  * A correct solution passes all tests of its lab, whatever its style.
  *
- * <p>Each folder in {@code src/test/labs/LAB} holds the classes in which a solution differs from
- * the reference. Each {@code .txt} file there is a variant of that solution: edits in the format of
- * a fault file, whose rule is not used. A usual build runs every fourth test, and no variants.
+ * <p>A usual build runs every fourth test of the {@link LabStyles}, and no variants.
  */
 @Tag("slow")
 class OtherSolutionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
-  private static final Path ALL = ROOT.resolve("engine/src/test/labs");
-  private static final String VARIANT = ".txt";
 
-  /** Such as {@code raft/tasks} and {@code raft/reference/batches.txt}. */
-  static List<String> solutions() throws IOException {
-    try (Stream<Path> files = Files.walk(ALL)) {
-      return files
-          .filter(file -> isJava(file) || (Nightly.IS_ON && file.toString().endsWith(VARIANT)))
-          .map(file -> isJava(file) ? file.getParent() : file)
-          .map(solution -> ALL.relativize(solution).toString().replace('\\', '/'))
-          .distinct()
-          .sorted()
-          .toList();
-    }
-  }
-
-  private static boolean isJava(Path file) {
-    return file.toString().endsWith(".java");
-  }
-
-  private static InstalledLab labOf(String solution) {
-    return Labs.find(solution.substring(0, solution.indexOf('/')), ROOT);
-  }
-
-  /** The solution, as one of its own lab or of the lab which that one continues. */
-  private static Solution compile(String solution, InstalledLab lab) throws IOException {
-    Path path = ALL.resolve(solution);
-    boolean variant = solution.endsWith(VARIANT);
-    Map<String, String> files = new TreeMap<>(labOf(solution).referenceAsStudents(ROOT).files());
-    for (Path file : HarnessCompiler.sources(variant ? path.getParent() : path)) {
-      files.put(file.getFileName().toString(), Files.readString(file));
-    }
-    Sources reference = lab.referenceAsStudents(ROOT);
-    return SolutionCompiler.compile(
-        reference.with(solution, variant ? FaultFile.read(path).apply(files) : files));
+  static List<String> solutions() {
+    return LabStyles.names().stream()
+        .filter(style -> Nightly.IS_ON || !LabStyles.isVariant(style))
+        .toList();
   }
 
   @ParameterizedTest
@@ -92,7 +54,7 @@ class OtherSolutionsTest {
 
   private static void passes(String solution, InstalledLab lab) throws IOException {
     int runs = Integer.getInteger("lab.random.runs", 100);
-    int seeds = Math.max(1, runs / (solution.endsWith(VARIANT) ? 1_000 : 500));
+    int seeds = Math.max(1, runs / (LabStyles.isVariant(solution) ? 1_000 : 500));
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(compile(solution, lab), pool);
       List<LessonMethod> lessons = new ArrayList<>(LessonMethod.of(lab));

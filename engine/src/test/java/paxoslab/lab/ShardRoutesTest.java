@@ -46,7 +46,8 @@ class ShardRoutesTest {
   private static Sources onPaxos(InstalledLab lab) throws IOException {
     Sources staff = lab.referenceAsStudents(ROOT);
     Map<String, String> files = new TreeMap<>(staff.files()); // the client is the same
-    for (Path file : HarnessCompiler.sources(ROUTES.resolve("shards-on-paxos"))) {
+    for (Path file :
+        HarnessCompiler.sources(ROOT.resolve("engine/src/test/labs/shards/on-paxos"))) {
       files.put(file.getFileName().toString(), Files.readString(file));
     }
     return new Sources(

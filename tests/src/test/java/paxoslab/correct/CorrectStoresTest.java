@@ -51,7 +51,8 @@ class CorrectStoresTest {
       Nightly.ALL_CASES ? RunOptions.defaults() : new RunOptions(1, null, false);
   private static final Set<String> LONGEST = Set.of("N07", "N08", "N12", "N13");
   private static final int STORMS = 5;
-  private static final List<String> STYLES = List.of("batching", "eachhandler", "askall");
+  private static final List<String> STYLES =
+      List.of("batching", "eachhandler", "askall", "patient");
 
   /**
    * By style: the lesson that it must fail, with the rule. Who asks all servers for each operation
@@ -71,11 +72,18 @@ class CorrectStoresTest {
     return STYLES;
   }
 
+  static boolean mustFail(String style, String lesson) {
+    return TOO_MUCH.getOrDefault(style, Map.of()).containsKey(lesson);
+  }
+
   private static List<LessonMethod> lessons(String style) {
     List<LessonMethod> all = StoreSuite.lessons();
-    int third = STYLES.indexOf(style);
+    int share = STYLES.indexOf(style);
     return IntStream.range(0, all.size())
-        .filter(i -> Nightly.ALL_CASES || i % 3 == third && !LONGEST.contains(all.get(i).id()))
+        .filter(
+            i ->
+                Nightly.ALL_CASES
+                    || i % STYLES.size() == share && !LONGEST.contains(all.get(i).id()))
         .mapToObj(all::get)
         .toList();
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
@@ -36,9 +36,8 @@ class DurablePeersTest {
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
   private static final RunOptions SEEDS = new RunOptions(Nightly.ALL_CASES ? 50 : 2, null, true);
 
-  /** An entry for each change; one record for all; two names for each instance. */
   @ParameterizedTest
-  @ValueSource(strings = {"log", "onerecord", "names"})
+  @MethodSource("paxoslab.correct.Styles#durable")
   void passesEveryLessonWithoutAdvice(String style) {
     Solution solution =
         SolutionFinder.find(ROOT.resolve("tests/src/test/durable/" + style).toString(), ROOT);

@@ -22,7 +22,16 @@ final class Styles {
 
   /** Their names, in order. */
   static List<String> names() {
-    try (Stream<Path> directories = Files.list(PEERS)) {
+    return foldersOf(PEERS);
+  }
+
+  /** The names of the correct peers of part D, in {@code tests/src/test/durable}. */
+  static List<String> durable() {
+    return foldersOf(PEERS.resolveSibling("durable"));
+  }
+
+  private static List<String> foldersOf(Path parent) {
+    try (Stream<Path> directories = Files.list(parent)) {
       return directories
           .filter(Files::isDirectory)
           .map(directory -> directory.getFileName().toString())
