@@ -32,7 +32,7 @@ final class ReplicatedCommands {
    */
   private static final Pattern APPENDED = Pattern.compile("\\d+\\.\\d+\\.\\d+ ([^;]*);");
 
-  /** On Paxos, a proposal is a list of this unique name and a command. */
+  /** On Paxos, a proposal is a list of this unique name and its commands. */
   private static final Pattern PROPOSAL = Pattern.compile("\\S+ \\d+\\.\\d+");
 
   private final boolean onBase;
@@ -89,15 +89,14 @@ final class ReplicatedCommands {
     return confirms ? saying("Submitted", "committed") : (Value.Struct) decoded(body, true);
   }
 
-  /** A value for display; a proposal of a group on Paxos is shown as its command. */
+  /** A value for display; a proposal of a group on Paxos is shown as its commands. */
   String value(@Nullable Value value) {
     if (onBase
         && value instanceof Value.Sequence list
-        && list.items().size() == 2
+        && list.items().size() > 1
         && list.items().get(0) instanceof Value.Text name
         && PROPOSAL.matcher(name.text()).matches()) {
-      Value command = list.items().get(1);
-      return operations.getOrDefault(ValueText.of(command.unqualified(), ""), Brief.of(command));
+      return batch(list.items().stream().skip(1).map(this::name).toList());
     }
     return Brief.of(value);
   }
@@ -147,6 +146,10 @@ final class ReplicatedCommands {
   }
 
   private Optional<String> shown(String text, boolean isReply) {
+    if (text.indexOf('\n') > 0) {
+      List<String> names = text.lines().flatMap(line -> shown(line, isReply).stream()).toList();
+      return names.size() == text.lines().count() ? Optional.of(batch(names)) : Optional.empty();
+    }
     Matcher last = lastOf(text);
     if (last.matches()) {
       boolean alone = last.regionStart() == 0 && !isReply;
@@ -161,6 +164,15 @@ final class ReplicatedCommands {
 
   private static Matcher lastOf(String log) {
     return APPENDED.matcher(log).region(log.lastIndexOf(';', log.length() - 2) + 1, log.length());
+  }
+
+  /** A batch may have hundreds of commands, so this names only the first. */
+  private static String batch(List<String> names) {
+    return names.size() == 1 ? names.get(0) : names.get(0) + " and " + (names.size() - 1) + " more";
+  }
+
+  private String name(Value command) {
+    return operations.getOrDefault(ValueText.of(command.unqualified(), ""), Brief.of(command));
   }
 
   private String name(String record) {

@@ -76,6 +76,15 @@ final class PeerEnv implements NodeEnv {
     return node.history;
   }
 
+  @Override
+  public long letters(Object value) {
+    try {
+      return Encoder.encode(value).letters();
+    } catch (Encoder.UnsendableException e) {
+      throw node.effects.unsendable(e, node.code.here());
+    }
+  }
+
   private void refuseAlone(String wanted) {
     if (node.alone != null) {
       throw new IllegalStateException(

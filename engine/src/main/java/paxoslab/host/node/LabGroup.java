@@ -2,6 +2,7 @@ package paxoslab.host.node;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Env;
 import paxoslab.api.Group;
@@ -69,10 +69,10 @@ final class LabGroup implements Group {
   private boolean keepsMachines;
 
   /** The idle clients; each client runs one operation at a time. */
-  private final Deque<LabObject> idle = new ArrayDeque<>();
+  private final Deque<LogClient> idle = new ArrayDeque<>();
 
-  /** The commands that wait for a client. */
-  private final Deque<CompletableFuture<LabObject>> queue = new ArrayDeque<>();
+  /** Gives each client one batch of entries at a time. An empty entry only reads. */
+  private final Batcher<String, String> entries;
 
   private int clients;
 
@@ -98,6 +98,7 @@ final class LabGroup implements Group {
     this.servers = servers;
     this.me = me;
     this.env = env;
+    this.entries = new Batcher<>(env, MAX_CLIENTS, String::length, this::send);
   }
 
   @Override
@@ -237,35 +238,30 @@ final class LabGroup implements Group {
   }
 
   private String write(String entry) {
-    LabObject client = client();
-    String answer = client.answer(entry);
-    if (queue.isEmpty()) {
-      idle.push(client);
-    } else {
-      queue.remove().complete(client);
-    }
-    return answer;
+    return entries.submit(entry);
   }
 
-  private LabObject client() {
-    if (!idle.isEmpty()) {
-      return idle.pop();
-    } else if (clients < MAX_CLIENTS) {
-      return newClient();
-    }
-    CompletableFuture<LabObject> next = new CompletableFuture<>();
-    queue.add(next);
-    return env.await(next);
+  /** Submits entries as one operation, and returns the reply that each would have had alone. */
+  private List<String> send(List<String> batch) {
+    LogClient client = idle.isEmpty() ? newClient() : idle.pop();
+    String reply =
+        client.submit(keepsMachines ? StringStateMachine.join(batch) : String.join("", batch));
+    idle.push(client);
+    return keepsMachines
+        ? StringStateMachine.split(reply, batch)
+        : Collections.nCopies(batch.size(), reply);
   }
 
   /** Creates a client with a unique number, also across this server's restarts. */
-  private LabObject newClient() {
+  private LogClient newClient() {
     SolutionRole role = loaded.kit().below().get(loaded.kit().below().size() - 1);
     Class<?> type = loaded.named(role.in(loaded.peerClass().getName()));
     Class<?>[] parameters = {List.class, int.class, Env.class};
     int number = Math.toIntExact(env.now().toMillis() % 1_000_000) * 1_000 + ++clients * 10 + me;
-    Object client =
-        StudentObjects.construct(type, parameters, servers, number, env.withFolder("client"));
-    return new LabObject(client, loaded.named(role.type().replace('/', '.')));
+    Class<?> api = loaded.named(role.type().replace('/', '.'));
+    return new LogClient(
+        env.withFolder("client"),
+        its ->
+            new LabObject(StudentObjects.construct(type, parameters, servers, number, its), api));
   }
 }

@@ -26,6 +26,9 @@ public interface NodeEnv extends Env {
   /** The input of this node's state machine so far. */
   MachineHistory history();
 
+  /** The characters of a value in a message; fails the test if no message can carry it. */
+  long letters(Object value);
+
   /** Sleeps in the simulator's own code, on behalf of the student's line {@code at}, if any. */
   void sleep(Duration d, @Nullable String at);
 

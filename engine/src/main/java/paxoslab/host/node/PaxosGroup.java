@@ -1,12 +1,12 @@
 package paxoslab.host.node;
 
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Group;
@@ -15,8 +15,8 @@ import paxoslab.api.Replicated;
 import paxoslab.api.StateMachine;
 
 /**
- * Replicates a state machine with the student's Paxos of part A or D. Each instance holds one
- * command with a unique name.
+ * Replicates a state machine with the student's Paxos of part A or D. Each instance holds a unique
+ * name, followed by a batch of commands.
  */
 final class PaxosGroup implements Group {
   /** The delay before each poll for a decision; the last one is repeated. */
@@ -56,13 +56,21 @@ final class PaxosGroup implements Group {
   private int batchEnd;
 
   private int submitted;
-  private final Set<Object> open = new HashSet<>();
-  private final Map<Object, @Nullable Object> answers = new HashMap<>();
+
+  /** Runs one proposal at a time, because all would be for {@code next}. Empty is a read. */
+  private final Batcher<Optional<Object>, @Nullable Object> commands;
+
+  /** The name of this server's entry that isn't applied yet, if there is one. */
+  private @Nullable String open;
+
+  /** The results of that entry's commands, from when it is applied until they are returned. */
+  private List<@Nullable Object> results = List.of();
 
   PaxosGroup(Paxos paxos, String me, NodeEnv env) {
     this.paxos = paxos;
     this.me = me;
     this.env = env;
+    this.commands = new Batcher<>(env, 1, one -> one.map(env::letters).orElse(0L), this::agree);
   }
 
   @Override
@@ -78,12 +86,12 @@ final class PaxosGroup implements Group {
     return new Replicated<>() {
       @Override
       public A submit(C command) {
-        return (A) agree(List.of(command));
+        return (A) commands.submit(Optional.of(command));
       }
 
       @Override
       public void catchUp() {
-        agree(List.of());
+        commands.submit(Optional.empty());
       }
     };
   }
@@ -95,25 +103,28 @@ final class PaxosGroup implements Group {
   /**
    * Waits until a new entry is decided, and so everything that was decided before it.
    *
-   * @param command empty to change nothing
-   * @return the command's result; null without a command
+   * @return the result of each command, and null for each read
    */
-  private @Nullable Object agree(List<?> command) {
+  private List<@Nullable Object> agree(List<Optional<Object>> batch) {
     // The time keeps names unique across restarts.
-    String name = "%s %d.%d".formatted(me, env.now().toMillis(), ++submitted);
-    List<Object> entry = command.isEmpty() ? List.of(name) : List.of(name, command.get(0));
-    open.add(name);
+    open = "%s %d.%d".formatted(me, env.now().toMillis(), ++submitted);
+    List<Object> entry =
+        Stream.concat(Stream.of(open), batch.stream().flatMap(Optional::stream)).toList();
     String at = env.line();
     int slowLosses = 0;
-    while (open.contains(name)) {
+    while (open != null) {
       Duration began = env.now();
       propose(entry, at);
       boolean slow = env.now().minus(began).compareTo(SLOW_INSTANCE) >= 0;
-      if (slow && open.contains(name) && ++slowLosses >= SLOW_LOSSES_BEFORE_BATCHES) {
+      if (slow && open != null && ++slowLosses >= SLOW_LOSSES_BEFORE_BATCHES) {
         startBatch();
       }
     }
-    return answers.remove(name);
+    Iterator<@Nullable Object> result = results.iterator();
+    results = List.of(); // A test may check that the server has released a value.
+    List<@Nullable Object> all = new ArrayList<>();
+    batch.forEach(command -> all.add(command.isPresent() ? result.next() : null));
+    return all;
   }
 
   /**
@@ -143,9 +154,13 @@ final class PaxosGroup implements Group {
   private void applyDecided() {
     while (paxos.status(next).fate() == Fate.CHOSEN) {
       List<?> entry = (List<?>) paxos.status(next++).value();
-      Object answer = entry.size() > 1 ? machine().apply(entry.get(1)) : null;
-      if (open.remove(entry.get(0))) {
-        answers.put(entry.get(0), answer);
+      List<@Nullable Object> applied = new ArrayList<>();
+      for (Object command : entry.subList(1, entry.size())) {
+        applied.add(machine().apply(command));
+      }
+      if (entry.get(0).equals(open)) {
+        open = null;
+        results = applied;
       }
     }
   }
@@ -154,7 +169,7 @@ final class PaxosGroup implements Group {
   private void follow() {
     if (!env.disk().names().isEmpty()) {
       // After a restart, the peer may not know how far the group has advanced.
-      agree(List.of());
+      commands.submit(Optional.empty());
     }
     int saved = save();
     int stalledPolls = 0;
@@ -164,7 +179,7 @@ final class PaxosGroup implements Group {
       applyDecided();
       int max = paxos.max();
       // The only server that knows the latest decision may be cut off, and no command may follow.
-      boolean stalled = next == max && next == before && open.isEmpty();
+      boolean stalled = next == max && next == before && open == null;
       stalledPolls = stalled ? stalledPolls + 1 : 0;
       if (next < max || stalledPolls == POLLS_FOR_LATEST) {
         paxos.start(next, NOTHING);

@@ -1,6 +1,11 @@
 package paxoslab.host.node;
 
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.StateMachine;
 import paxoslab.wire.Decoder;
@@ -10,7 +15,8 @@ import paxoslab.wire.ValueText;
 /**
  * Adapts a state machine to a consensus lab whose commands are strings. An empty command changes
  * nothing and returns the number of commands applied, so that other servers can tell whether their
- * replica is up to date.
+ * replica is up to date. A batch counts as one command, as it does for the consensus lab. It has
+ * one of the service's commands on each line, and its reply has one result on each line.
  */
 final class StringStateMachine implements StateMachine<String, String, String> {
   /** The first character of a snapshot, which distinguishes it from an append-only string. */
@@ -48,14 +54,29 @@ final class StringStateMachine implements StateMachine<String, String, String> {
     return decoder.toObject(ValueText.read(text, api));
   }
 
+  /** Combines commands into one. Their encoding has no line breaks. */
+  static String join(List<String> commands) {
+    return commands.stream().filter(one -> !one.isEmpty()).collect(Collectors.joining("\n"));
+  }
+
+  /** Splits the reply to {@linkplain #join combined} commands into a reply to each. */
+  static List<String> split(String reply, List<String> commands) {
+    String count = reply.substring(0, reply.indexOf(' ') + 1);
+    Iterator<String> results = reply.substring(count.length()).lines().iterator();
+    List<String> replies = new ArrayList<>();
+    commands.forEach(one -> replies.add(one.isEmpty() ? count : count + results.next()));
+    return replies;
+  }
+
   @Override
-  public String apply(String command) {
-    if (command.isEmpty()) {
+  public String apply(String batch) {
+    if (batch.isEmpty()) {
       return appliedCount + " ";
     }
-    String answer = text(machine.apply(value(command)));
+    StringJoiner results = new StringJoiner("\n");
+    batch.lines().forEach(command -> results.add(text(machine.apply(value(command)))));
     now(appliedCount + 1);
-    return appliedCount + " " + answer;
+    return appliedCount + " " + results;
   }
 
   @Override
