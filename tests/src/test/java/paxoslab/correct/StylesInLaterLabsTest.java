@@ -1,0 +1,239 @@
+package paxoslab.correct;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.config.ProjectRoot;
+import paxoslab.host.CarrierPool;
+import paxoslab.junit.Nightly;
+import paxoslab.lab.InstalledLab;
+import paxoslab.lab.LabStyles;
+import paxoslab.lab.Labs;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonRunner;
+import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Part;
+
+/**
+ * Every correct consensus protocol serves as the base of every correct service: the stores of part
+ * B, {@code kv} and {@code shards}. The peers of part D also pass part A.
+ *
+ * <p>All tests on all pairs would take hours. So each pair runs a share of its lab's tests with one
+ * seed, and the shares rotate from one base to the next. Each service thus meets each test. A usual
+ * build runs only the pairs in {@link #SAMPLE}.
+ */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class StylesInLaterLabsTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+  private static final Path PAXOS_STYLES = ROOT.resolve("tests/src/test");
+  private static final String PEER = "PaxosPeer.java";
+  private static final String REFERENCE = InstalledLab.REFERENCE;
+  private static final String PAXOS = "paxos";
+
+  private static final Set<String> SAMPLE =
+      Set.of(
+          "B/patient on durable/whole",
+          "B/batching on durable/direct",
+          "kv/reference on durable/direct",
+          "kv/plain-gets on multipaxos/stop-and-wait",
+          "shards/pulls on raft/lazy");
+
+  /** The later stages of part A have its long runs. */
+  private static final int SAMPLED_STAGES = 2;
+
+  /** This peer waits for every other one, so part A already fails it for being too slow. */
+  private static final String TOO_SLOW = "waitall";
+
+  /**
+   * By peer: the test of part B whose stated limit it exceeds. This one never stops sending its
+   * done number, and an idle store must be quiet.
+   */
+  private static final Map<String, String> OVER_A_LIMIT = Map.of("peers/gossip", "O06");
+
+  /** A service on a base, which runs every {@code step}th test, beginning with {@code first}. */
+  private record Pair(String service, String base, int first, int step) {
+    String lab() {
+      return folder(service);
+    }
+
+    @Override
+    public String toString() {
+      return service + " on " + base;
+    }
+  }
+
+  private final CarrierPool pool = new CarrierPool();
+  private final Map<String, Solution> bases = new HashMap<>();
+  private final Map<List<String>, Solution> services = new HashMap<>();
+
+  @AfterAll
+  void close() {
+    pool.close();
+  }
+
+  static List<String> durablePeers() {
+    return Nightly.ALL_CASES ? Styles.durable() : List.of("direct", "whole");
+  }
+
+  @ParameterizedTest
+  @MethodSource("durablePeers")
+  void peerOfPartDPassesPartA(String style) throws IOException {
+    List<LessonMethod> lessons = new ArrayList<>(Part.A.lessons());
+    if (!Nightly.ALL_CASES) {
+      lessons.removeIf(test -> test.stage() > SAMPLED_STAGES);
+    }
+    assertPasses(base("durable/" + style), lessons);
+  }
+
+  static List<Pair> pairs() {
+    List<String> peers =
+        Stream.concat(
+                Styles.durable().stream().map("durable/"::concat),
+                Styles.names().stream().filter(one -> !one.equals(TOO_SLOW)).map("peers/"::concat))
+            .toList();
+    List<String> logs = new ArrayList<>(List.of("durable/" + REFERENCE));
+    logs.addAll(peers);
+    Stream.of("raft", "snapshots", "multipaxos").forEach(lab -> logs.addAll(stylesOf(lab)));
+
+    List<Pair> all = new ArrayList<>();
+    List<String> stores = new ArrayList<>(List.of(REFERENCE));
+    stores.addAll(CorrectStoresTest.styles());
+    all.addAll(pairs(stores.stream().map("B/"::concat).toList(), peers, 2));
+    all.addAll(pairs(stylesOf("kv"), logs, 1));
+    all.addAll(pairs(stylesOf("shards"), logs, 4));
+    if (Nightly.ALL_CASES) {
+      return all;
+    }
+    assertThat(all).map(Pair::toString).containsAll(SAMPLE);
+    return all.stream().filter(pair -> SAMPLE.contains(pair.toString())).toList();
+  }
+
+  /** All pairs; the services on one base together run every {@code thinning}th test. */
+  private static List<Pair> pairs(List<String> services, List<String> bases, int thinning) {
+    List<Pair> pairs = new ArrayList<>();
+    int step = services.size() * thinning;
+    for (int base = 0; base < bases.size(); base++) {
+      for (int service = 0; service < services.size(); service++) {
+        int first = (base + service * thinning) % step;
+        pairs.add(new Pair(services.get(service), bases.get(base), first, step));
+      }
+    }
+    return pairs;
+  }
+
+  private static List<String> stylesOf(String lab) {
+    Stream<String> others = LabStyles.names().stream().filter(one -> folder(one).equals(lab));
+    return Stream.concat(Stream.of(lab + "/" + REFERENCE), others).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("pairs")
+  void servicePassesOnTheBase(Pair pair, @TempDir Path folder) throws IOException {
+    if (pair.lab().equals("B")) {
+      List<LessonMethod> lessons = new ArrayList<>(share(Part.B.lessons(), pair.first, pair.step));
+      lessons.removeIf(test -> CorrectStoresTest.mustFail(name(pair.service), test.id()));
+      lessons.removeIf(test -> test.id().equals(OVER_A_LIMIT.get(pair.base)));
+      assertPasses(store(name(pair.service), pair.base), lessons);
+      return;
+    }
+    String protocol = protocol(pair.base);
+    Path course =
+        Files.writeString(folder.resolve("course.json"), "{\"on\": \"" + protocol + "\"}");
+    InstalledLab lab = Labs.find(pair.lab(), ROOT, course);
+    List<LessonMethod> lessons =
+        new ArrayList<>(share(LessonMethod.of(lab), pair.first, pair.step));
+    if (folder(pair.base).equals("peers")) {
+      // The peers of part A keep nothing on disk.
+      lessons.removeIf(
+          test -> test.method().getDeclaringClass().getName().endsWith("CrashLessons"));
+    }
+    assertPasses(service(pair.service, lab, protocol).onPeersOf(base(pair.base)), lessons);
+  }
+
+  private void assertPasses(Solution solution, List<LessonMethod> lessons) {
+    LessonRunner runner = new LessonRunner(solution, pool);
+    List<String> failures = new ArrayList<>();
+    for (LessonMethod lesson : lessons) {
+      runner
+          .run(lesson, 1)
+          .failure()
+          .ifPresent(
+              failure -> failures.add(Styles.told(solution.name(), lesson.id(), 1, failure)));
+    }
+    assertThat(failures).isEmpty();
+  }
+
+  private static List<LessonMethod> share(List<LessonMethod> all, int first, int step) {
+    return IntStream.range(0, all.size())
+        .filter(i -> i % step == first)
+        .mapToObj(all::get)
+        .toList();
+  }
+
+  private static String protocol(String base) {
+    return switch (folder(base)) {
+      case "peers", "durable" -> PAXOS;
+      default -> LabStyles.labOf(base).kit().origin();
+    };
+  }
+
+  private Solution base(String style) throws IOException {
+    if (!bases.containsKey(style)) {
+      bases.put(style, compileBase(style));
+    }
+    return bases.get(style);
+  }
+
+  private static Solution compileBase(String style) throws IOException {
+    if (!protocol(style).equals(PAXOS)) {
+      return LabStyles.compile(style, LabStyles.labOf(style));
+    }
+    String folder = PAXOS_STYLES.resolve(style).toString();
+    return SolutionFinder.find(
+        name(style).equals(REFERENCE) ? SolutionFinder.DURABLE : folder, ROOT);
+  }
+
+  private Solution store(String style, String peer) throws IOException {
+    if (style.equals(REFERENCE)) {
+      return SolutionFinder.find(REFERENCE, ROOT).onPeersOf(base(peer));
+    }
+    // Both are in the students' package, so they must be compiled together.
+    Map<String, String> sources = CorrectStoresTest.sources(style);
+    sources.put(PEER, Files.readString(PAXOS_STYLES.resolve(peer).resolve(PEER)));
+    return SolutionCompiler.compile(style, sources);
+  }
+
+  private Solution service(String style, InstalledLab lab, String protocol) throws IOException {
+    List<String> key = List.of(style, protocol);
+    if (!services.containsKey(key)) {
+      services.put(key, LabStyles.withoutBase(style, lab));
+    }
+    return services.get(key);
+  }
+
+  private static String folder(String style) {
+    return style.substring(0, style.indexOf('/'));
+  }
+
+  private static String name(String style) {
+    return style.substring(style.indexOf('/') + 1);
+  }
+}
