@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import paxoslab.api.KvClient;
+import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
 
 /** Part B's store in a test: the servers with their Paxos peers, the clients and the network. */
@@ -53,9 +54,17 @@ public final class Store extends Service<KvClient> {
     }
   }
 
-  /** Fails the test with this rule and message unless the condition holds. */
-  public void expect(boolean condition, String rule, String otherwise) {
-    cluster.expect(condition, rule, otherwise);
+  /**
+   * Fails the test unless the condition holds. The strings are either a rule's id and a message, as
+   * in {@link Cluster#expect}, or a message and a question, as in {@link Service}.
+   */
+  @Override
+  public void expect(boolean condition, String first, String second) {
+    if (Rules.find(first).isPresent()) {
+      cluster.expect(condition, first, second);
+    } else {
+      super.expect(condition, first, second);
+    }
   }
 
   /** Waits until min has reached this number at each server that is alive. */

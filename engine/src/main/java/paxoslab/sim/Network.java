@@ -168,13 +168,13 @@ public final class Network {
 
   Verdict judge(Message m, Choices choices) {
     Verdict verdict = first(extra, m, choices);
-    return verdict == Verdict.PASS ? first(channel.rules(), m, choices) : verdict;
+    return verdict instanceof Verdict.Pass ? first(channel.rules(), m, choices) : verdict;
   }
 
   private static Verdict first(List<Rule> rules, Message m, Choices choices) {
     for (Rule rule : rules) {
       Verdict verdict = rule.judge(m, choices);
-      if (verdict != Verdict.PASS) {
+      if (!(verdict instanceof Verdict.Pass)) {
         return verdict;
       }
     }

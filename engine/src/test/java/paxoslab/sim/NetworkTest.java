@@ -122,6 +122,15 @@ class NetworkTest {
   }
 
   @Test
+  void anyPassLeavesTheDecisionToLaterRules() {
+    Rule passes = (m, c) -> new Verdict.Pass();
+    network.channel(new Channel(Latency.FIXED, List.of(passes, (m, c) -> Verdict.DROP)));
+    network.add(passes);
+
+    assertThat(network.judge(message(0, 1, false), choices)).isEqualTo(Verdict.DROP);
+  }
+
+  @Test
   void ruleOnALinkLooksAtThatDirectionOnly() {
     network.add(Rule.on(0, 1, (m, c) -> Verdict.DROP));
     assertThat(network.judge(message(0, 1, false), choices)).isEqualTo(Verdict.DROP);

@@ -171,6 +171,32 @@ class StoreGuardTest {
     }
   }
 
+  static final class WithAQuestion {
+    @Lesson(id = "T02", seeds = 1)
+    void expects(@Servers(value = 3, clients = 1) Store store) {
+      store.client(0).put("k", "a");
+      store.await();
+      store.expect(false, "the value was not kept", "Where does the server keep it?");
+    }
+  }
+
+  static final class WithARule {
+    @Lesson(id = "T03", seeds = 1)
+    void expects(@Servers(value = 3, clients = 1) Store store) {
+      store.expect(false, "agreement", "two values");
+    }
+  }
+
+  @Test
+  void expectationTakesAQuestionOrARule() {
+    Finding asked = run(WithAQuestion.class).failure().orElseThrow();
+    assertThat(asked.rule()).isEqualTo("lesson");
+    assertThat(asked.text()).isEqualTo("the value was not kept");
+    assertThat(asked.toString()).contains("Where does the server keep it?");
+
+    assertThat(run(WithARule.class).failure().orElseThrow().rule()).isEqualTo("agreement");
+  }
+
   private SeedRun run(Class<?> lessons) {
     return new LessonRunner(solution(), pool).run(LessonMethod.in(List.of(lessons)).get(0), 1);
   }
