@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.Explanation;
 import paxoslab.host.CarrierPool;
@@ -166,5 +167,30 @@ class OwnMessagesTest {
     String name = ClassOnClassPath.class.getName();
     assertThatThrownBy(() -> LAB.client().getClassLoader().loadClass(name))
         .isInstanceOf(ClassNotFoundException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "new PrepareArgs(0, 1)",
+        "new AcceptArgs(0, 1, \"x\")",
+        "new ChooseArgs(0, \"x\")",
+        "new SeqArgs(0, 1)"
+      })
+  void requestOfAnotherLabIsRejectedWithTheRemedy(String request) {
+    String handler =
+        "Env env; public Pong on(Ping p) { env.call(\"s1\", %s).join(); return new Pong(); }";
+    Map<String, String> files =
+        Map.of(
+            "StoreServer.java",
+            SERVER
+                .replace("Env env) {}", "Env env) { this.env = env; }")
+                .formatted(handler.formatted(request), "record Ping() implements Request<Pong> {}"),
+            "StoreClient.java",
+            CLIENT.formatted("new Ping()"));
+
+    SeedRun run = run(SolutionCompiler.compile(LAB.referenceAsStudents(ROOT).with("ada", files)));
+
+    assertThat(run.failure().orElseThrow().text()).contains("a record in your own package");
   }
 }

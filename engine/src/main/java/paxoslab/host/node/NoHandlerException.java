@@ -7,11 +7,11 @@ package paxoslab.host.node;
 public final class NoHandlerException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  NoHandlerException(Object request, Object receiver, boolean own) {
+  NoHandlerException(Object request, Object receiver, String remedy) {
     super(
         "a request of type %s was sent to a %s, which has no handler for it"
                 .formatted(request.getClass().getSimpleName(), receiver.getClass().getSimpleName())
-            + (own ? "; a handler is a public method with the request as its only parameter" : ""),
+            + remedy,
         null,
         false,
         false);

@@ -181,7 +181,7 @@ public record StudentObjects(
   public @Nullable Record handle(Object request) {
     if (below != null && below.handles(request)) {
       return below.handle(request);
-    } else if (other != null && Messages.isOfStore((Request<?>) request)) {
+    } else if (other != null && (paxos == null || Messages.isOfStore((Request<?>) request))) {
       return other.handle(request);
     } else if (request instanceof PrepareArgs p) {
       return peer().prepare(p);
