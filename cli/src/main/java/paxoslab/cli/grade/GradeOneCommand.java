@@ -23,7 +23,6 @@ import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.SubmissionGrader;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -77,10 +76,7 @@ public final class GradeOneCommand extends LabCommand {
     Files.createDirectories(folder);
     ChildLimits limits = ChildLimits.DEFAULT.withHeap(options.memory().childMegabytes());
     try {
-      ResultFolder.write(
-          file,
-          BetterBase.grade(
-              job, folder, (its, files) -> grade(its, submission, limits, folder, files)));
+      BetterBase.grade(job, file, (its, files) -> grade(its, submission, limits, folder, files));
     } catch (CannotRunPeers e) {
       err().println(e.getMessage());
       return WorkerLauncher.CANNOT_RUN_PEERS;

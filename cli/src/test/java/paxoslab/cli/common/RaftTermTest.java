@@ -23,7 +23,6 @@ import paxoslab.course.grading.EndedProcess;
 import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.Verdicts;
 import paxoslab.course.results.GradeResult;
-import paxoslab.course.results.ResultFolder;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Folders;
 
@@ -53,8 +52,7 @@ class RaftTermTest {
   private static void work(Surroundings here, List<String> options, Submission one, Path out) {
     try {
       GradingSettings job = VerdictWorkers.job(here, options, out, one, null);
-      Path folder = Objects.requireNonNull(out.getParent());
-      ResultFolder.write(out, BetterBase.grade(job, folder, (its, files) -> result(its, one)));
+      BetterBase.grade(job, out, (its, files) -> result(its, one));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -31,7 +31,7 @@ import paxoslab.course.results.ResultFolder;
  * paxoslab.course.results.ResultInputs}.
  */
 public final class GradingRound {
-  /** Extra time before a worker is killed. A worker that times out exits after its current test. */
+  /** How long a failed round waits for its other slots. */
   private static final int GRACE_SECONDS = 60;
 
   /** The JVM's exit codes after SIGINT (Ctrl-C) and SIGTERM. */
@@ -154,21 +154,26 @@ public final class GradingRound {
     if (worker == null) {
       return;
     }
-    boolean inTime = worker.await((long) job.limitSeconds() + GRACE_SECONDS);
+    boolean inTime = worker.await(job.limitSeconds());
     synchronized (workers) {
       workers.remove(worker);
     }
     GradeResult result = ResultFolder.read(file, submission.name()).orElse(null);
+    Attempts attempts = new Attempts(job, file);
     if (result == null) {
       if (isStopped()) {
         return;
-      } else if (inTime && INTERRUPTED.contains(worker.exitStatus())) {
+      } else if (!inTime) {
+        result = attempts.finishKilled(submission);
+      } else if (INTERRUPTED.contains(worker.exitStatus())) {
         stop();
         return;
+      } else {
+        result = crashed(submission, worker);
+        ResultFolder.write(file, result);
       }
-      result = withoutResult(submission, worker, inTime);
-      ResultFolder.write(file, result);
     }
+    attempts.delete();
     place.put(submission.name());
     GradeResult finished = result;
     Duration took = Duration.ofNanos(System.nanoTime() - began);
@@ -191,12 +196,7 @@ public final class GradingRound {
     }
   }
 
-  private GradeResult withoutResult(Submission submission, Worker worker, boolean inTime) {
-    if (!inTime) {
-      String reason = "one test did not end within %d s; the worker was killed";
-      int seconds = job.limitSeconds() + GRACE_SECONDS;
-      return job.notRun(submission, Status.OUT_OF_TIME, reason.formatted(seconds));
-    }
+  private GradeResult crashed(Submission submission, Worker worker) {
     String errors = worker.errorTail();
     if (worker.exitStatus() == WorkerLauncher.CANNOT_RUN_PEERS) {
       throw new CourseException(errors.lines().reduce("the grader can't run peers", (a, b) -> b));

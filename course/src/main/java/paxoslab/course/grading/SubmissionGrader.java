@@ -24,6 +24,7 @@ import paxoslab.course.results.GradeResult.Measure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.Leaderboard;
+import paxoslab.course.results.ResultInputs;
 import paxoslab.course.rubric.CourseRubric.PartPlan;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.intake.LeftOut;
@@ -56,15 +57,15 @@ public record SubmissionGrader(
 
   /** Thrown between two tests when a submission has run out of time. */
   private static final class TimeUp extends RuntimeException {
-    TimeUp(String next) {
-      super(next, null, false, false);
+    TimeUp() {
+      super(null, null, false, false);
     }
   }
 
   /**
    * Grades a submission.
    *
-   * @param folder the folder for traces and diagrams
+   * @param folder the folder for traces and diagrams, and for the result after each test
    * @return the result, which is not written yet
    */
   public GradeResult grade(Submission submission, Path folder, Progress progress)
@@ -94,7 +95,8 @@ public record SubmissionGrader(
       try (ChildHosts hosts = compiler.hosts(solution);
           ChildHosts elsewhere = new ChildHosts(solution, compiler.jail(), limits)) {
         FailureFiles files = new FailureFiles(folder, job.graded(), sources.quoted());
-        return new TestRunner(solution, files, progress, hosts, elsewhere).result(submission);
+        return new TestRunner(submission, solution, folder, files, progress, hosts, elsewhere)
+            .result();
       }
     }
   }
@@ -138,7 +140,10 @@ public record SubmissionGrader(
   }
 
   private final class TestRunner implements GradingListener {
+    private final String name;
+    private final ResultInputs basis;
     private final Solution solution;
+    private final Path folder;
     private final FailureFiles files;
     private final Progress progress;
     private final List<PartPlan> plans = job.parts();
@@ -150,12 +155,17 @@ public record SubmissionGrader(
     private SeedKind part = SeedKind.VISIBLE;
 
     TestRunner(
+        Submission submission,
         Solution solution,
+        Path folder,
         FailureFiles files,
         Progress progress,
         ChildHosts hosts,
         ChildHosts elsewhere) {
+      this.name = submission.name();
+      this.basis = job.basis(submission);
       this.solution = solution;
+      this.folder = folder;
       this.files = files;
       this.progress = progress;
       this.hosts = hosts;
@@ -166,16 +176,32 @@ public record SubmissionGrader(
       this.graded = new GradedHosts(hosts, values, soloChoice(drawnBy), elsewhere);
     }
 
-    GradeResult result(Submission submission) throws IOException {
-      String timeoutReason = run();
+    GradeResult result() throws IOException {
+      return run() ? result(null) : soFar();
+    }
+
+    /** The result if the time ends now. */
+    private GradeResult soFar() {
+      String next =
+          plans.stream()
+              .map(plan -> plan.part().label(plan.lesson().id()))
+              .filter(label -> !played.containsKey(label))
+              .findFirst()
+              .orElse("the leaderboard");
+      return result(
+          "the time limit of %d s ended before %s was done; %d of %d test runs finished"
+              .formatted(job.limitSeconds(), next, played.size(), plans.size()));
+    }
+
+    private GradeResult result(@Nullable String timeoutReason) {
       List<PartResult> parts = new ArrayList<>();
       for (PartPlan plan : plans) {
         PartResult notRun = GradingSettings.notRun(plan);
         parts.add(played.getOrDefault(notRun.label(), notRun));
       }
       return new GradeResult(
-          submission.name(),
-          job.basis(submission),
+          name,
+          basis,
           job.graded(),
           timeoutReason == null ? Status.GRADED : Status.OUT_OF_TIME,
           timeoutReason,
@@ -197,8 +223,8 @@ public record SubmissionGrader(
       return correct ? List.copyOf(costs) : List.of();
     }
 
-    /** Runs all test parts; returns null, or the reason if time ran out. */
-    private @Nullable String run() throws IOException {
+    /** Runs all test parts; returns false if time ran out. */
+    private boolean run() throws IOException {
       try {
         for (SeedKind each : SeedKind.values()) {
           part = each;
@@ -208,10 +234,9 @@ public record SubmissionGrader(
           lessons.forEach(lesson -> seeds.put(lesson.id(), seeds(lesson, each)));
           new Grader(solution, RunOptions.seeds(seeds), graded).grade(lessons, this);
         }
-        return null;
+        return true;
       } catch (TimeUp e) {
-        return "the time limit of %d s ended before %s; %d of %d test runs finished"
-            .formatted(job.limitSeconds(), e.getMessage(), played.size(), plans.size());
+        return false;
       } catch (UncheckedIOException e) {
         throw e.getCause();
       }
@@ -238,11 +263,10 @@ public record SubmissionGrader(
 
     @Override
     public void begins(LessonMethod lesson, int index, int total) {
-      String label = part.label(lesson.id());
       if (nanos.getAsLong() - deadline > 0) {
-        throw new TimeUp(label);
+        throw new TimeUp();
       }
-      progress.begins(label, played.size(), plans.size());
+      progress.begins(part.label(lesson.id()), played.size(), plans.size());
     }
 
     @Override
@@ -251,6 +275,11 @@ public record SubmissionGrader(
       played.put(described.label(), described);
       if (part == SeedKind.VISIBLE) {
         result.measurements().forEach(cost -> costs.add(new Measure(cost.name(), cost.value())));
+      }
+      try {
+        Attempts.save(folder, soFar());
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
   }

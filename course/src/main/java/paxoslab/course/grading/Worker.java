@@ -80,15 +80,18 @@ final class Worker {
     boolean ended = process.waitFor(seconds, TimeUnit.SECONDS);
     if (!ended) {
       kill();
+      process.waitFor();
     }
     // Output may still be in the pipe, but an orphaned child could hold the pipe open forever.
     errors.join(MAX_READ_MILLIS);
     return ended;
   }
 
+  /** The worker dies first, or it would record the death of its child as a failed test. */
   void kill() {
-    process.descendants().forEach(ProcessHandle::destroyForcibly);
+    List<ProcessHandle> children = process.descendants().toList();
     process.destroyForcibly();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 
   int exitStatus() {

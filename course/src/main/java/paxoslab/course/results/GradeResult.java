@@ -53,6 +53,11 @@ public record GradeResult(
     return with(its, status, reason, repriced, leaderboard);
   }
 
+  /** This result with its points, marked as incomplete. */
+  public GradeResult outOfTime(String why) {
+    return with(basis, Status.OUT_OF_TIME, why, parts, leaderboard);
+  }
+
   private GradeResult with(
       ResultInputs its,
       Status now,

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.child.Jail;
 import paxoslab.course.CourseException;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 
@@ -172,6 +174,55 @@ class GradingRoundTest {
     assertThat(result.reason()).startsWith("the worker ended with status 2: lab: out of memory");
     grade(job, diligent(job));
     assertThat(started).hasSize(3);
+  }
+
+  /** A result in which only the first tests have run, and passed. */
+  private GradeResult passed(int tests) {
+    GradeResult none = job.notRun(submissions.get(0), Status.OUT_OF_TIME, "so far");
+    List<PartResult> parts = new ArrayList<>(none.parts());
+    for (int i = 0; i < tests; i++) {
+      parts.set(i, parts.get(i).with(parts.get(i).points(), parts.get(i).points(), null));
+    }
+    return none.with(none.basis(), parts);
+  }
+
+  /** Grades with a worker that gets this far on each base, and then never ends. */
+  private GradeResult killedAfter(int... tests) throws Exception {
+    WorkerLauncher launcher =
+        (submission, out, slot) -> {
+          Attempts attempts = new Attempts(job, out);
+          for (int i = 0; i < tests.length; i++) {
+            Path files = Files.createDirectories(i == 0 ? attempts.first() : attempts.second());
+            Files.writeString(files.resolve("trace" + i), "");
+            Attempts.save(files, passed(tests[i]));
+          }
+          return EndedProcess.endless(() -> {});
+        };
+    GradingSettings noTime =
+        new GradingSettings(job.lab(), job.rubric(), job.lessons(), null, 0, null);
+    round(noTime, launcher).grade(submissions.subList(0, 1), 1);
+    GradeResult result = results.read("ada").orElseThrow();
+    assertThat(result.status()).isEqualTo(Status.OUT_OF_TIME);
+    return result;
+  }
+
+  @Test
+  @Timeout(30)
+  void workerIsKilledAtTheLimitAndItsFinishedTestsCount() throws Exception {
+    assertThat(killedAfter().earned()).isZero();
+
+    assertThat(killedAfter(1).earned()).isEqualTo(5);
+    assertThat(results.of("ada").toFile().list()).containsOnly("result.json", "trace0");
+  }
+
+  @Test
+  @Timeout(30)
+  void timeoutOnTheSecondBaseKeepsTheBetterResult() throws Exception {
+    assertThat(killedAfter(1, 0).earned()).isEqualTo(5);
+    assertThat(results.of("ada").toFile().list()).containsOnly("result.json", "trace0");
+
+    assertThat(killedAfter(1, 2).earned()).isEqualTo(15);
+    assertThat(results.of("ada").toFile().list()).containsOnly("result.json", "trace1");
   }
 
   /** It would be the same for all of them, and no student could do anything about it. */

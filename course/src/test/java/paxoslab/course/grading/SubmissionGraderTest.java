@@ -1,6 +1,7 @@
 package paxoslab.course.grading;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -264,9 +265,25 @@ class SubmissionGraderTest {
 
     assertThat(result.status()).isEqualTo(Status.OUT_OF_TIME);
     assertThat(result.reason())
-        .isEqualTo("the time limit of 600 s ended before B05; 1 of 2 test runs finished");
+        .isEqualTo("the time limit of 600 s ended before B05 was done; 1 of 2 test runs finished");
     assertThat(result.earned()).isEqualTo(5);
     assertThat(part(result, "B05").wasRun()).isFalse();
+  }
+
+  @Test
+  void finishedTestsSurviveAWorkerThatDiesInTheNextOne() throws IOException {
+    GradingSettings job = HandedIn.job(null);
+    Submission ada = Submissions.of(List.of(HandedIn.correct(folder, "ada"))).get(0);
+    Attempts attempts = new Attempts(job, folder.resolve("result.json"));
+    SubmissionGrader.Progress dies = (label, index, of) -> assertThat(label).isEqualTo("A01");
+    SubmissionGrader grader = new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0);
+    Path files = Files.createDirectories(attempts.first());
+    assertThatThrownBy(() -> grader.grade(ada, files, dies)).hasMessageContaining("B05");
+
+    GradeResult result = attempts.finishKilled(ada);
+
+    assertThat(result.status()).isEqualTo(Status.OUT_OF_TIME);
+    assertThat(result.earned()).isEqualTo(5);
   }
 
   @Test
