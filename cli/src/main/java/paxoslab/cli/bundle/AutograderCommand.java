@@ -10,11 +10,15 @@ import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.grade.CourseOptions;
+import paxoslab.course.grading.GradingCost;
 import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.rubric.Base;
 import paxoslab.intake.DecodedText;
+import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
+import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
@@ -36,14 +40,16 @@ import picocli.CommandLine.Parameters;
       "solution code, except the compiled reference protocol if the lab is",
       "graded on it. With --secret-file it contains the secret, so don't share it. The",
       "defaults suit Gradescope's smallest container (768 MB, half a processor) and its",
-      "time limit of ten minutes. The same build always gives the same bytes.",
+      "timeout of ten minutes. The command runs each test once on the reference, and",
+      "says which --time-limit and timeout the lab needs. The same build always gives",
+      "the same bytes.",
       "Exit status: 0 written, 2 the command could not run."
     })
 public final class AutograderCommand extends ZipCommand {
-  /** Results must exist before Gradescope's ten minutes are over. */
-  private static final int SECONDS = 540;
-
+  /** The memory and the processors of Gradescope's smallest container. */
   private static final int MEGABYTES = 768;
+
+  private static final double PROCESSORS = 0.5;
 
   @Option(
       names = "--secret-file",
@@ -54,7 +60,7 @@ public final class AutograderCommand extends ZipCommand {
   @Parameters(paramLabel = "OUT.zip", description = "The file to write.")
   private Path out;
 
-  @Mixin private CourseOptions options = new CourseOptions(SECONDS, MEGABYTES);
+  @Mixin private CourseOptions options = new CourseOptions(GradescopeTime.DEFAULT_LIMIT, MEGABYTES);
 
   @Override
   public Integer call() throws IOException {
@@ -105,7 +111,26 @@ public final class AutograderCommand extends ZipCommand {
     if (job.peers() != null) {
       out().println("holds     the reference that the servers run on, as classes");
     }
+    out().println("limit     " + GradescopeTime.setting(job.limitSeconds()));
+    printNeededTime(job);
     return ExitStatus.PASSED;
+  }
+
+  private void printNeededTime(GradingSettings job) {
+    Solution reference;
+    try {
+      reference = options.assignment().solution(InstalledLab.REFERENCE, root());
+    } catch (SolutionException e) {
+      tell("warning: the time that the lab needs is unknown: " + e.getMessage());
+      return;
+    }
+    long seconds = Math.round(GradingCost.seconds(job, reference) / PROCESSORS);
+    long needed = GradescopeTime.needed(seconds, job.orOwn() ? 2 : 1);
+    out()
+        .printf(
+            "needs     %d s; the reference takes about %d s on half a processor%n",
+            needed, seconds);
+    GradescopeTime.warning(job.limitSeconds(), needed).ifPresent(text -> tell("warning: " + text));
   }
 
   private static String secret(Path file) throws IOException {

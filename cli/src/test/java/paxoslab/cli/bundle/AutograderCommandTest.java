@@ -29,8 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.cli.common.WorkerCommands;
 import paxoslab.cli.grade.CourseOptions;
+import paxoslab.config.ProjectRoot;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.grading.HandedIn;
@@ -222,6 +224,23 @@ class AutograderCommandTest {
         .containsKey("paxoslab.reference.PaxosPeer")
         .doesNotContainKey("paxoslab.reference.KvServer");
     assertThat(base.resolve("source/options")).content().contains("--lab\nB\n");
+  }
+
+  @Test
+  void neededTimeGrowsWithTheCoursesSeeds() throws IOException {
+    Files.createDirectory(root.resolve("labs"));
+    VerdictWorkers.copy(
+        ProjectRoot.ofProcess().resolve("labs/counter"), root.resolve("labs/counter"));
+    String[] command = {"autograder", "--force", "out.zip", "--lab", "counter", "--only", "Z02"};
+
+    assertThat(lab.run(command)).as(lab.err()).isZero();
+    assertThat(lab.out()).contains("timeout to 10 minutes").containsPattern("needs +\\d\\d s");
+    assertThat(lab.err()).isEmpty();
+
+    Files.writeString(
+        root.resolve("course.json"), "{labs: counter, lessons: [{id: Z02, seeds: 1000000}]}");
+    assertThat(lab.run(command)).as(lab.err()).isZero();
+    assertThat(lab.err()).contains("may not finish in 540 s", "--time-limit 2340");
   }
 
   @Test

@@ -1,0 +1,42 @@
+package paxoslab.course.grading;
+
+import java.util.List;
+import paxoslab.course.rubric.CourseRubric.PartPlan;
+import paxoslab.report.Grader;
+import paxoslab.report.GradingListener;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonResult;
+import paxoslab.runner.RunOptions;
+import paxoslab.solution.Solution;
+
+/**
+ * Estimates what grading a solution costs, from the events of one run of each test. It reads no
+ * clock, because the machine that asks is not the one that will grade.
+ */
+public final class GradingCost {
+  /** Starting the grader's processes, and compiling the lab and the submission. */
+  private static final double START_SECONDS = 9;
+
+  /** An event of Paxos or its store, with the round trip to the peers' process. */
+  private static final double EVENT_SECONDS = 60e-6;
+
+  /** An event of another lab. The built-in labs need between 80 and 190 microseconds. */
+  private static final double LAB_EVENT_SECONDS = 120e-6;
+
+  private GradingCost() {}
+
+  /** The CPU-seconds of all processes, for all seeds of the job. */
+  public static double seconds(GradingSettings job, Solution solution) {
+    List<LessonMethod> tests = job.lessons().stream().map(job.rubric()::forStudents).toList();
+    Grader grader = new Grader(solution, new RunOptions(0, 1L, false));
+    long events = 0;
+    for (LessonResult result : grader.score(tests, GradingListener.SILENT).results()) {
+      for (PartPlan plan : job.parts()) {
+        if (plan.lesson().id().equals(result.lesson().id())) {
+          events += (long) plan.lesson().seeds() * result.runs().get(0).events();
+        }
+      }
+    }
+    return START_SECONDS + events * (job.other() == null ? EVENT_SECONDS : LAB_EVENT_SECONDS);
+  }
+}
