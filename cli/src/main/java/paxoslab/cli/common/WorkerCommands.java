@@ -1,11 +1,11 @@
 package paxoslab.cli.common;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.concurrent.ThreadLocalRandom;
 import paxoslab.course.Submission;
 import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
@@ -32,6 +32,27 @@ public final class WorkerCommands implements WorkerLauncher {
           "--add-opens",
           "java.base/java.util.concurrent=ALL-UNNAMED");
 
+  /**
+   * Runs a command on the first of some processors that no other worker has, or else unpinned. It
+   * claims a processor by locking its folder in sysfs, which any user can do. The command inherits
+   * the lock, so the kernel releases it when the command ends.
+   */
+  static final String PIN =
+      """
+      folders=$1 processors=$2
+      shift 2
+      if command -v flock >/dev/null && command -v taskset >/dev/null; then
+        for cpu in $processors; do
+          if [ -r "$folders$cpu" ] && exec 9<"$folders$cpu" && flock -n 9; then
+            exec taskset -c "$cpu" "$@"
+          fi
+        done
+      fi
+      exec "$@" 9<&-
+      """;
+
+  private static final String PROCESSOR_FOLDERS = "/sys/devices/system/cpu/cpu";
+
   private final Surroundings surroundings;
   private final WorkerHeaps memory;
   private final List<String> options;
@@ -56,8 +77,10 @@ public final class WorkerCommands implements WorkerLauncher {
   public List<String> command(Submission submission, Path out, int slot) {
     List<String> command = new ArrayList<>();
     if (!processors.isEmpty()) {
-      command.addAll(
-          List.of("taskset", "-c", String.valueOf(processors.get(slot % processors.size()))));
+      List<String> wanted = new ArrayList<>(processors.stream().map(String::valueOf).toList());
+      Collections.rotate(wanted, -slot);
+      command.addAll(List.of("/bin/sh", "-c", PIN, "pin"));
+      command.addAll(List.of(PROCESSOR_FOLDERS, String.join(" ", wanted)));
     }
     command.addAll(lab(surroundings, "-Xmx" + memory.workerMegabytes() + "m"));
     command.addAll(List.of("grade-one", "--worker", "--out", out.toAbsolutePath().toString()));
@@ -84,10 +107,12 @@ public final class WorkerCommands implements WorkerLauncher {
    * turns, and waking another one on the same processor takes a tenth of the time.
    */
   private static List<Integer> processors(Surroundings surroundings) throws IOException {
-    String wanted = surroundings.environment().getOrDefault("LAB_CPU", "");
-    boolean tool =
-        Stream.of(surroundings.environment().getOrDefault("PATH", "").split(":"))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "taskset")));
-    return wanted.equals("any") || !tool ? List.of() : Processors.allowed();
+    if ("any".equals(surroundings.environment().get("LAB_CPU"))) {
+      return List.of();
+    }
+    List<Integer> allowed = new ArrayList<>(Processors.allowed());
+    // Containers don't see each other's locks, so at least they don't all begin with processor 0.
+    Collections.rotate(allowed, ThreadLocalRandom.current().nextInt());
+    return allowed;
   }
 }

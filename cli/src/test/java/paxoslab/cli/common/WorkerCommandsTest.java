@@ -1,0 +1,53 @@
+package paxoslab.cli.common;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledOnOs(OS.LINUX)
+class WorkerCommandsTest {
+  @TempDir private Path folder;
+  private final List<Process> workers = new ArrayList<>();
+
+  @AfterEach
+  void end() {
+    workers.forEach(Process::destroyForcibly);
+  }
+
+  /** Starts a worker that runs until it is killed; returns the processor that it got. */
+  private String start(String processors) throws IOException {
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", WorkerCommands.PIN, "pin"));
+    command.addAll(List.of(folder + "/cpu", processors));
+    command.addAll(List.of("sh", "-c", "echo ${PINNED:-any}; read -r line"));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().merge("PATH", folder.toString(), (old, first) -> first + ":" + old);
+    Process worker = builder.start();
+    workers.add(worker);
+    return worker.inputReader().readLine();
+  }
+
+  @Test
+  void workersOfDifferentGradersNeverShareAProcessor() throws Exception {
+    Files.createDirectory(folder.resolve("cpu0"));
+    Files.createDirectory(folder.resolve("cpu1"));
+    Path taskset = folder.resolve("taskset");
+    Files.writeString(taskset, "#!/bin/sh\nexport PINNED=$2\nshift 2\nexec \"$@\"\n");
+    assertThat(taskset.toFile().setExecutable(true)).isTrue();
+
+    assertThat(start("0 1")).isEqualTo("0");
+    assertThat(start("0 1")).isEqualTo("1");
+    assertThat(start("0 1 2")).as("2 has no folder").isEqualTo("any");
+
+    workers.get(1).destroyForcibly().waitFor();
+    assertThat(start("0 1")).isEqualTo("1");
+  }
+}
