@@ -33,7 +33,7 @@ class ReleasedFaultsTest {
 
   /** The newest first; the older ones are slow, because few of their files name a test. */
   private static final List<String> RELEASES =
-      List.of("751631b69", "3e9a8d03", "c31cd0d3", "cf20d1da", "230b6fa3", "3b84161");
+      List.of("30db568f2", "751631b69", "3e9a8d03", "c31cd0d3", "cf20d1da", "230b6fa3", "3b84161");
 
   /** These edit code that 3e9a8d03 rewrote in the reference, so they can't be applied. */
   private static final Set<String> WITHOUT_TARGET =
@@ -56,7 +56,7 @@ class ReleasedFaultsTest {
   static List<Released> changedSinceTheirRelease() throws IOException {
     List<Released> changed = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
-    for (String release : Nightly.IS_ON ? RELEASES : RELEASES.subList(0, 2)) {
+    for (String release : Nightly.IS_ON ? RELEASES : RELEASES.subList(0, 3)) {
       try (FileSystem zip = FileSystems.newFileSystem(RELEASED.resolve(release + "/faults.zip"));
           Stream<Path> all = Files.walk(zip.getPath(""))) {
         for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {

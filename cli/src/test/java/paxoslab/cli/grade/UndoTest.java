@@ -2,6 +2,7 @@ package paxoslab.cli.grade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -77,6 +78,28 @@ class UndoTest {
 
     assertThat(text("labs/A/submissions/pair/result.json")).isEqualTo(before);
     assertThat(text("grades.csv")).isEqualTo(table);
+  }
+
+  @Test
+  void undoInAnotherLabBringsBackTheFailureWithItsTrace() throws IOException {
+    unpack("30db568f2");
+    Files.createDirectory(root.resolve("labs"));
+    VerdictWorkers.copy(
+        ProjectRoot.ofProcess().resolve("labs/counter"), root.resolve("labs/counter"));
+    String table = text("grades.csv");
+    Path bob = Files.createDirectories(root.resolve("in/bob"));
+    for (String file : List.of("CounterServer.java", "CounterClient.java")) {
+      String source = Files.readString(root.resolve("labs/counter/reference").resolve(file));
+      Files.writeString(
+          bob.resolve(file), source.replace("counter.reference", "paxoslab.student.counter"));
+    }
+    grade("--in", "in", "--rubric", "rubric.json");
+    assertThat(text("grades.csv")).isNotEqualTo(table);
+
+    grade("--merge", "results/earlier/1");
+
+    assertThat(text("grades.csv")).isEqualTo(table).contains("bob,bob,,graded,2,2,6,");
+    assertThat(root.resolve("results/submissions/bob/Z04-1.jsonl.gz")).exists();
   }
 
   @Test
