@@ -47,6 +47,7 @@ final class Graded {
         Set.of(),
         List.of(),
         Map.of(),
+        Map.of(),
         null);
   }
 

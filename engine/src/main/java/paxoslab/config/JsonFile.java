@@ -51,6 +51,12 @@ public final class JsonFile {
   /** The largest edit distance at which an unknown field counts as a misspelling of a known one. */
   private static final int MAX_EDIT_DISTANCE = 2;
 
+  /** Any space, also the no-break and zero-width ones in text that was copied from a web page. */
+  private static final String SPACE = "\\p{javaWhitespace}\\h\\u200B\\u2060\\uFEFF";
+
+  private static final Pattern OUTER_SPACE = Pattern.compile("^[" + SPACE + "]+|[" + SPACE + "]+$");
+  private static final Pattern SEPARATOR = Pattern.compile("[," + SPACE + "]+");
+
   private final String file;
 
   /** The position of each object and field, by JSON path. */
@@ -94,6 +100,16 @@ public final class JsonFile {
       throw new IllegalArgumentException(json.message());
     }
     return read;
+  }
+
+  /** A value without the spaces around it. */
+  public static String stripped(String text) {
+    return OUTER_SPACE.matcher(text).replaceAll("");
+  }
+
+  /** The names in a string that separates them by spaces or commas. */
+  public static List<String> words(String text) {
+    return SEPARATOR.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
   }
 
   private JsonElement parse(String text) {
@@ -302,7 +318,9 @@ public final class JsonFile {
       for (int i = 0; i < all.size(); i++) {
         String at = value instanceof JsonArray ? place + "[" + i + "]" : place;
         if (all.get(i) instanceof JsonPrimitive names) {
-          for (String one : names.getAsString().strip().split("[\\s,]+")) {
+          List<String> words = words(names.getAsString());
+          // A blank string becomes a blank name, which is reported when it is read.
+          for (String one : words.isEmpty() ? List.of("") : words) {
             JsonObject item = new JsonObject();
             item.addProperty(key, one);
             items.add(new Fields(item, at, each, null));
@@ -346,7 +364,7 @@ public final class JsonFile {
         String name, JsonElement value, String remedy, Function<String, Optional<T>> parser) {
       Optional<T> read =
           value instanceof JsonPrimitive one
-              ? parser.apply(one.getAsString().strip())
+              ? parser.apply(stripped(one.getAsString()))
               : Optional.empty();
       if (read.isEmpty()) {
         String shown;
@@ -410,7 +428,7 @@ public final class JsonFile {
       for (String rule :
           laws.only(rules.stream().map(RuleEntry::id).collect(toSet())).json.keySet()) {
         String ids = laws.text(rule);
-        lessons.put(rule, ids == null ? Set.of() : Set.of(ids.split("\\s+")));
+        lessons.put(rule, ids == null ? Set.of() : Set.copyOf(words(ids)));
       }
       return lessons;
     }

@@ -37,6 +37,7 @@ import paxoslab.scenario.Bounds;
  * @param leftOut the ids or id prefixes of the tests that the course omits
  * @param stages milestones with their own due dates, which together cover all tests; may be empty
  * @param lessons the settings of individual tests, by id
+ * @param origins by id, the older test that each test was split from, unless the file lists it
  * @param base for a lab that builds on a consensus protocol; null if the file doesn't set it
  */
 public record CourseRubric(
@@ -54,6 +55,7 @@ public record CourseRubric(
     Set<String> leftOut,
     List<Stage> stages,
     Map<String, LessonTerms> lessons,
+    Map<String, String> origins,
     @Nullable Base base) {
   /** The suite's default rubric. With a secret, the secret seeds are worth half of the points. */
   public static final CourseRubric SUITE =
@@ -79,6 +81,7 @@ public record CourseRubric(
         leftOut,
         itsStages,
         lessons,
+        origins,
         base);
   }
 
@@ -178,16 +181,15 @@ public record CourseRubric(
 
   private boolean isAmong(LessonMethod lesson, Set<String> prefixes) {
     return prefixes.stream().anyMatch(lesson.id()::startsWith)
-        || prefixes.stream().anyMatch(origin(lesson)::startsWith);
+        || prefixes.stream().anyMatch(origin(lesson.id())::startsWith);
   }
 
   /**
    * The id that the file uses for a test. A file that doesn't list a split-off test may predate the
    * split, so the original's id covers both.
    */
-  private String origin(LessonMethod lesson) {
-    boolean alone = lesson.splitFrom().isEmpty() || lessons.containsKey(lesson.id());
-    return alone ? lesson.id() : lesson.splitFrom();
+  private String origin(String id) {
+    return origins.getOrDefault(id, id);
   }
 
   /** A test as students run it, without a secret part. */
@@ -213,7 +215,7 @@ public record CourseRubric(
 
   private LessonMethod part(LessonMethod lesson, boolean isSecret, boolean withSecret) {
     LessonTerms terms = terms(lesson.id());
-    boolean pointsStayWithOrigin = terms(origin(lesson)).points() != null;
+    boolean pointsStayWithOrigin = terms(origin(lesson.id())).points() != null;
     int all = or(terms.points(), pointsStayWithOrigin ? 0 : lesson.points());
     int hidden = or(terms.secretPoints(), all - all * (100 - secret.share()) / 100);
     int visible = withSecret ? all - hidden : all;
@@ -229,7 +231,7 @@ public record CourseRubric(
   }
 
   public Visibility visibility(String lesson, SeedKind part) {
-    LessonTerms terms = terms(lesson);
+    LessonTerms terms = terms(origin(lesson));
     return part == SeedKind.SECRET
         ? or(terms.secretVisibility(), secret.visibility())
         : or(terms.visibility(), visibility);

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -197,7 +198,18 @@ public final class RubricReader {
         prefixes(top, "leaveOut"),
         stages,
         lessons,
+        origins(lessons.keySet()),
         top.value("base", "use own, reference or better", Base::named));
+  }
+
+  /** The tests that were split off and that the file doesn't list, each with the older test. */
+  private Map<String, String> origins(Set<String> listed) {
+    Map<String, LessonMethod> tests = new HashMap<>();
+    knownTests.forEach(test -> tests.put(test.id(), test));
+    tests.putAll(suite);
+    return tests.values().stream()
+        .filter(test -> !test.splitFrom().isEmpty() && !listed.contains(test.id()))
+        .collect(Collectors.toMap(LessonMethod::id, LessonMethod::splitFrom));
   }
 
   /**
@@ -253,8 +265,7 @@ public final class RubricReader {
 
   /** Reads a list of test ids or id prefixes. */
   private Set<String> prefixes(Fields fields, String name) {
-    Set<String> prefixes = new HashSet<>(List.of(or(fields.text(name), "").split("[\\s,]+")));
-    prefixes.remove("");
+    Set<String> prefixes = new HashSet<>(JsonFile.words(or(fields.text(name), "")));
     for (String prefix : prefixes) {
       if (known.stream().noneMatch(id -> id.startsWith(prefix))) {
         fields.wrong(name, "no test begins with %s; write ids, as in \"F24 G\"".formatted(prefix));

@@ -60,6 +60,32 @@ class CourseRubricTest {
   }
 
   @Test
+  void aSplitTestIsAsVisibleAsItsOriginUnlessTheFileListsIt() {
+    String hidden = "{id: B24, visibility: hidden, secretVisibility: after_published}";
+    CourseRubric rubric = read("{lessons: [" + hidden + "]}");
+
+    assertThat(rubric.visibility("B27", SeedKind.VISIBLE)).isEqualTo(Visibility.HIDDEN);
+    assertThat(rubric.visibility("B27", SeedKind.SECRET)).isEqualTo(Visibility.AFTER_PUBLISHED);
+    assertThat(read("{lessons: [{id: B27}, " + hidden + "]}").visibility("B27", SeedKind.VISIBLE))
+        .isEqualTo(Visibility.VISIBLE);
+  }
+
+  @Test
+  void spacesFromAWebPageSeparateNames() {
+    String text =
+        """
+        {"labs": "A\u00A0counter\u00A0", "leaveOut": "G\u202FF24", "hints": "\u00A0rule",
+         "laws": {"max-law": "A04\u00A0A06"}}
+        """;
+    CourseRubric rubric = read(text);
+
+    assertThat(RubricReader.labs("rubric.json", text).weights()).containsOnlyKeys("A", "counter");
+    assertThat(rubric.leftOut()).containsOnly("G", "F24");
+    assertThat(rubric.hints()).isEqualTo(Hints.RULE);
+    assertThat(rubric.laws().get("max-law")).containsOnly("A04", "A06");
+  }
+
+  @Test
   void aSplitTestThatTheFileListsStandsAlone() {
     int all = total("{}");
 
