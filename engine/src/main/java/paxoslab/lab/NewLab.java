@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
-import paxoslab.intake.DecodedText;
 import paxoslab.solution.SolutionException;
 
 /** Creates a new lab from a template: a small, complete lab whose tests pass. */
@@ -25,8 +24,6 @@ public final class NewLab {
 
   /** The initial letters that neither the tests of parts A and B nor a user's own tests use. */
   private static final String FREE = "HIJTUVWZ";
-
-  private static final Pattern ID = Pattern.compile("@Lesson\\([^)]*\\bid\\s*=\\s*\"(\\D*)");
 
   /** The marker that precedes each file in the template. */
   private static final String FILE = "==== ";
@@ -86,14 +83,10 @@ public final class NewLab {
   }
 
   /** A prefix for the new lab's test ids that no other lab uses. */
-  private static String letters(String first, Path root) throws IOException {
+  private static String letters(String first, Path root) {
     Set<String> taken = new HashSet<>();
     for (String lab : Labs.names(root)) {
-      for (Path source : HarnessCompiler.sources(Labs.folder(lab, root))) {
-        ID.matcher(DecodedText.of(Files.readAllBytes(source)).text())
-            .results()
-            .forEach(id -> taken.add(id.group(1)));
-      }
+      DeclaredIds.ofLab(lab, root).forEach(id -> taken.add(id.replaceFirst("\\d.*", "")));
     }
     String all = FREE.contains(first) ? first + FREE : FREE;
     return Stream.concat(letters("", all), letters("L", FREE))

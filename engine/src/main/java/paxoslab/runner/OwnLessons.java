@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import paxoslab.junit.Service;
+import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.lab.InstalledLab;
@@ -34,12 +36,17 @@ public final class OwnLessons {
    * @throws SolutionException if they don't compile, or two have the same id
    */
   public static List<LessonMethod> of(Path root) {
+    return of(root, Labs.courseFile(root));
+  }
+
+  /** As {@link #of(Path)}, with the labs on the bases that this course file gives them. */
+  public static List<LessonMethod> of(Path root, Path course) {
     Path folder = root.resolve(SOURCES);
     List<Path> sources = HarnessCompiler.sources(folder);
     if (sources.isEmpty()) {
       return List.of();
     }
-    Map<String, InstalledLab> labs = labs(sources, root);
+    Map<String, InstalledLab> labs = labs(sources, root, course);
     List<Path> all = new ArrayList<>(sources);
     labs.values()
         .forEach(
@@ -58,13 +65,29 @@ public final class OwnLessons {
     }
   }
 
+  /** True if the sources declare a test with this id. Nothing is compiled. */
+  public static boolean declares(String id, Path root) {
+    return DeclaredIds.in(root.resolve(SOURCES)).contains(id.strip().toUpperCase(Locale.ROOT));
+  }
+
+  /**
+   * Built-in tests followed by own ones. An own test replaces a built-in one with its id, because a
+   * later version may have added that.
+   */
+  public static List<LessonMethod> after(List<LessonMethod> builtIn, List<LessonMethod> own) {
+    List<LessonMethod> all = new ArrayList<>(builtIn);
+    own.forEach(one -> all.removeIf(other -> other.id().equalsIgnoreCase(one.id())));
+    all.addAll(own);
+    return List.copyOf(all);
+  }
+
   /** The labs whose API the sources import, by the API's package prefix. */
-  private static Map<String, InstalledLab> labs(List<Path> sources, Path root) {
+  private static Map<String, InstalledLab> labs(List<Path> sources, Path root, Path course) {
     Map<String, InstalledLab> labs = new TreeMap<>();
     for (String name : Labs.names(root)) {
       String api = name + "." + InstalledLab.API + ".";
       if (sources.stream().anyMatch(source -> read(source).contains("import " + api))) {
-        labs.put(api, Labs.find(name, root));
+        labs.put(api, Labs.find(name, root, course));
       }
     }
     return labs;

@@ -53,12 +53,15 @@ public enum Part {
   }
 
   /**
-   * Finds a test by id, in any part or among the course's own tests.
+   * Finds a test by id, among the course's own tests or else in any part.
    *
    * @param root the project's directory
    */
   public static Optional<LessonMethod> find(String id, Path root) {
-    return find(id, all()).or(() -> find(id, OwnLessons.of(root)));
+    Optional<LessonMethod> builtIn = find(id, all());
+    return builtIn.isEmpty() || OwnLessons.declares(id, root)
+        ? find(id, OwnLessons.of(root)).or(() -> builtIn)
+        : builtIn;
   }
 
   private static Optional<LessonMethod> find(String id, List<LessonMethod> lessons) {

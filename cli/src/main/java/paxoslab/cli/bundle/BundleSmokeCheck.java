@@ -48,7 +48,10 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
       BundleSmokeCheck trial = new BundleSmokeCheck(folder, bundle);
       trial.unpack();
       CourseFile course = trial.course();
-      Assignment first = course.own().isEmpty() ? course.labs().get(0) : Assignment.of(Part.A);
+      Assignment first =
+          course.own().isEmpty()
+              ? course.labs().get(0)
+              : Assignment.of(CourseFile.labOf(course.own().get(0)), folder);
       String lesson =
           Stream.concat(course.own().stream(), course.taught(first).stream())
               .findFirst()

@@ -32,9 +32,8 @@ import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.LabPrerequisites;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.cli.common.UserError;
+import paxoslab.config.JsonFile;
 import paxoslab.course.rubric.CourseRubric;
-import paxoslab.course.rubric.SeedKind;
-import paxoslab.course.rubric.Visibility;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
@@ -188,7 +187,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
   }
 
   private static String text(JsonObject object, String field) {
-    return object.has(field) ? object.get(field).getAsString() : "";
+    return object.has(field) ? JsonFile.stripped(object.get(field).getAsString()) : "";
   }
 
   /** The students' {@code course.json}, in which hidden tests look like omitted ones. */
@@ -289,7 +288,7 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
       for (JsonElement one : stages) {
         JsonObject stage = one.getAsJsonObject();
         String lessons =
-            Stream.of(text(stage, "lessons").split("[\\s,]+"))
+            JsonFile.words(text(stage, "lessons")).stream()
                 .filter(id -> !hidden().contains(id.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.joining(" "));
         if (!lessons.isEmpty()) {
@@ -318,11 +317,10 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
 
   /** The ids of the tests that students must not see. */
   private Set<String> hidden() {
-    CourseRubric rubric = course.rubric().orElseThrow();
     return Stream.of(Part.values())
         .flatMap(part -> course.taught(Assignment.of(part)).stream())
+        .filter(course::hides)
         .map(LessonMethod::id)
-        .filter(id -> rubric.visibility(id, SeedKind.VISIBLE) == Visibility.HIDDEN)
         .collect(Collectors.toSet());
   }
 

@@ -15,6 +15,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.rubric.CourseLabs;
 import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.rubric.SeedKind;
+import paxoslab.course.rubric.Visibility;
 import paxoslab.course.versions.AttemptDetector;
 import paxoslab.diagnose.Hints;
 import paxoslab.graded.GradedSuite;
@@ -70,7 +72,7 @@ public record CourseFile(
               weight.ifPresent(points -> weights.put(lab.name(), points));
             });
     List<Assignment> all = labs.isEmpty() ? PAXOS : List.copyOf(labs);
-    List<LessonMethod> own = own(named.lessons(), all, root);
+    List<LessonMethod> own = own(named.lessons(), all, root, file);
     CourseFile lessons = new CourseFile(Optional.empty(), own, all, Map.of(), weights);
     List<LessonMethod> known = lessons.all();
     Map<String, CourseRubric> rubrics = new HashMap<>();
@@ -121,16 +123,17 @@ public record CourseFile(
   /**
    * Compiles {@code lessons/src} only if the file names one of its tests; most courses have none.
    */
-  private static List<LessonMethod> own(Set<String> lessons, List<Assignment> labs, Path root) {
+  private static List<LessonMethod> own(
+      Set<String> lessons, List<Assignment> labs, Path root, Path file) {
     if (lessons.isEmpty()) {
       return List.of();
     }
     Set<String> named = new HashSet<>(lessons);
     Part.all().forEach(lesson -> named.remove(lesson.id()));
     labs.forEach(lab -> lab.lessons().forEach(lesson -> named.remove(lesson.id())));
-    return named.isEmpty()
+    return named.isEmpty() && lessons.stream().noneMatch(id -> OwnLessons.declares(id, root))
         ? List.of()
-        : OwnLessons.of(root).stream().filter(own -> named.contains(own.id())).toList();
+        : OwnLessons.of(root, file).stream().filter(own -> lessons.contains(own.id())).toList();
   }
 
   /**
@@ -174,14 +177,10 @@ public record CourseFile(
         .toList();
   }
 
-  /** A lab's tests, followed by the course's own tests, which only parts A and B can have. */
+  /** A lab's tests, followed by the course's own tests of that lab. */
   public List<LessonMethod> of(Assignment lab) {
-    if (lab.part() == null) {
-      return lab.lessons();
-    }
-    Stream<LessonMethod> added =
-        own.stream().filter(one -> lab.part() == (one.isStore() ? Part.B : Part.A));
-    return Stream.concat(lab.lessons().stream(), added).toList();
+    return OwnLessons.after(
+        lab.lessons(), own.stream().filter(one -> labOf(one).equals(lab.name())).toList());
   }
 
   /** The tests of Paxos, whether or not the course teaches it, and of the course's labs. */
@@ -218,8 +217,19 @@ public record CourseFile(
 
   /** The rubric for a test: its lab's, or else the whole course's. */
   private Optional<CourseRubric> rubric(LessonMethod lesson) {
-    String lab = lesson.lab() == null ? Part.of(lesson).name() : lesson.lab().name();
-    return Optional.ofNullable(rubrics.get(lab)).or(() -> rubric);
+    return Optional.ofNullable(rubrics.get(labOf(lesson))).or(() -> rubric);
+  }
+
+  /** The name of the lab or part that a test belongs to. */
+  public static String labOf(LessonMethod lesson) {
+    return lesson.lab() == null ? Part.of(lesson).name() : lesson.lab().name();
+  }
+
+  /** True if students must never see a test. */
+  public boolean hides(LessonMethod lesson) {
+    return rubric(lesson)
+        .filter(its -> its.visibility(lesson.id(), SeedKind.VISIBLE) == Visibility.HIDDEN)
+        .isPresent();
   }
 
   /** The default hint level for a report on these tests. */

@@ -117,6 +117,11 @@ public record LabContents(
         .toList();
   }
 
+  /** True if a lab or part comes with the project, and so is not a course's own. */
+  static boolean isBuiltIn(String name) {
+    return ORDER.contains(name);
+  }
+
   private int place() {
     int place = ORDER.indexOf(name);
     return place < 0 ? ORDER.size() : place;

@@ -2,13 +2,16 @@ package paxoslab.cli.common;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import paxoslab.config.Nearest;
+import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
@@ -51,26 +54,64 @@ public final class LessonChoice {
         all.addAll(part.lessons());
       }
     }
-    if (isMissing(all, wanted)) {
-      all.addAll(OwnLessons.of(root));
+    if (needsOwn(all, wanted, root)) {
+      all = OwnLessons.after(all, OwnLessons.of(root));
     }
-    if (isMissing(all, wanted)) {
-      List<LessonMethod> known = new ArrayList<>(all);
-      for (String lab : labs(root)) {
-        List<LessonMethod> lessons = LessonMethod.of(Labs.find(lab, root));
-        if (!isMissing(lessons, wanted)) {
-          return of(lessons, wanted);
-        }
-        known.addAll(lessons);
+    List<LessonMethod> known = new ArrayList<>(all);
+    for (String lab : isMissing(all, wanted) ? labs(root) : labsBeforePaxos(root, wanted)) {
+      List<LessonMethod> lessons = LessonMethod.of(Labs.find(lab, root));
+      if (!isMissing(lessons, wanted)) {
+        return of(lessons, wanted);
       }
-      // A lesson that no lab has is told with the ids of all.
-      wanted.forEach(word -> of(known, List.of(word)));
+      known.addAll(lessons);
     }
+    // A lesson that no lab has is told with the ids of all.
+    wanted.forEach(word -> of(known, List.of(word)));
     return ofOneLab(of(all, wanted), syntax);
   }
 
-  private static List<String> labs(Path root) {
-    return Labs.names(root).stream().filter(lab -> TaughtLabs.shows(lab, root)).toList();
+  private static boolean needsOwn(List<LessonMethod> builtIn, List<String> wanted, Path root) {
+    return isMissing(builtIn, wanted)
+        || wanted.stream().anyMatch(word -> OwnLessons.declares(word, root));
+  }
+
+  /**
+   * The labs that the user sees, in the order in which they get an id that several have: those that
+   * the course teaches first, and its own before built-in ones, which may be younger.
+   */
+  public static List<String> labs(Path root) {
+    List<String> taught = TaughtLabs.names(root);
+    return Labs.names(root).stream()
+        .filter(lab -> TaughtLabs.shows(lab, root))
+        .sorted(
+            Comparator.comparing((String lab) -> !taught.contains(lab))
+                .thenComparing(LabContents::isBuiltIn))
+        .toList();
+  }
+
+  /** The course's own labs that have these ids of Paxos too, and precede it as in {@link #labs}. */
+  private static List<String> labsBeforePaxos(Path root, List<String> wanted) {
+    List<String> rivals =
+        Labs.names(root).stream()
+            .filter(
+                lab -> !LabContents.isBuiltIn(lab) && hasAll(DeclaredIds.ofLab(lab, root), wanted))
+            .toList();
+    if (rivals.isEmpty()) {
+      return rivals;
+    }
+    List<String> taught = TaughtLabs.names(root);
+    boolean hasPaxos = taught.stream().anyMatch(LabPrerequisites::isPart);
+    return labs(root).stream()
+        .filter(lab -> rivals.contains(lab) && (taught.contains(lab) || !hasPaxos))
+        .toList();
+  }
+
+  /** True if each word is one of the ids, perhaps without its last digits. */
+  private static boolean hasAll(Set<String> ids, List<String> wanted) {
+    return !wanted.isEmpty()
+        && wanted.stream()
+            .map(word -> Pattern.quote(word.strip().toUpperCase(Locale.ROOT)) + "\\d*")
+            .allMatch(word -> ids.stream().anyMatch(id -> id.matches(word)));
   }
 
   /** One solution plays all chosen lessons, but one's own may be about several labs. */
@@ -95,10 +136,12 @@ public final class LessonChoice {
   /** The lessons of one lab, with one's own; one of another lab is refused with that lab's name. */
   public static List<LessonMethod> of(
       Assignment asked, Path root, List<String> wanted, OptionSyntax syntax) {
-    List<LessonMethod> all = new ArrayList<>(asked.lessons());
-    if (isMissing(all, wanted)) {
+    List<LessonMethod> all = asked.lessons();
+    if (needsOwn(all, wanted, root)) {
       String its = asked.lab() == null ? Part.A.name() : asked.name();
-      OwnLessons.of(root).stream().filter(own -> labOf(own).equals(its)).forEach(all::add);
+      all =
+          OwnLessons.after(
+              all, OwnLessons.of(root).stream().filter(own -> labOf(own).equals(its)).toList());
     }
     for (String word : wanted) {
       for (String lab : isMissing(all, List.of(word)) ? labs(root) : List.<String>of()) {

@@ -49,9 +49,13 @@ public final class TaughtLabs {
 
   /** True if the user sees this lab: students only if their course teaches it, staff always. */
   static boolean shows(String name, Path root) {
+    return Files.exists(root.resolve("reference-solution")) || names(root).contains(name);
+  }
+
+  /** The names of the labs {@link #in} a project's course. */
+  static List<String> names(Path root) {
     try {
-      return Files.exists(root.resolve("reference-solution"))
-          || in(root).stream().anyMatch(lab -> lab.name().equals(name));
+      return in(root).stream().map(LabContents::name).toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

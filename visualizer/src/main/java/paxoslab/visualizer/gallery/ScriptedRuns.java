@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.Nearest;
 import paxoslab.faults.FaultFile;
@@ -77,7 +78,10 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
 
   /** Records a new script's run, and saves the script for later recordings. */
   Written add(Script script) throws IOException {
-    LessonMethod lesson = lesson(script.lesson(), null);
+    LessonMethod first = lesson(script.lesson(), null);
+    // If several labs have this id, it means the same test as in "./lab test".
+    LessonMethod lesson =
+        first.isScene() ? first : LessonChoice.of(root, List.of(first.id())).get(0);
     GalleryFolders folders = GalleryFolders.of(lesson.lab(), root);
     String name = folders.newName(script.title().isEmpty() ? lesson.title() : script.title(), root);
     Path file = folders.script(name);
@@ -105,21 +109,20 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   }
 
   /**
-   * The test with this id in a lab. For a null lab, searches Paxos, the course's tests and all
-   * labs.
+   * The test with this id in a lab. For a null lab, the first among the course's tests, Paxos and
+   * all labs.
    */
   LessonMethod lesson(String id, @Nullable InstalledLab lab) {
     List<LessonMethod> all =
         new ArrayList<>(lab == null ? Part.all() : LessonMethod.withScenes(lab));
     if (lab == null) {
-      all.addAll(OwnLessons.of(root));
-      Labs.names(root).forEach(name -> all.addAll(LessonMethod.withScenes(Labs.find(name, root))));
+      all.addAll(0, OwnLessons.of(root));
+      LessonChoice.labs(root)
+          .forEach(name -> all.addAll(LessonMethod.withScenes(Labs.find(name, root))));
     }
     List<LessonMethod> found =
         all.stream().filter(lesson -> lesson.id().equalsIgnoreCase(id)).toList();
-    if (found.size() > 1) {
-      throw new UserError("two labs have a test " + id + "; give one of them another id");
-    } else if (found.isEmpty()) {
+    if (found.isEmpty()) {
       String near = Nearest.of(id, all.stream().map(LessonMethod::id).toList());
       throw new UserError("no file and no test %s; did you mean the test %s?".formatted(id, near));
     }
