@@ -8,6 +8,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Generates the Maven and editor configuration of the student's folder: one module, whose
@@ -42,22 +44,20 @@ final class StudentProject {
       """;
 
   /**
-   * Log levels for the files in {@code .mvn}. Maven 3 reads the "simpleLogger" settings, and Maven
-   * 4 the others. Surefire would list every failed test and print a second total before the report.
+   * Log levels for the files in {@code .mvn}. Surefire would list every failed test and print a
+   * second total before the report.
    */
   private static final Map<String, String> QUIET =
       Map.of(
           ".mvn/maven.config",
-          "-Dorg.slf4j.simpleLogger.log.org.apache.maven.graph.DefaultGraphBuilder=error\n",
+          levels("org.apache.maven.graph.DefaultGraphBuilder=error"),
           ".mvn/jvm.config",
-          """
-          -Dmaven.logger.log.org.apache.maven.project.collector.DefaultProjectsSelector=error
-          -Dmaven.logger.log.org.apache.maven.plugin.surefire=off
-          -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugin.surefire=off
-          -Dorg.slf4j.simpleLogger.log.org.apache.maven.plugins.resources=warn
-          -Dorg.slf4j.simpleLogger.log.org.apache.maven.shared.filtering=warn
-          -Dorg.slf4j.simpleLogger.log.org.codehaus.mojo.buildhelper=warn
-          """);
+          levels(
+              "org.apache.maven.project.collector.DefaultProjectsSelector=error",
+              "org.apache.maven.plugin.surefire=off",
+              "org.apache.maven.plugins.resources=warn",
+              "org.apache.maven.shared.filtering=warn",
+              "org.codehaus.mojo.buildhelper=warn"));
 
   /** Maven needs this dependency to run tests; the harness's manifest names all other jars. */
   private static final String JUNIT = "junit-jupiter";
@@ -96,6 +96,13 @@ final class StudentProject {
     this.staffPom = new String(staffPom, StandardCharsets.UTF_8);
     this.jars = jars;
     this.untaught = untaught;
+  }
+
+  /** Sets each level for Maven 4 and for Maven 3. Maven 4 warns if it finds only the old name. */
+  private static String levels(String... levels) {
+    return Stream.of(levels)
+        .map("-Dmaven.logger.log.%s\n-Dorg.slf4j.simpleLogger.log.%1$s\n"::formatted)
+        .collect(Collectors.joining());
   }
 
   /** The project's version, such as {@code 0.1.0}; empty if its pom has none. */

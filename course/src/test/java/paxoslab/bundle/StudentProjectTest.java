@@ -68,6 +68,15 @@ class StudentProjectTest {
     assertThat(fitted(".mvn/jvm.config")).contains("\n-Dmaven.logger.log.");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {".mvn/maven.config", ".mvn/jvm.config"})
+  void maven4FindsEachLogLevelUnderItsOwnName(String file) throws IOException {
+    List<String> lines = fitted(file).lines().toList();
+
+    assertThat(lines.stream().map(line -> line.replace("org.slf4j.simpleLogger", "maven.logger")))
+        .isSubsetOf(lines);
+  }
+
   /** Else an import rewrites the files. */
   @ParameterizedTest
   @ValueSource(strings = {"all-lessons", "one-lesson", "replay-a-trace"})

@@ -277,8 +277,12 @@ public final class Build {
     boolean windows = File.separatorChar == '\\';
     List<String> names = windows ? List.of("mvn.cmd", "mvn.bat", "mvn.exe") : List.of("mvn");
     return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
-        .flatMap(folder -> names.stream().map(name -> Path.of(folder, name)))
-        .filter(Files::isExecutable)
+        .map(folder -> folder.replaceAll("^\"|\"$", ""))
+        // Windows allows quotes and other characters in PATH for which Path.of would throw.
+        .flatMap(
+            folder -> names.stream().map(name -> new File(folder.isEmpty() ? "." : folder, name)))
+        .filter(File::canExecute)
+        .map(File::toPath)
         .findFirst()
         .orElseThrow(() -> new Failure("no mvn found; install Maven, 3.8 or newer"));
   }

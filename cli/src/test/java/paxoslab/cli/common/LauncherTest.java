@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.junit.Nightly;
 
 /** The launcher for Linux and macOS, and the build that it shares with the one for Windows. */
@@ -129,7 +131,7 @@ class LauncherTest {
   void inGitBashJavaGetsAClassPathForWindows() throws IOException {
     tree.source("lib/jars.txt", "lab-1 fx\n");
     tree.source("target/lab/results.json", "");
-    tree.tool("uname", "#!/bin/sh\necho MINGW64_NT-10.0 x86_64\n");
+    tree.tool("uname", "#!/bin/sh\necho MINGW64_NT-10.0\n");
     tree.tool("cygpath", "#!/bin/sh\necho \"$2/.\"\n");
     tree.tool(
         "java", "#!/bin/sh\nfor last; do case $last in */lib/*) echo \"$last\" ;; esac; done\n");
@@ -168,6 +170,36 @@ class LauncherTest {
             lib + "lab-3f2a9c1/*:" + lib + "javafx-21/javafx.jar:" + lib + "javafx-21/javafx-")
         .endsWith(".jar");
     assertThat(tree.builds()).isZero();
+  }
+
+  /** The last two JVMs don't know HotSpot's option. */
+  @ParameterizedTest
+  @CsvSource({
+    "Darwin, arm64, -Xinternalversion, VM (17) for bsd-amd64 JRE (17), mac",
+    "Darwin, x86_64, -Xinternalversion, VM (17) for bsd-aarch64 JRE (17), mac-aarch64",
+    "Linux, x86_64, -XshowSettings:properties, os.arch = aarch64, linux-aarch64",
+    "Linux, aarch64, -XshowSettings:properties, os.arch = amd64, linux"
+  })
+  void toolkitFitsTheJdkAndNotTheShell(
+      String system, String shell, String option, String reply, String jar) throws IOException {
+    tree.source("lib/jars.txt", "lab-1 fx\n");
+    tree.source("target/lab/results.json", "");
+    tree.tool(
+        "uname",
+        "#!/bin/sh\ncase $1 in -s) echo %s ;; *) echo %1$s %2$s ;; esac\n"
+            .formatted(system, shell));
+    tree.tool(
+        "java",
+        "#!/bin/sh\nfor one; do case $one in %s) echo '%s' ;; */lib/*) echo \"$one\" ;; esac; done\n"
+            .formatted(option, reply));
+
+    assertThat(lab("view")).endsWith("/fx/javafx-" + jar + ".jar");
+  }
+
+  /** A null character is as illegal in a path here as a quote is on Windows. */
+  @Test
+  void mavenIsFoundInAQuotedFolderAfterOneThatIsNoPath() {
+    assertThat(build(Map.of("PATH", "a\0b:\"" + tree.tools() + "\""))).startsWith("0 building");
   }
 
   @Test
