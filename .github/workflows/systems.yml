@@ -1,5 +1,6 @@
 # Runs the linters, and the README's commands where people have them: each system, each long-lived JDK.
 # Its jobs for macOS and Windows have never run.
+# In a private copy, where minutes cost money, it runs only when started by hand.
 name: Systems
 on:
   push:
@@ -10,6 +11,7 @@ permissions:
   contents: read
 jobs:
   lint:
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
     runs-on: ubuntu-latest
     timeout-minutes: 20
     steps:
@@ -20,8 +22,9 @@ jobs:
           java-version: "17"
           cache: maven
       - name: Error Prone, NullAway and the format
-        run: mvn -B verify -Pnightly -DskipTests
+        run: mvn -B verify -Pci -DskipTests
   readme:
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
     strategy:
       fail-fast: false
       matrix:
@@ -54,5 +57,32 @@ jobs:
         if: runner.os == 'Windows'
         shell: bash
         run: ./lab test --only A01 --solution reference
+      # The folder has a space in its name and is outside the checkout, like a student's.
+      - name: Unpack the students' zip
+        shell: bash
+        run: |
+          ./lab bundle "$RUNNER_TEMP/course.zip"
+          cd "$RUNNER_TEMP"
+          unzip -q course.zip -d unpacked
+          mv unpacked/* "my lab"
+      - name: The stub fails in the students' tree
+        if: runner.os != 'Windows'
+        working-directory: ${{ runner.temp }}/my lab
+        run: ./lab test --only A01 && exit 1 || test $? -eq 1
+      - name: The stub fails in the students' tree on Windows
+        if: runner.os == 'Windows'
+        working-directory: ${{ runner.temp }}/my lab
+        shell: pwsh
+        run: .\lab test --only A01; exit [int]($LASTEXITCODE -ne 1)
+      - name: Put a solution into the students' tree
+        shell: bash
+        run: cp tests/src/test/peers/callbacks/PaxosPeer.java "$RUNNER_TEMP/my lab/lab-skeleton/src/main/java/paxoslab/student"
+      # Without a shell named, this is PowerShell on Windows, where ./lab starts lab.cmd.
+      - name: The solution passes with the launcher
+        working-directory: ${{ runner.temp }}/my lab
+        run: ./lab test
+      - name: The solution passes with Maven
+        working-directory: ${{ runner.temp }}/my lab
+        run: mvn -B test -Dtest=A01
       - name: All tests
         run: mvn -B verify
