@@ -3,8 +3,8 @@
  * update}.
  *
  * <p>Imports {@code bundle}, {@code cli.common}, {@code cli.grade}, {@code cli.run}, {@code
- * course}, {@code course.grading}, {@code course.rubric}, {@code diagnose}, {@code host}, {@code
- * intake}, {@code junit}, {@code lab}, {@code report}, {@code runner}, {@code solution}, {@code
- * store}, {@code trace}.
+ * config}, {@code course}, {@code course.grading}, {@code course.rubric}, {@code diagnose}, {@code
+ * host}, {@code intake}, {@code junit}, {@code lab}, {@code report}, {@code runner}, {@code
+ * solution}, {@code store}, {@code trace}.
  */
 package paxoslab.cli.bundle;
