@@ -48,10 +48,11 @@ class RandomTermsTest {
 
   @Nightly
   @Test
-  void termOfSevenLabsAndFortyPeopleNeedsNothingButAnswers() throws IOException {
+  void termOfSevenLabsNeedsNothingButAnswers() throws IOException {
     VerdictWorkers.copy(ProjectRoot.ofProcess().resolve("labs"), project.resolve("labs"));
+    int people = Nightly.ALL_CASES ? 40 : 10;
 
-    assertThat(play(RandomTerm.of(FIRST_SEED, TermPlatform.MOODLE, 40, 7))).isEmpty();
+    assertThat(play(RandomTerm.of(FIRST_SEED, TermPlatform.MOODLE, people, 7))).isEmpty();
   }
 
   /** Plays a term up to the first command that breaks an invariant; returns what it broke. */

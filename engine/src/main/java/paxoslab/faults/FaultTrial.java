@@ -129,10 +129,26 @@ public final class FaultTrial {
 
   /** As {@link #run(FaultFile, boolean)}, with what {@link #broken} made of the fault. */
   FaultVerdict run(FaultFile fault, Solution broken, boolean all) {
-    Tally tally = new Tally(fault, all);
+    return run(fault, broken, all ? Extent.ALL_RUNS : Extent.DETECTING_TEST);
+  }
+
+  /** Ends at the first run that violates the bug's rule, so the verdict has no detection rate. */
+  public FaultVerdict runUntilDetected(FaultFile fault) {
+    return run(fault, broken(fault), Extent.DETECTING_RUN);
+  }
+
+  /** What a trial completes once the bug is detected. */
+  private enum Extent {
+    ALL_RUNS,
+    DETECTING_TEST,
+    DETECTING_RUN
+  }
+
+  private FaultVerdict run(FaultFile fault, Solution broken, Extent extent) {
+    Tally tally = new Tally(fault, extent);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(broken, pool);
-      if (all) {
+      if (extent == Extent.ALL_RUNS) {
         tally.play(runner, turns());
       } else {
         Predicate<Turn> named = turn -> turn.lesson.id().equals(fault.lesson());
@@ -208,7 +224,7 @@ public final class FaultTrial {
   /** The findings that the runs of one fault have made so far. */
   private static final class Tally {
     private final FaultFile fault;
-    private final boolean all;
+    private final Extent extent;
     private final Map<LessonMethod, Integer> runsOf = new HashMap<>();
 
     /** The first finding of each kind, the best first. */
@@ -221,9 +237,9 @@ public final class FaultTrial {
     private int failed;
     private int runs;
 
-    Tally(FaultFile fault, boolean all) {
+    Tally(FaultFile fault, Extent extent) {
       this.fault = fault;
-      this.all = all;
+      this.extent = extent;
     }
 
     void play(LessonRunner runner, List<Turn> turns) {
@@ -241,7 +257,11 @@ public final class FaultTrial {
     /** Once the rule has spoken it is only asked in how many runs of that lesson it does. */
     private boolean needs(LessonMethod lesson) {
       Sighting its = first.get(Noticed.BY_ITS_RULE);
-      return all || its == null || its.lesson == lesson;
+      return switch (extent) {
+        case ALL_RUNS -> true;
+        case DETECTING_TEST -> its == null || its.lesson == lesson;
+        case DETECTING_RUN -> its == null;
+      };
     }
 
     private void add(LessonMethod lesson, SeedRun run) {
@@ -322,7 +342,7 @@ public final class FaultTrial {
           seen.finding,
           seen.run,
           its ? itsRuns : failed,
-          its && !all ? runsOf.getOrDefault(seen.lesson, 0) : runs);
+          its && extent != Extent.ALL_RUNS ? runsOf.getOrDefault(seen.lesson, 0) : runs);
     }
   }
 }

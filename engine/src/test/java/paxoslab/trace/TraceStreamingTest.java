@@ -17,7 +17,7 @@ import paxoslab.junit.Nightly;
 
 @Tag("slow")
 class TraceStreamingTest {
-  private static final int EVENTS = Nightly.IS_ON ? 1_000_000 : 100_000;
+  private static final int EVENTS = Nightly.ALL_CASES ? 1_000_000 : 100_000;
 
   @Test
   void manyEventsAreReadInConstantMemory() throws IOException {

@@ -92,7 +92,7 @@ class FaultsNoticedTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("faults")
   void isNoticedByItsRule(FaultFile fault) {
-    FaultVerdict verdict = trials.get(Part.valueOf(fault.part())).run(fault, false);
+    FaultVerdict verdict = trials.get(Part.valueOf(fault.part())).runUntilDetected(fault);
 
     assertThat(verdict.noticed()).isEqualTo(FaultVerdict.Noticed.BY_ITS_RULE);
     assertThat(verdict.isOutdated()).isFalse();

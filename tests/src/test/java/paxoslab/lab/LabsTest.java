@@ -22,7 +22,6 @@ import paxoslab.child.ChildLimits;
 import paxoslab.child.Jail;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
-import paxoslab.faults.FaultRound;
 import paxoslab.faults.FaultTrial;
 import paxoslab.faults.FaultVerdict;
 import paxoslab.host.CarrierPool;
@@ -132,13 +131,14 @@ class LabsTest {
 
   @ParameterizedTest
   @MethodSource("labs")
-  void eachKnownMistakeIsNoticedByItsRule(String name) throws InterruptedException {
+  void eachKnownMistakeIsNoticedByItsRule(String name) {
     InstalledLab lab = Labs.find(name, ROOT);
     List<FaultFile> faults = FaultFile.all(lab.faults());
     assertThat(faults).hasSizeGreaterThanOrEqualTo(10);
     FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
     List<FaultFile> played = Nightly.IS_ON ? faults : faults.subList(0, 1);
-    assertThat(new FaultRound(trial).play(played, false, verdict -> {}))
+    assertThat(played)
+        .map(trial::runUntilDetected)
         .allMatch(FaultVerdict::asDemanded)
         .noneMatch(FaultVerdict::isOutdated);
   }

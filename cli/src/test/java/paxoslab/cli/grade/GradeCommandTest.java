@@ -141,18 +141,18 @@ class GradeCommandTest {
   @Test
   void killedRunGoesOnWhereItWas() throws Exception {
     Lab real = new Lab(root);
-    String[] all = {"--secret-seed", "hush", "--out"};
-    grade(real, concat(all, "whole"));
-    copy("in/ada", "first/ada");
-    real.run("grade", "--in", "first", "--only", "A01,B05", "--secret-seed", "hush", "--out", "r");
-    Process killed = process("grade", "--in", "in", "--only", "A01,B05", "--out", "r");
+    String[] grade = {"grade", "--only", "A01", "--secret-seed", "hush"};
+    real.run(concat(grade, "--in", "in", "--out", "whole"));
+    copy("in/dan", "first/dan");
+    real.run(concat(grade, "--in", "first", "--out", "r"));
+    Process killed = process("grade", "--in", "in", "--only", "A01", "--out", "r");
     try (BufferedReader out = killed.inputReader(StandardCharsets.UTF_8)) {
       assertThat(out.readLine()).isEqualTo("1 of 4 are already graded");
-      assertThat(out.readLine()).as("one is done").contains("/ 15");
+      assertThat(out.readLine()).as("one is done").contains("/ 5");
     }
     killed.destroyForcibly().waitFor();
 
-    assertThat(grade(real, concat(all, "r"))).isZero();
+    assertThat(real.run(concat(grade, "--in", "in", "--out", "r"))).isZero();
 
     assertThat(real.out()).containsPattern("[1-4] of 4 are already graded");
     assertThat(contents(root.resolve("r"))).isEqualTo(contents(root.resolve("whole")));

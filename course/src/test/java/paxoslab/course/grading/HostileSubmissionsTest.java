@@ -43,8 +43,8 @@ import paxoslab.solution.bytecode.Refusal;
  * What a hostile student could hand in, graded as a course is: nothing is earned, one sentence says
  * why, nobody else is hurt. Each file of {@code course/src/test/hostile} is one attack.
  *
- * <p>Graded are those that a grading alone can answer, in a nightly build every one. What the scan
- * refuses is scanned in any case, and {@code EndlessPeersTest} plays what ends by a limit.
+ * <p>Each build grades the attacks that only grading can answer, and scans those that the scan
+ * rejects. CI grades all that pass the scan, and the nightly build grades the rejected ones too.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Isolated("counts the child processes")
@@ -117,7 +117,12 @@ class HostileSubmissionsTest {
   }
 
   static List<Attack> graded() throws IOException {
-    return all().stream().filter(a -> Nightly.IS_ON || IN_EACH_BUILD.contains(a.name)).toList();
+    return all().stream().filter(HostileSubmissionsTest::isGraded).toList();
+  }
+
+  private static boolean isGraded(Attack attack) {
+    boolean isDue = attack.isRefused() ? Nightly.ALL_CASES : Nightly.IS_ON;
+    return isDue || IN_EACH_BUILD.contains(attack.name);
   }
 
   private static Attack attack(Path file) {
