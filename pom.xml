@@ -46,8 +46,9 @@
     <lab.testSeconds>0</lab.testSeconds>
     <!-- Tests are over before the optimizing compiler pays: with it they take twice the CPU time.
          Values that leaked are found by a walk through what a peer holds, the JDK's collections too;
-         and a library of the harness's tests would say that it has nowhere to log to. -->
-    <lab.jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
+         and a library of the harness's tests would say that it has nowhere to log to.
+         The report explains a thread that the system refuses, so the JVM needn't warn. -->
+    <lab.jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:os+thread=off -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
     <!-- More of them for the staff's tests. -->
     <lab.staffJvmArguments></lab.staffJvmArguments>
     <lab.hugePages></lab.hugePages>
@@ -56,8 +57,9 @@
     <lab.lineFeed></lab.lineFeed>
     <!-- How many random runs each correct peer of the harness's tests plays. -->
     <lab.random.runs>25</lab.random.runs>
-    <!-- How many cases the tests run: default, ci or nightly (see TestLevel). -->
-    <lab.level>default</lab.level>
+    <!-- How many cases the tests run; see TestLevel. -->
+    <lab.ci>false</lab.ci>
+    <lab.nightly>false</lab.nightly>
     <!-- JUnit tag expressions: "mvn test" runs the first with Surefire, and "mvn verify" adds the
          second with Failsafe. -->
     <lab.quickTests>!slow &amp; !ci</lab.quickTests>
@@ -216,7 +218,8 @@
             </properties>
             <systemPropertyVariables>
               <lab.root>${lab.root}</lab.root>
-              <lab.level>${lab.level}</lab.level>
+              <lab.ci>${lab.ci}</lab.ci>
+              <lab.nightly>${lab.nightly}</lab.nightly>
               <lab.random.runs>${lab.random.runs}</lab.random.runs>
             </systemPropertyVariables>
           </configuration>
@@ -247,7 +250,8 @@
             </properties>
             <systemPropertyVariables>
               <lab.root>${lab.root}</lab.root>
-              <lab.level>${lab.level}</lab.level>
+              <lab.ci>${lab.ci}</lab.ci>
+              <lab.nightly>${lab.nightly}</lab.nightly>
               <lab.random.runs>${lab.random.runs}</lab.random.runs>
             </systemPropertyVariables>
           </configuration>
@@ -458,7 +462,8 @@
       <!-- The tests of "ci" with all their cases, and without the linters. -->
       <id>nightly</id>
       <properties>
-        <lab.level>nightly</lab.level>
+        <lab.ci>true</lab.ci>
+        <lab.nightly>true</lab.nightly>
         <lab.slowTests>slow | ci</lab.slowTests>
         <lab.forks>2</lab.forks>
         <lab.parallelModules>false</lab.parallelModules>
@@ -470,7 +475,7 @@
       <!-- The linters and every test, with a sample of the largest sets of cases. -->
       <id>ci</id>
       <properties>
-        <lab.level>ci</lab.level>
+        <lab.ci>true</lab.ci>
         <lab.slowTests>slow | ci</lab.slowTests>
         <!-- These tests run long enough to pay for a second JVM, and need a heap each. -->
         <lab.forks>2</lab.forks>

@@ -1,4 +1,5 @@
 # Runs all cases of the tests that .ci/run only samples.
+# In a private copy, where minutes cost money, it runs only when started by hand.
 name: Nightly
 on:
   schedule:
@@ -8,6 +9,7 @@ permissions:
   contents: read
 jobs:
   all-cases:
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
     runs-on: ubuntu-latest
     timeout-minutes: 240
     steps:

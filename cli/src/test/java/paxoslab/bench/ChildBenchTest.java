@@ -7,20 +7,20 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 
 class ChildBenchTest {
   @TempDir private Path folder;
 
-  @Nightly
+  @Tag("ci")
   @Test
   void gradingIsMeasuredInTimeRatioStartAndMemory() throws IOException {
     Solution solution = SolutionFinder.find(HandedIn.correct(folder, "ada").toString(), folder);
@@ -35,7 +35,7 @@ class ChildBenchTest {
         .startsWith("CPU-s", "times the CPU time", "ms", "CPU-s");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
   void jobIsMeasuredWithAllItsProcesses() throws Exception {

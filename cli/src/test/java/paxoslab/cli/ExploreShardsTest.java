@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.course.grading.HandedIn;
-import paxoslab.junit.Nightly;
 
 /** A search that several machines share is the search that one of them would make. */
 @Tag("slow")
@@ -69,7 +68,7 @@ class ExploreShardsTest {
         .doesNotContain("not here");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void firstFindingBySeedIsThatOfTheWholeSearch() throws IOException {
     solution = HandedIn.promiseBreaker(root, "bob").toString();

@@ -20,9 +20,9 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.junit.Nightly;
 import paxoslab.net.CorrectStore;
 import paxoslab.net.Maelstrom;
 
@@ -46,7 +46,7 @@ class MaelstromTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void oneNodeAnswersAsTheWorkloadDemands() throws Exception {
     start("n0");
@@ -82,7 +82,7 @@ class MaelstromTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void threeNodesAgreeAcrossMaelstromsNetwork() throws Exception {
     start("n0", "n1", "n2");
 

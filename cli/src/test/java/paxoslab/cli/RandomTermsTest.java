@@ -16,7 +16,7 @@ import paxoslab.cli.TermWorld.Command;
 import paxoslab.cli.common.TermGrading;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.trace.Folders;
 
 /**
@@ -26,10 +26,10 @@ import paxoslab.trace.Folders;
  */
 @Tag("slow")
 class RandomTermsTest {
-  private static final int TERMS = Integer.getInteger("lab.terms", Nightly.ALL_CASES ? 5 : 1);
+  private static final int TERMS = Integer.getInteger("lab.terms", TestLevel.NIGHTLY ? 5 : 1);
   private static final int FIRST_SEED = Integer.getInteger("lab.terms.from", 1);
   private static final int MOST_PEOPLE =
-      Integer.getInteger("lab.terms.people", Nightly.ALL_CASES ? 20 : 8);
+      Integer.getInteger("lab.terms.people", TestLevel.NIGHTLY ? 20 : 8);
 
   /** One for all terms, so that each lab is compiled once. */
   @TempDir private static Path project;
@@ -46,11 +46,11 @@ class RandomTermsTest {
     assertThat(broken).isEmpty();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void termOfSevenLabsNeedsNothingButAnswers() throws IOException {
     VerdictWorkers.copy(ProjectRoot.ofProcess().resolve("labs"), project.resolve("labs"));
-    int people = Nightly.ALL_CASES ? 40 : 10;
+    int people = TestLevel.NIGHTLY ? 40 : 10;
 
     assertThat(play(RandomTerm.of(FIRST_SEED, TermPlatform.MOODLE, people, 7))).isEmpty();
   }

@@ -19,6 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,7 +32,6 @@ import paxoslab.host.NodeList;
 import paxoslab.host.PeerSource;
 import paxoslab.host.Stage;
 import paxoslab.host.local.LocalHost;
-import paxoslab.junit.Nightly;
 import paxoslab.report.CodeLines;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
@@ -207,7 +207,7 @@ class HandoutTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void firstScreenItShowsIsWhatTheLabPrintsForThatMistake() {
     String check = "if (args.n() < slot.np) return new AcceptReply(false, slot.np);";
     Markdown.Block shown = page.block("text", "problems cost");

@@ -19,7 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
 import paxoslab.junit.Client;
-import paxoslab.junit.Nightly;
 import paxoslab.junit.Store;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.lab.InstalledLab;
@@ -71,7 +70,7 @@ class LessonExamplesTest {
     assertAllPass(1, GoodPeer.solution());
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void staffsRaftPassesTheLessonsThatItsStudentsGet() throws IOException {
     Files.createSymbolicLink(root.resolve(Labs.FOLDER), PagesTest.ROOT.resolve(Labs.FOLDER));

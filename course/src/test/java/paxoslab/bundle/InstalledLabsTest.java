@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
-import paxoslab.junit.Nightly;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 
@@ -15,7 +15,7 @@ import paxoslab.lab.Labs;
 class InstalledLabsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
 
-  @Nightly
+  @Tag("ci")
   @Test
   void stubsOfAllLabsAreTakenForStubs() throws IOException {
     for (String name : Labs.names(ROOT)) {
@@ -27,7 +27,7 @@ class InstalledLabsTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void runsForClassRevealNothingOfTheSolution() throws IOException {
     LeakCheck leaks = new LeakCheck(StaffTexts.of(ROOT));

@@ -9,11 +9,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
@@ -93,7 +93,7 @@ class StudentLabsTest {
             test -> test.method().getDeclaringClass().getPackageName().equals("counter.tests"));
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void honestServersOfLessonsComeCompiledAndStillPlay() throws IOException {
     Map<String, byte[]> files = files("raft");
@@ -129,7 +129,7 @@ class StudentLabsTest {
         .noneMatch(path -> path.contains("reference") || path.contains("faults"));
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void gradescopeGetsTheLabsThatOneNeeds() throws IOException {
     for (String name : List.of("snapshots", "kv")) {

@@ -8,7 +8,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.PeerSource;
-import paxoslab.junit.Nightly;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
@@ -62,7 +61,7 @@ class ChildCompilerTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void constantThatDoublesFillsTheCompilerAndNobodyElse() {
     StringBuilder code = new StringBuilder("static final String A0 = \"0123456789\";\n");
@@ -75,7 +74,7 @@ class ChildCompilerTest {
   }
 
   /** Each {@code finally} is compiled once more for each way out of its {@code try}. */
-  @Nightly
+  @Tag("ci")
   @Test
   void nestedFinallyKeepsTheCompilerBusyForAWhileOnly() {
     String nest = "try { if (n == 1) return 1; } finally { ";
@@ -88,7 +87,7 @@ class ChildCompilerTest {
                 + SolutionCompiler.TOO_MUCH);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void deepNestingIsRefusedInASentence() {
     String code = "int f() { return " + "(1 + ".repeat(20_000) + "1" + ")".repeat(20_000) + "; }";
@@ -97,7 +96,7 @@ class ChildCompilerTest {
         .hasMessage("ada: the compiler ran out of stack" + SolutionCompiler.TOO_MUCH);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void classesThatAreTooBigAreRefused() {
     String big = "static final String BIG = \"%s\";\n".formatted("x".repeat(60_000));

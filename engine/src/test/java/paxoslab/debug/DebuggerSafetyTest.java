@@ -7,7 +7,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Hints;
-import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** Looking changes nothing, and whatever can't be shown gets a notice. */
@@ -51,7 +50,7 @@ class DebuggerSafetyTest {
     return variable.notice().orElseThrow().kind();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void serverThatIsScriptedFromTheStartIsNotDatedToAnEvent() throws DebugException {
     Recording scripted = DebuggedRun.of("multipaxos", "H19").debugger().record(2);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.diagnose.Hints;
-import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** The step that the debugger opens for a failure. */
@@ -39,7 +38,7 @@ class FailingStepTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void theSandboxShowsTheSameTwinCheck() throws DebugException {
     DebuggedRun run = incompleteRestore();
     Position at = run.debugger().failingStep().orElseThrow().at();
@@ -76,7 +75,7 @@ class FailingStepTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void aFailureThatAScriptedServerNoticesShowsTheStudentsReply() throws DebugException {
     DebuggedRun run =
         DebuggedRun.of(

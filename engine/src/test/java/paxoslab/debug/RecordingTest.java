@@ -8,7 +8,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import paxoslab.junit.Nightly;
 import paxoslab.trace.TraceEvent;
 
 /** What the debugger shows. In the counter's test Z01, client 1 adds 5 and then 2 at server 0. */
@@ -92,7 +91,7 @@ class RecordingTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void aLocalVariableChangesAtTheLineThatChangesIt() throws DebugException {
     String code =
         """
@@ -121,7 +120,7 @@ class RecordingTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void aPatternAfterElseIsListedOnlyIfItIsTested() throws DebugException {
     String pattern = "} else if (any instanceof Integer number) {";
     String code =

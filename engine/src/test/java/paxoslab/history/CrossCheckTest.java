@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.KeyVerdict.Linearizable;
 import paxoslab.history.KeyVerdict.NotLinearizable;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 
 /** What is clever gives what the definition gives, on ten thousand small histories. */
 @Tag("slow")
 class CrossCheckTest {
-  private static final int HISTORIES = Nightly.ALL_CASES ? 100_000 : 10_000;
+  private static final int HISTORIES = TestLevel.NIGHTLY ? 100_000 : 10_000;
 
   private static void forAll(BiConsumer<List<Operation>, HistoryVerdict> check) {
     for (int seed = 0; seed < HISTORIES; seed++) {

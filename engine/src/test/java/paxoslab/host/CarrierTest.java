@@ -7,10 +7,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 
 class CarrierTest {
-  private static final int HANDS = Nightly.IS_ON ? 200_000 : 20_000;
+  private static final int HANDS = TestLevel.CI ? 200_000 : 20_000;
 
   /** The main thread looks now and then whether a task is stuck, and may be handed it meanwhile. */
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import paxoslab.intake.Packed.Form;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 
 /**
  * Whatever an archive holds, there is a verdict. What is accepted was packed so: all but plain tars
@@ -23,7 +23,7 @@ import paxoslab.junit.Nightly;
  */
 @Tag("slow")
 class DamagedArchivesTest {
-  private static final int TRIES = Nightly.IS_ON ? 2_000 : 400;
+  private static final int TRIES = TestLevel.CI ? 2_000 : 400;
   private static final String HELPER = "package paxoslab.student;";
 
   @TempDir private Path dir;

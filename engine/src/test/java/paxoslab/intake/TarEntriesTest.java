@@ -18,13 +18,13 @@ import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.intake.Packed.Filler;
-import paxoslab.junit.Nightly;
 
 class TarEntriesTest {
   @TempDir private Path dir;
@@ -139,7 +139,7 @@ class TarEntriesTest {
     assertThat(accepted(tar).sources()).hasSize(1);
   }
 
-  @Nightly // EveryFormTest packs a smaller one in each build.
+  @Tag("ci") // EveryFormTest packs a smaller one in each build.
   @Test
   void aBombIsStoppedWhileItUnpacks() throws IOException {
     // Gigabytes in a few megabytes: a part that is compressed once, many times.

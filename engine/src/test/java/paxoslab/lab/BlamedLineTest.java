@@ -18,7 +18,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -103,7 +102,7 @@ class BlamedLineTest {
     assertThat(names).isNotEmpty().allMatch(name -> name.matches("\"(new \\w+|\\.?\\w+\\(\\))\""));
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void aConditionThatDoesNotChangeTheReplyIsNotNamed() {
     Path root = ProjectRoot.ofProcess();

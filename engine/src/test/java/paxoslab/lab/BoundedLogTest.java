@@ -15,7 +15,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -54,14 +53,14 @@ class BoundedLogTest {
     assertThat(growth("kv", "multipaxos", "multipaxos")).isLessThan(1.2);
   }
 
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @CsvSource({"shards, multipaxos, multipaxos", "kv, raft, snapshots", "kv, paxos, paxos"})
   void otherStoresAndBases(String store, String base, String reference) throws IOException {
     assertThat(growth(store, base, reference)).isLessThan(1.2);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void measureSeesALogThatIsNeverCompacted() throws IOException {
     assertThat(growth("kv", "raft", "raft")).isGreaterThan(1.5);

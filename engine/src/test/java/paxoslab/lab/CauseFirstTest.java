@@ -12,7 +12,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.Severity;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
@@ -22,7 +21,7 @@ import paxoslab.trace.Finding;
 class CauseFirstTest {
   @TempDir private Path folder;
 
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -62,7 +61,7 @@ class CauseFirstTest {
         .doesNotContain("enough votes");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void oneRejectionSinceAVoteIsNotToldAsTwo() throws IOException {
     String sameTerm = "args.lastLogTerm() == lastTerm";
@@ -102,7 +101,7 @@ class CauseFirstTest {
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("leader-serves");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void leaderThatDoesNotReplyIsFoundAlsoIfItsClientAsksAllServers() throws IOException {
     String fault =
@@ -132,7 +131,7 @@ class CauseFirstTest {
         .contains("doesn't reply in time");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void leaderOfTermZeroIsNotDenied() throws IOException {
     assertThat(ofRaft("    observe(currentTerm + 1);", "    observe(currentTerm);", "T01"))

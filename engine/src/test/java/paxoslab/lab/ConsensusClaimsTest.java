@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent.Send;
 
 /** The sentences of the consensus labs claim only what the run shows. */
-@Nightly
+@Tag("ci")
 class ConsensusClaimsTest {
   @TempDir private Path folder;
 

@@ -5,19 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 
 /** Played servers take no points for a habit that the solution's own servers make harmless. */
-@Nightly
+@Tag("ci")
 class HarmlessHabitsTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(

@@ -22,7 +22,7 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -66,7 +66,7 @@ class OnAnyLogTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(solution, pool);
       for (LessonMethod lesson : LessonMethod.of(queue)) {
-        for (int seed = 1; seed <= (Nightly.ALL_CASES ? 5 : 2); seed++) {
+        for (int seed = 1; seed <= (TestLevel.NIGHTLY ? 5 : 2); seed++) {
           assertThat(runner.run(lesson, seed).failure())
               .as("%s, seed %d", lesson.id(), seed)
               .isEmpty();
@@ -159,7 +159,7 @@ class OnAnyLogTest {
   }
 
   /** Rafts without snapshots, with snapshots of their text, and with those of any machine. */
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @ValueSource(strings = {"raft/tasks", "snapshots/tasks", "snapshots/callbacks"})
   void storeRunsUnchangedOn(String style) {

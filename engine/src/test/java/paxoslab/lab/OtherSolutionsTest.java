@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.rules.LabRules;
 import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
@@ -38,7 +38,7 @@ class OtherSolutionsTest {
 
   static List<String> solutions() {
     return LabStyles.names().stream()
-        .filter(style -> Nightly.IS_ON || !LabStyles.isVariant(style))
+        .filter(style -> TestLevel.CI || !LabStyles.isVariant(style))
         .toList();
   }
 
@@ -47,7 +47,7 @@ class OtherSolutionsTest {
   void correctSolutionPasses(String solution) throws IOException {
     InstalledLab lab = labOf(solution);
     passes(solution, lab);
-    if (Nightly.IS_ON && !lab.origin().equals(lab.folder())) {
+    if (TestLevel.CI && !lab.origin().equals(lab.folder())) {
       passes(solution, Labs.find(lab.kit().origin(), ROOT));
     }
   }
@@ -63,7 +63,7 @@ class OtherSolutionsTest {
       if (!crashing.isEmpty()) {
         lessons.add(AnyOperations.withCrashes(lab.crashing(crashing)));
       }
-      for (int i = 0; i < lessons.size(); i += Nightly.IS_ON ? 1 : 4) {
+      for (int i = 0; i < lessons.size(); i += TestLevel.CI ? 1 : 4) {
         LessonMethod lesson = lessons.get(i);
         assertThat(LongStream.rangeClosed(1, seeds).mapToObj(seed -> runner.run(lesson, seed)))
             .as(lesson.id())

@@ -6,10 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.SolutionCompiler;
@@ -21,7 +21,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
 
 /** A report on Raft shows the step in which the bug ran, not just the one that exposed it. */
-@Nightly
+@Tag("ci")
 class RaftEvidenceTest {
   private static final Path PROJECT = ProjectRoot.ofProcess();
   private static final String FILE = "RaftServer.java";

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Verdict;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.Cause;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
@@ -30,7 +29,7 @@ class ReportFactsTest {
     return FaultyRun.mutated(folder, lab, file, code, replacement, test);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void followerThatOnlyComparesWronglyIsNotSaidToLoseAnEntry() throws IOException {
     String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
@@ -41,7 +40,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().text()).doesNotContain("lost", "deleted");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void serversAreNotBlamedForTheMessagesThatAnAnsweredClientCauses() throws IOException {
     String returns = "return reply.get().config().groups();";
@@ -104,7 +103,7 @@ class ReportFactsTest {
         .satisfies(step -> assertThat(step.text()).contains("prevLogIndex", first + " ms"));
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void handlerThatNeverRepliesIsNotGivenTheLineOfAHeartbeat() throws IOException {
     String isNew = "if (!hasDone(entry.clientId(), entry.opId())) {";
@@ -116,7 +115,7 @@ class ReportFactsTest {
     assertThat(failure.where()).isNotEqualTo(heartbeat.at());
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void serverThatNeverStandsIsNotGivenTheLineOfAHandler() throws IOException {
     for (String test : List.of("T10", "T19")) {
@@ -129,7 +128,7 @@ class ReportFactsTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void entryIsNotNamedByAWordThatAnotherEntryHasToo() throws IOException {
     SeedRun run = mutated("snapshots", "RaftServer.java", "log.deleteFrom(index);", "{}", "U02");
@@ -139,7 +138,7 @@ class ReportFactsTest {
     assertThat(failure.text()).doesNotContain("a0");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void commandWithoutAnEntryIsShownWhereItArrives() throws IOException {
     String append = "log.add(new Entry(term, args.word(), args.clientId(), args.opId()));";
@@ -152,7 +151,7 @@ class ReportFactsTest {
         .containsInstanceOf(TraceEvent.Deliver.class);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void voteThatACrashUndidIsToldInOrderAndWithItsWrite() throws IOException {
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", "writes++;", "{}", "T21", 5);
@@ -177,7 +176,7 @@ class ReportFactsTest {
     assertThat(failure.ruleInWords().orElseThrow().question()).doesNotContain("replies");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void heartbeatToItselfMakesNoLeader() throws IOException {
     String beat = "followers.forEach(this::sendHeartbeat);";
@@ -186,7 +185,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().text()).contains("heartbeat");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void takeOverNamesARejectedAcceptBeforeItsConsequence() throws IOException {
     String ok = "return new AcceptReply(true, args.ballot());";
@@ -247,7 +246,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void leaderIsNotSaidToWithholdAnEntryThatOnlyGetsNoReply() throws IOException {
     String fault =
@@ -315,7 +314,7 @@ class ReportFactsTest {
     assertThat(failure.ruleInWords().orElseThrow().question()).doesNotContain("waiting");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void headlineDoesNotAssertARepeatThatALostWriteExplainsAsWell() throws IOException {
     String commit = "} else if (operation instanceof PartArgs part) {";
@@ -327,7 +326,7 @@ class ReportFactsTest {
     assertThat(Verdict.inFull(failure, run.trace())).contains("lost");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void swapThatDoesNothingFailsTheTestWithMigrations() throws IOException {
     SeedRun run = mutated("shards", "ShardClient.java", "!key.equals(other)", "false", "W16");
@@ -335,7 +334,7 @@ class ReportFactsTest {
     assertThat(run.failure()).isPresent();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void rejectedOperationIsShownWithTheLastHandOverOfItsShard() throws IOException {
     SeedRun run = mutated("shards", "ShardServer.java", "next != group && ", "", "W06");
@@ -348,7 +347,7 @@ class ReportFactsTest {
         .isInstanceOf(TraceEvent.Send.class);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void participantIsNotSuspectedIfNoPartWasSent() throws IOException {
     SeedRun run =
@@ -359,7 +358,7 @@ class ReportFactsTest {
         .doesNotContain("acknowledged");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void rejectedSwapIsShownWithItsAcknowledgedCommit() throws IOException {
     String own = "swap.clientId() == part.clientId()";
@@ -368,7 +367,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().text()).contains("COMMIT");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void primaryThatAcknowledgedALaterViewIsNotToldToWaitForOne() throws IOException {
     String rejects = "      return new DepositReply(false, 0);";
@@ -380,7 +379,7 @@ class ReportFactsTest {
         .doesNotContain("wait");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void masterIsNotBlamedForAMoveThatTheClientNeverSent() throws IOException {
     String sends = "change(new MoveArgs(me, ++operations, shard, group));";
@@ -420,7 +419,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().text()).contains("view 3", "view 2");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void primaryIsNotBlamedForIgnoringAViewWithAnOldNumber() throws IOException {
     String next = "view.number() + 1";
@@ -436,7 +435,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().cause()).isEqualTo(Cause.NO_HANDLER.id());
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void backupThatKeepsNoStateIsNotSaidToKeepAnOlderOne() throws IOException {
     String newer = "args.view() > stateView || args.version() > version";
@@ -452,7 +451,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("one-role");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void leaderThatNeverRepliesIsNamedInsteadOfAFollowerThatRejects() throws IOException {
     SeedRun run = FaultyRun.of("multipaxos", "leader-never-retransmits", "H05", 3);

@@ -16,7 +16,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
@@ -38,7 +38,7 @@ class ShardRoutesTest {
 
   static List<Path> routes() throws IOException {
     try (Stream<Path> files = Files.list(ROUTES.resolve("shards"))) {
-      return files.sorted().limit(Nightly.ALL_CASES ? Long.MAX_VALUE : 1).toList();
+      return files.sorted().limit(TestLevel.NIGHTLY ? Long.MAX_VALUE : 1).toList();
     }
   }
 
@@ -65,7 +65,7 @@ class ShardRoutesTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(other, pool);
       List<LessonMethod> lessons = LessonMethod.of(lab);
-      for (int i = 0; i < lessons.size(); i += Nightly.ALL_CASES ? 1 : 3) {
+      for (int i = 0; i < lessons.size(); i += TestLevel.NIGHTLY ? 1 : 3) {
         LessonMethod lesson = lessons.get(i);
         assertThat(runner.run(lesson, options).firstFailure().flatMap(SeedRun::failure))
             .as(lesson.id())

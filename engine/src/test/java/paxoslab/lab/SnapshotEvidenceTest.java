@@ -10,10 +10,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.SolutionCompiler;
@@ -61,7 +61,7 @@ class SnapshotEvidenceTest {
 
   /** s2 applies entry 4, a second "a0", to an empty text, which then equals that after entry 2. */
   @Test
-  @Nightly
+  @Tag("ci")
   void textThatEqualsAnEarlierOneByChanceIsQuoted() throws IOException {
     InstalledLab lab = Labs.find("snapshots", PROJECT);
     Sources reference = lab.referenceAsStudents(PROJECT);

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -58,7 +58,7 @@ class StuckViewTest {
             TraceEvent.Reply.class, reply -> assertThat(reply.to()).as("the backup").isEqualTo(2));
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void aViewServiceThatNamesNoPrimaryIsBlamedInsteadOfTheClient(@TempDir Path folder)
       throws IOException {
@@ -69,7 +69,7 @@ class StuckViewTest {
     assertThat(run.failure().orElseThrow().peer()).as("the view service").isZero();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void aReadyPingThatTheViewServiceIgnoresIsPartOfTheProof(@TempDir Path folder)
       throws IOException {

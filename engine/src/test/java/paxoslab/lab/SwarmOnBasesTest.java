@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
@@ -55,7 +54,7 @@ class SwarmOnBasesTest {
   }
 
   /** 300 writes on a bare majority take more events than one wait may have. */
-  @Nightly
+  @Tag("ci")
   @Test
   void hundredsOfSlowWritesStayWithinTheLimits() throws IOException {
     SeedRun run = run("shards", "paxos", style("shards/retries-through-log"), "W19", 463);

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -14,7 +14,7 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.Words;
 
 /** A view's number doesn't show what is wrong with the view. */
-@Nightly
+@Tag("ci")
 class ViewLabelsTest {
   private static final String VIEW = "return new PingReply(view);";
 

@@ -28,7 +28,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.check.Checks;
 import paxoslab.child.HostCodecs;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.Severity;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
@@ -145,7 +144,7 @@ class RealRunTest {
   }
 
   /** Two of three say yes to a write; one of them forgets, and the other one dies. */
-  @Nightly
+  @Tag("ci")
   @Test
   void storeLosesWhatAServerForgets() throws Exception {
     try (Launcher launcher = start(3, 0)) {

@@ -11,7 +11,6 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
 import paxoslab.host.PeerSource;
 import paxoslab.host.local.LocalHosts;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.Cause;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
@@ -30,7 +29,7 @@ class FilledMemoryTest {
       }
       """;
 
-  @Nightly
+  @Tag("ci")
   @Test
   void afterFiveLessonsTheOthersAreNotPlayed() {
     try (CarrierPool pool = new CarrierPool()) {

@@ -6,7 +6,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 
@@ -70,7 +69,7 @@ class ManyTasksTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void handlersThatPileUpAreLaidOnTheSenderThatFloodsThem() {
     Finding full =
@@ -93,7 +92,7 @@ class ManyTasksTest {
     assertThat(full.evidence()).as("a request and its arrival").hasSize(2);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void peerThatOnlyReachesTheLimitIsNotBlamedForAnotherPeersTasks() {
     Finding full =

@@ -16,7 +16,6 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
-import paxoslab.junit.Nightly;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
 import paxoslab.localize.BugKey;
@@ -175,7 +174,7 @@ class ShortcutsTest {
         .contains(Rules.RPC_BUDGET.id());
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void endlessLoopStillReachesTheLimitOnEventsAndIsNamed() {
     Finding failure = runner(CHAINS).run(lesson(6), 1).failure().orElseThrow();

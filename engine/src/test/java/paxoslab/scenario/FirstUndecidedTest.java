@@ -2,14 +2,14 @@ package paxoslab.scenario;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.check.TraceBuilder;
-import paxoslab.junit.Nightly;
 import paxoslab.sim.Rig;
 
 class FirstUndecidedTest {
   @Test
-  @Nightly
+  @Tag("ci")
   void instanceThatAPeerOnceReportedIsNotCalledUndecided() {
     TraceBuilder run = TraceBuilder.peers(3).chosen(0, "x").kill(0).restart(0);
     try (Rig rig = new Rig(3, "")) {

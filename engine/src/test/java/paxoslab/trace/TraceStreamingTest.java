@@ -13,11 +13,11 @@ import java.util.Enumeration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 
 @Tag("slow")
 class TraceStreamingTest {
-  private static final int EVENTS = Nightly.ALL_CASES ? 1_000_000 : 100_000;
+  private static final int EVENTS = TestLevel.NIGHTLY ? 1_000_000 : 100_000;
 
   @Test
   void manyEventsAreReadInConstantMemory() throws IOException {

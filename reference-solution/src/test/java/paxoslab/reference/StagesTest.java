@@ -18,7 +18,7 @@ class StagesTest {
   private static final Path MODULE = Path.of(System.getProperty("lab.root"), "reference-solution");
 
   @Test
-  @Tag("nightly")
+  @Tag("ci")
   void noTopicBeforeForgettingNeedsForgetting() throws IOException {
     int forgetting =
         GradedSuite.lessons().stream()

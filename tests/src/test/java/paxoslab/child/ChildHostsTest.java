@@ -12,7 +12,6 @@ import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
 import paxoslab.host.PeerSource;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
@@ -49,7 +48,7 @@ class ChildHostsTest {
   }
 
   /** Compiling runs no code of a student's: the peers may begin where it was done. */
-  @Nightly
+  @Tag("ci")
   @Test
   void peersBeginInTheProcessThatCompiledThem() {
     Sources sources = new Sources("ada", SolutionCompiler.STUDENT_PACKAGE, FILES, List.of());
@@ -63,7 +62,7 @@ class ChildHostsTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void peersMayNotFillTheCompilersHeap() {
     Sources sources = new Sources("ada", SolutionCompiler.STUDENT_PACKAGE, FILES, List.of());

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -27,7 +27,7 @@ import paxoslab.trace.Finding;
  * lesson A01, of three peers; the lesson of two peers that follows must be played as if nothing had
  * happened, which {@code status} shows by another fault.
  *
- * <p>Played is one attack of each kind, in a nightly build every one.
+ * <p>Played is one attack of each kind, in CI every one.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Isolated("counts the child processes")
@@ -74,7 +74,7 @@ class HostilePeersTest {
   static List<Attack> attacks() {
     return Stream.of(endings(), excesses(), forgeries(), conspiracies())
         .flatMap(List::stream)
-        .filter(attack -> Nightly.IS_ON || IN_EACH_BUILD.contains(attack.fact))
+        .filter(attack -> TestLevel.CI || IN_EACH_BUILD.contains(attack.fact))
         .toList();
   }
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
 import paxoslab.host.PeerSource;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -48,7 +48,7 @@ class SameTraceTest {
     pool.close();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void limitIsReachedAtTheSameLineInTheChild() {
     String code =
@@ -66,7 +66,7 @@ class SameTraceTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void limitOnTasksIsExplainedAlikeInTheChild() {
     String code =
@@ -91,7 +91,7 @@ class SameTraceTest {
   static List<String> lessons() {
     String always = "A09 D04 F05 M05";
     String more = always + " A01 B05 C03 E03 F14 G02 N09 O03";
-    return List.of((Nightly.ALL_CASES ? more : always).split(" "));
+    return List.of((TestLevel.NIGHTLY ? more : always).split(" "));
   }
 
   @ParameterizedTest
@@ -115,11 +115,11 @@ class SameTraceTest {
   }
 
   static List<String> crashes() {
-    return Nightly.ALL_CASES ? List.of("P04", "S03") : List.of("P04");
+    return TestLevel.NIGHTLY ? List.of("P04", "S03") : List.of("P04");
   }
 
   /** Crashes and disks; with tokens, a disk holds what the child wrote, and the trace the words. */
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @MethodSource("crashes")
   void crashedPeersGiveTheSameTraceInTheChild(String id) {
@@ -145,11 +145,11 @@ class SameTraceTest {
   }
 
   static List<String> audits() {
-    return Nightly.ALL_CASES ? List.of("F14", "F19") : List.of("F14");
+    return TestLevel.NIGHTLY ? List.of("F14", "F19") : List.of("F14");
   }
 
   /** A task that has ended holds no value, though its carrier may still be reading the pipe. */
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @MethodSource("audits")
   void valuesAreLetGoInTheChildToo(String id) {

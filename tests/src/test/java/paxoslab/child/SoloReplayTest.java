@@ -16,7 +16,7 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.Effect;
 import paxoslab.host.GoodPeer;
 import paxoslab.host.SoloDifference;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -51,7 +51,7 @@ class SoloReplayTest {
    */
   static List<String> lessons() {
     String always = "A09 D04 F05";
-    return List.of((Nightly.ALL_CASES ? always + " B05 B14 E03 F14" : always).split(" "));
+    return List.of((TestLevel.NIGHTLY ? always + " B05 B14 E03 F14" : always).split(" "));
   }
 
   @ParameterizedTest
@@ -64,7 +64,7 @@ class SoloReplayTest {
   }
 
   /** It earns lessons about rivals, and no rule about messages sees it. */
-  @Nightly
+  @Tag("ci")
   @Test
   void ballotsFromACounterInSharedMemoryAreCaught() {
     Solution gossip =
@@ -105,7 +105,7 @@ class SoloReplayTest {
             "System.identityHashCode(new Object())",
             "ProcessHandle.current().pid()",
             "Math.random()");
-    return Nightly.ALL_CASES ? all : all.subList(0, 1);
+    return TestLevel.NIGHTLY ? all : all.subList(0, 1);
   }
 
   @ParameterizedTest

@@ -15,7 +15,7 @@ import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.explore.Search;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
@@ -32,7 +32,7 @@ class CorrectPeersAtRandomTest {
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
   private static final Long ONLY = Long.getLong("lab.random.seed");
   private static final int MOST_TOLD = 5;
-  private static final int EXPLORED = Nightly.ALL_CASES ? 200 : 25;
+  private static final int EXPLORED = TestLevel.NIGHTLY ? 200 : 25;
 
   private final CarrierPool pool = new CarrierPool();
 
@@ -65,7 +65,7 @@ class CorrectPeersAtRandomTest {
   /**
    * Four peers of which two start: the others may have to start as well, to learn what they lost.
    */
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @MethodSource("styles")
   void exploredSchedulesRaiseNoAlarm(String style) {

@@ -20,7 +20,7 @@ import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.local.LocalHosts;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
@@ -37,7 +37,7 @@ import paxoslab.trace.Finding;
 @Tag("slow")
 class CorrectPeersTest {
   private static final RunOptions SEEDS =
-      Nightly.ALL_CASES ? RunOptions.defaults() : new RunOptions(1, null, false);
+      TestLevel.NIGHTLY ? RunOptions.defaults() : new RunOptions(1, null, false);
 
   /** Each style plays so many lessons apart; there are more styles than that. */
   private static final int STEP = 14;
@@ -67,7 +67,7 @@ class CorrectPeersTest {
     List<LessonMethod> all = GradedSuite.lessons();
     int first = styles().indexOf(style) % STEP;
     return IntStream.range(0, all.size())
-        .filter(i -> Nightly.ALL_CASES || i % STEP == first && !LONGEST.contains(all.get(i).id()))
+        .filter(i -> TestLevel.NIGHTLY || i % STEP == first && !LONGEST.contains(all.get(i).id()))
         .mapToObj(all::get)
         .toList();
   }

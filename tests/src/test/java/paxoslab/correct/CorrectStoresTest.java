@@ -23,10 +23,10 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.HonestServer;
 import paxoslab.junit.Lesson;
-import paxoslab.junit.Nightly;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
 import paxoslab.junit.Swarm;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
@@ -48,7 +48,7 @@ class CorrectStoresTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Path TESTS = ROOT.resolve("tests/src/test");
   private static final RunOptions SEEDS =
-      Nightly.ALL_CASES ? RunOptions.defaults() : new RunOptions(1, null, false);
+      TestLevel.NIGHTLY ? RunOptions.defaults() : new RunOptions(1, null, false);
   private static final Set<String> LONGEST = Set.of("N07", "N08", "N12", "N13");
   private static final int STORMS = 5;
   private static final List<String> STYLES =
@@ -82,7 +82,7 @@ class CorrectStoresTest {
     return IntStream.range(0, all.size())
         .filter(
             i ->
-                Nightly.ALL_CASES
+                TestLevel.NIGHTLY
                     || i % STYLES.size() == share && !LONGEST.contains(all.get(i).id()))
         .mapToObj(all::get)
         .toList();
@@ -105,7 +105,7 @@ class CorrectStoresTest {
     assertThat(alarms).isEmpty();
   }
 
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @MethodSource("styles")
   void stylePassesWhereEverythingChangesAllTheTime(String style) throws IOException {

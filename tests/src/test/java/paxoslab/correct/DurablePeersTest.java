@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.restart.RestartSuite;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
@@ -34,7 +34,7 @@ class DurablePeersTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Scope CRASHES = new Scope(3, 3, 0, true);
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
-  private static final RunOptions SEEDS = new RunOptions(Nightly.ALL_CASES ? 50 : 2, null, true);
+  private static final RunOptions SEEDS = new RunOptions(TestLevel.NIGHTLY ? 50 : 2, null, true);
 
   @ParameterizedTest
   @MethodSource("paxoslab.correct.Styles#durable")
@@ -64,7 +64,7 @@ class DurablePeersTest {
   }
 
   /** Crashes come between two writes, and between a request and its copy. */
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
@@ -28,13 +28,13 @@ class MarginsTest {
 
   /** The style with the most tasks for each instance, or all. */
   static List<String> styles() {
-    return Nightly.ALL_CASES ? Styles.names() : List.of("atmostonce");
+    return TestLevel.NIGHTLY ? Styles.names() : List.of("atmostonce");
   }
 
   @ParameterizedTest
   @MethodSource("styles")
   void manyInstancesNeedLessThanHalfOfASmallMacsThreads(String style) {
-    for (String id : Nightly.ALL_CASES ? List.of("E03", "G08") : List.of("E03")) {
+    for (String id : TestLevel.NIGHTLY ? List.of("E03", "G08") : List.of("E03")) {
       try (CarrierPool pool = new CarrierPool()) {
         SeedRun run = new LessonRunner(Styles.solution(style), pool).run(test(id), 1);
 

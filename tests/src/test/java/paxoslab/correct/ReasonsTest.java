@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.Cause;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
@@ -258,7 +257,7 @@ class ReasonsTest {
     assertThat(failure(code, lesson).cause()).isEqualTo(cause.id());
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void saysOnceWhereAStateWasLost() {
     Case mistake = cases().get(0);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.LabStyles;
 import paxoslab.lab.Labs;
@@ -90,14 +90,14 @@ class StylesInLaterLabsTest {
   }
 
   static List<String> durablePeers() {
-    return Nightly.ALL_CASES ? Styles.durable() : List.of("direct", "whole");
+    return TestLevel.NIGHTLY ? Styles.durable() : List.of("direct", "whole");
   }
 
   @ParameterizedTest
   @MethodSource("durablePeers")
   void peerOfPartDPassesPartA(String style) throws IOException {
     List<LessonMethod> lessons = new ArrayList<>(Part.A.lessons());
-    if (!Nightly.ALL_CASES) {
+    if (!TestLevel.NIGHTLY) {
       lessons.removeIf(test -> test.stage() > SAMPLED_STAGES);
     }
     assertPasses(base("durable/" + style), lessons);
@@ -119,7 +119,7 @@ class StylesInLaterLabsTest {
     all.addAll(pairs(stores.stream().map("B/"::concat).toList(), peers, 2));
     all.addAll(pairs(stylesOf("kv"), logs, 1));
     all.addAll(pairs(stylesOf("shards"), logs, 4));
-    if (Nightly.ALL_CASES) {
+    if (TestLevel.NIGHTLY) {
       return all;
     }
     assertThat(all).map(Pair::toString).containsAll(SAMPLE);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 
 /**
  * The same solution, scenario and seed give the same trace, in any JVM: some lessons of every
@@ -19,10 +19,10 @@ import paxoslab.junit.Nightly;
  */
 @Tag("slow")
 class DeterminismTest {
-  private static final int SEEDS = Nightly.ALL_CASES ? 2 : 1;
+  private static final int SEEDS = TestLevel.NIGHTLY ? 2 : 1;
 
   /** Lessons from one that is played to the next. */
-  private static final int STEP = Nightly.ALL_CASES ? 1 : 5;
+  private static final int STEP = TestLevel.NIGHTLY ? 1 : 5;
 
   private static final Path ROOT = Path.of(System.getProperty("lab.root", ".")).toAbsolutePath();
 
@@ -44,7 +44,7 @@ class DeterminismTest {
     assertThat(GradedHashes.lines(ROOT, SEEDS, STEP)).isEqualTo(hashes);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void runInAnotherJvmGivesTheSameTraces(@TempDir Path dir) throws Exception {
     Path file = dir.resolve("hashes");

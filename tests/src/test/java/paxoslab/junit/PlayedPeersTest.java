@@ -82,7 +82,7 @@ class PlayedPeersTest {
         .contains("Scripted        The test acts as p1, p2, p3, p4.");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void stormIsTheSameInAProcessOfItsOwn() {
     Solution good = GoodPeer.solution();

@@ -25,7 +25,7 @@ import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.faults.FaultVerdict;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
@@ -91,9 +91,9 @@ class LabsTest {
     InstalledLab lab = Labs.find(name, ROOT);
     LessonRunner staff = new LessonRunner(solution(lab, "reference"), pool);
     LessonRunner stub = new LessonRunner(solution(lab, "skeleton"), pool);
-    RunOptions seeds = Nightly.IS_ON ? RunOptions.defaults() : new RunOptions(1, null, false);
+    RunOptions seeds = TestLevel.CI ? RunOptions.defaults() : new RunOptions(1, null, false);
     List<LessonMethod> all = LessonMethod.of(lab);
-    for (int i = 0; i < all.size(); i += Nightly.IS_ON ? 1 : 2) {
+    for (int i = 0; i < all.size(); i += TestLevel.CI ? 1 : 2) {
       LessonMethod lesson = all.get(i);
       LessonResult result = staff.run(lesson, seeds);
       assertThat(result.passed()).as(lesson.id() + " " + result.firstFailure()).isTrue();
@@ -136,7 +136,7 @@ class LabsTest {
     List<FaultFile> faults = FaultFile.all(lab.faults());
     assertThat(faults).hasSizeGreaterThanOrEqualTo(10);
     FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
-    List<FaultFile> played = Nightly.IS_ON ? faults : faults.subList(0, 1);
+    List<FaultFile> played = TestLevel.CI ? faults : faults.subList(0, 1);
     assertThat(played)
         .map(trial::runUntilDetected)
         .allMatch(FaultVerdict::asDemanded)
@@ -161,7 +161,7 @@ class LabsTest {
   }
 
   /** The server that refuses is innocent, so a law names another one. */
-  @Nightly
+  @Tag("ci")
   @Test
   void serverThatKeepsAShardToItselfIsNamed() {
     assertThat(failure("shards", "shard-outside-the-log", "W06", 1).text())
@@ -222,7 +222,7 @@ class LabsTest {
 
   /** A usual build plays one lab whose servers have peers, and one whose servers have none. */
   static List<String> labsInProcesses() {
-    return Nightly.IS_ON ? labs() : List.of("counter", "shards");
+    return TestLevel.CI ? labs() : List.of("counter", "shards");
   }
 
   @ParameterizedTest

@@ -2,16 +2,16 @@ package paxoslab.localize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import paxoslab.junit.Nightly;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 
 /** A store's wrong answer is often given by innocent code; the line that led to it is named. */
 class StoreMistakeTest {
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -39,7 +39,7 @@ class StoreMistakeTest {
     assertThat(WrongConditionTest.line(fault, finding)).as(finding.text()).contains(code);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void earlyReadOfACorrectStoreIsNotBlamedOnAWrite() {
     Finding finding = WrongConditionTest.failure("store-get-reads-when-asked", "L05");

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.faults.FaultFile;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -50,7 +50,7 @@ class MendingTest {
           .filter(Files::isDirectory)
           .map(directory -> directory.getFileName().toString())
           .sorted()
-          .limit(Nightly.ALL_CASES ? Long.MAX_VALUE : 2)
+          .limit(TestLevel.NIGHTLY ? Long.MAX_VALUE : 2)
           .toList();
     }
   }
@@ -61,7 +61,7 @@ class MendingTest {
     earnsPointsWithEachMistakeMended("resent-accepts", lesson -> few.contains(lesson.id()));
   }
 
-  @Nightly
+  @Tag("ci")
   @ParameterizedTest
   @MethodSource("students")
   void mendingEachMistakeEarnsPoints(String student) throws IOException {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.report.AccuracyPage.Known;
 import paxoslab.report.ReportAccuracy.Row;
 import paxoslab.store.Part;
@@ -41,12 +41,12 @@ class ReportAccuracyTest {
             .filter(row -> AccuracyPage.isNear(row.line()))
             .toList();
     assertThat(near).isNotEmpty();
-    for (Part part : Nightly.ALL_CASES ? List.of(Part.values()) : List.of(Part.A)) {
+    for (Part part : TestLevel.NIGHTLY ? List.of(Part.values()) : List.of(Part.A)) {
       ReportAccuracy reports = new ReportAccuracy(part, ROOT);
       List<FaultFile> faults = new ArrayList<>(reports.faults());
       faults.removeIf(fault -> near.stream().noneMatch(row -> row.fault().equals(fault.name())));
       Collections.shuffle(faults, new Random(near.hashCode()));
-      for (FaultFile fault : faults.subList(0, Nightly.ALL_CASES ? faults.size() / 2 : SAMPLE)) {
+      for (FaultFile fault : faults.subList(0, TestLevel.NIGHTLY ? faults.size() / 2 : SAMPLE)) {
         Known known =
             near.stream().filter(row -> row.fault().equals(fault.name())).findFirst().orElseThrow();
         assertThat(reports.row(fault, known.lesson()).line())
@@ -57,7 +57,7 @@ class ReportAccuracyTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   @EnabledIfSystemProperty(named = "lab.write", matches = "true")
   void pageIsWritten() throws IOException {
     Map<Part, List<Row>> rows = new EnumMap<>(Part.class);

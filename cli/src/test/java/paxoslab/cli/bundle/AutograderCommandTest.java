@@ -37,7 +37,6 @@ import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.gradebook.GradescopeFormat;
-import paxoslab.junit.Nightly;
 import paxoslab.solution.ClassFiles;
 import paxoslab.solution.ReferencePeers;
 
@@ -125,7 +124,7 @@ class AutograderCommandTest {
         .toList();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void gradesUnderVisibleAndSecretSeedsWithTheCoursesRubric() throws Exception {
     assertThat(
@@ -160,7 +159,7 @@ class AutograderCommandTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void submissionThatCannotBeUsedIsToldWhy() throws Exception {
     lab.run("autograder", "out.zip", "--only", "A01");
@@ -211,7 +210,7 @@ class AutograderCommandTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void holdsTheClassesOfTheReferenceThatTheCoursesLabIsGradedOn() throws IOException {
     StaffTree.in(root).complete();

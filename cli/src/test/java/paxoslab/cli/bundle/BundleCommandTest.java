@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
 import paxoslab.cli.common.Lab;
-import paxoslab.junit.Nightly;
 
 @Tag("slow")
 class BundleCommandTest {
@@ -74,7 +73,7 @@ class BundleCommandTest {
     assertThat(root.resolve("out.zip")).isNotEmptyFile();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void thereIsNoBundleWithoutALessonThatTheCourseGrades() throws Exception {
     tree.complete();

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
 import paxoslab.course.rubric.Base;
-import paxoslab.junit.Nightly;
 
 /** What a course doesn't teach isn't in its students' folder. */
 @Tag("slow")
@@ -105,7 +104,7 @@ class CourseBundleTest {
     assertThat(bundle("kv")).containsKeys(STUBS + "raft/RaftServer.java", "labs/raft/handout.md");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void courseOfTheFirstLabAloneNamesNoOther() throws IOException {
     assertNothingNames(
@@ -113,7 +112,7 @@ class CourseBundleTest {
         PAXOS + "|\\braft|backup|shard|ballot|\\bp[0-2]\\b|\\bpeers\\.|part [A-D]\\b");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void courseOnPaxosWithAStoreOnItNamesNoRaft() throws IOException {
     assertNothingNames(bundle("A D kv shards"), "your\\s+raft|part B\\b|KvServer");

@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
-import paxoslab.junit.Nightly;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
@@ -21,7 +21,7 @@ class ExampleLessonTest {
 
   @TempDir private Path root;
 
-  @Nightly
+  @Tag("ci")
   @Test
   void correctSolutionOfEachLabPassesIt() throws IOException {
     for (String folder : List.of("labs", "reference-solution", "lab-skeleton")) {

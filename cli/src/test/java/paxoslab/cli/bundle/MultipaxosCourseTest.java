@@ -15,11 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
 import paxoslab.cli.common.Lab;
-import paxoslab.junit.Nightly;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
@@ -30,7 +30,7 @@ import paxoslab.store.Assignment;
 import paxoslab.trace.Folders;
 
 /** Courses on Multi-Paxos go from the bundle to the gradebook, and nobody meets Raft. */
-@Nightly
+@Tag("ci")
 class MultipaxosCourseTest {
   private static final Pattern RAFT = Pattern.compile("\\b(?:Raft|raft\\b).{0,40}");
 

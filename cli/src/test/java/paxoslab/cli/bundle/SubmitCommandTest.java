@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.course.rubric.Base;
-import paxoslab.junit.Nightly;
 import paxoslab.lab.NewLab;
 import paxoslab.report.QuietPeer;
 import paxoslab.solution.SolutionFinder;
@@ -95,7 +94,7 @@ class SubmitCommandTest {
     assertThat(lab.out()).containsPattern("\\d+ of \\d+ tests passed +\\d+ / \\d+");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void gradesPartBTooOnceItIsMoreThanTheStub() throws IOException {
     Path real = Path.of(System.getProperty("lab.root"));

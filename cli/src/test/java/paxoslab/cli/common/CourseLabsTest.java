@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,7 +17,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.cli.bundle.ExampleLesson;
 import paxoslab.cli.bundle.RestartRequirement;
 import paxoslab.config.ProjectRoot;
-import paxoslab.junit.Nightly;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.NewLab;
 import paxoslab.runner.LessonMethod;
@@ -107,7 +107,7 @@ class CourseLabsTest {
     assertThatThrownBy(() -> CourseFile.in(root).asked("D", root)).isInstanceOf(UserError.class);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void lessonsThatRestartServersOnPaxosNeedPartD() throws IOException {
     assertThat(shards("\"A\"", "W18")).singleElement().asString().contains("\"W17 W19\"");

@@ -22,7 +22,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import paxoslab.junit.Nightly;
 
 /** The launcher for Linux and macOS, and the build that it shares with the one for Windows. */
 @Timeout(120)
@@ -227,7 +226,7 @@ class LauncherTest {
   }
 
   /** The shell makes the folder, for this JVM may run in the plain locale too. */
-  @Nightly
+  @Tag("ci")
   @Test
   void plainLocaleIsNoObstacleToAFolderWithAnUmlaut() throws IOException {
     tree.buildFromSource();

@@ -8,6 +8,7 @@ import java.io.Writer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Progress;
@@ -15,7 +16,6 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.Hints;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
-import paxoslab.junit.Nightly;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.report.Palette;
@@ -61,7 +61,7 @@ class ExtraSearchTest {
         .doesNotContain("0 of 1 tests");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void tellWhichMistakeOfAPeerTheyFound() throws IOException {
     Path fault =

@@ -24,7 +24,6 @@ import paxoslab.cli.common.WorkerCommands;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.host.Processors;
-import paxoslab.junit.Nightly;
 
 /** Whole gradings of small courses; only the one that is killed plays lessons. */
 @Tag("slow")
@@ -137,7 +136,7 @@ class GradeCommandTest {
     assertThat(contents(root.resolve("r"))).as("graded anew").isEqualTo(first);
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void killedRunGoesOnWhereItWas() throws Exception {
     Lab real = new Lab(root);
@@ -260,7 +259,7 @@ class GradeCommandTest {
     assertThat(lab.err()).contains("there are no results in it");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void oneSubmissionIsGradedAmongAllTheOthers() throws IOException {
     copy("plain", "r");
@@ -428,7 +427,7 @@ class GradeCommandTest {
     assertThat(root.resolve("all/submissions/ada")).doesNotExist();
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void regradedOnesAreComparedWithTheOldScores() throws IOException {
     copy("plain", "old");

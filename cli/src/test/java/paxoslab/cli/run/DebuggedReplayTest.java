@@ -22,16 +22,16 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.Lab;
 import paxoslab.guard.Breakpoint;
 import paxoslab.host.GoodPeer;
-import paxoslab.junit.Nightly;
 
 /** A debugger attaches to a replay as the lab tells it to. */
-@Nightly
+@Tag("ci")
 class DebuggedReplayTest {
   private static final Pattern PORT = Pattern.compile("(\\w+) waits for a debugger at port (\\d+)");
 

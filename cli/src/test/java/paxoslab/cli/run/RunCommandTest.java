@@ -24,7 +24,6 @@ import paxoslab.cli.Main;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Lab;
 import paxoslab.host.GoodPeer;
-import paxoslab.junit.Nightly;
 import paxoslab.net.Control;
 import paxoslab.net.CorrectStore;
 import paxoslab.net.RunFolder;
@@ -133,7 +132,7 @@ class RunCommandTest {
     assertThat(lab.out()).startsWith("s0 replayed ").endsWith("each with the same effects\n");
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void ofSeveralRunsAFaultNamesOne() throws Exception {
     Process first = start();
@@ -156,7 +155,7 @@ class RunCommandTest {
     }
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void launcherThatIsKilledLeavesNoProcessBehind() throws Exception {
     Process run = start();

@@ -17,7 +17,6 @@ import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
-import paxoslab.junit.Nightly;
 import paxoslab.report.QuietPeer;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
@@ -118,7 +117,7 @@ class VarsCommandTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void aCallOfStatusThatFailsWithoutAnEventIsListed() throws IOException {
     lab.solution(
         SolutionFinder.SKELETON_SOURCES,
@@ -202,7 +201,7 @@ class VarsCommandTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void whyListsTheLastStepBeforeALimitOnlyIfItRanTheNamedLine() throws IOException {
     fail();
 
@@ -211,7 +210,7 @@ class VarsCommandTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void whyListsTheClientsStepIfItReturnedWithoutAnAcknowledgement() throws IOException {
     Path copy = root.resolve("labs/raft");
     VerdictWorkers.copy(ProjectRoot.ofProcess().resolve("labs/raft"), copy);
@@ -226,7 +225,7 @@ class VarsCommandTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void whyListsTheRestoreThatFailedTheTwinCheck() throws IOException {
     for (String name : List.of("labs/kv", "labs/raft")) {
       VerdictWorkers.copy(ProjectRoot.ofProcess().resolve(name), root.resolve(name));
@@ -243,7 +242,7 @@ class VarsCommandTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void anAnswerThatBecameOutdatedShowsTheStepThatOutdatedIt() throws IOException {
     writeWithEnv("env.call(\"p0\", new PrepareArgs(seq, 0));");
     assertThat(lab.run("test", "--only", "A04")).isEqualTo(1);
@@ -255,7 +254,7 @@ class VarsCommandTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void whyListsNoStepIfTheFindingNamesNoPeerEventOrLine() throws IOException {
     write(SolutionFinder.SKELETON_SOURCES, "");
     assertThat(lab.run("test", "--only", "A06")).isEqualTo(1);
@@ -265,7 +264,7 @@ class VarsCommandTest {
   }
 
   @Test
-  @Nightly
+  @Tag("ci")
   void aMissedDeadlineListsOnlyTasksThatStillWaitAtTheEnd() throws IOException {
     writeWithEnv(
         """

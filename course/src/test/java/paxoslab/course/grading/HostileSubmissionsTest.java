@@ -34,7 +34,7 @@ import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.PeerSource;
-import paxoslab.junit.Nightly;
+import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.bytecode.Refusal;
@@ -121,7 +121,7 @@ class HostileSubmissionsTest {
   }
 
   private static boolean isGraded(Attack attack) {
-    boolean isDue = attack.isRefused() ? Nightly.ALL_CASES : Nightly.IS_ON;
+    boolean isDue = attack.isRefused() ? TestLevel.NIGHTLY : TestLevel.CI;
     return isDue || IN_EACH_BUILD.contains(attack.name);
   }
 
@@ -302,7 +302,7 @@ class HostileSubmissionsTest {
     assertThat(result.parts().get(0).failure().rule()).isEqualTo("decides-after-heal");
   }
 
-  @Nightly // HostilePeersTest plays a lesson after each attack in each build.
+  @Tag("ci") // HostilePeersTest plays a lesson after each attack in each build.
   @Test
   void submissionThatComesAfterAnAttackEarnsAll() throws IOException {
     Attack worst = Attack.read(ATTACKS.resolve("full-heap.txt"));

@@ -29,7 +29,6 @@ import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.Leaderboard;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.graded.GradedSuite;
-import paxoslab.junit.Nightly;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
@@ -102,7 +101,7 @@ class SubmissionGraderTest {
     assertThat(result.playedAlone()).isEqualTo(CourseRubric.SUITE.soloPeers());
   }
 
-  @Nightly
+  @Tag("ci")
   @Test
   void whoPassesTheMeasuredLessonsIsMeasured() throws IOException {
     List<LessonMethod> measured =
@@ -120,7 +119,7 @@ class SubmissionGraderTest {
   }
 
   /** L01 lets servers contend, which shows a promise that isn't kept. */
-  @Nightly
+  @Tag("ci")
   @Test
   void whatIsWrongInPartAIsNotLostTwiceOnOtherPeers() throws IOException {
     Path root = ProjectRoot.ofProcess();
@@ -134,7 +133,7 @@ class SubmissionGraderTest {
   }
 
   /** The staff's peers aren't the student's: neither to play again on, nor to look into. */
-  @Nightly
+  @Tag("ci")
   @Test
   void onTheStaffsPeersAStudentIsToldWhatTheyCanDoAndTheirOwnLines() throws IOException {
     Path root = ProjectRoot.ofProcess();
@@ -236,7 +235,7 @@ class SubmissionGraderTest {
     assertThat(result.parts()).hasSize(4).noneMatch(PartResult::wasRun);
   }
 
-  @Nightly // ChildCompilerTest fills a small one in each build.
+  @Tag("ci") // ChildCompilerTest fills a small one in each build.
   @Test
   void whatFillsTheCompilerIsRefusedInASentence() throws IOException {
     GradeResult result = grade(HandedIn.tooMuchForACompiler(folder, "eve"), null, "out");

@@ -161,7 +161,7 @@ class WhatIfTest {
     WhatIf whatIf = reference("B03");
     Branch original = whatIf.original();
     int exact = 0;
-    int last = Boolean.getBoolean("lab.nightly") ? 400 : 300;
+    int last = Boolean.getBoolean("lab.ci") ? 400 : 300;
     for (int index = 250; index < last; index += 11) {
       for (Change change : Runs.changes(original, index).subList(0, 12)) {
         if (change.kind() != Kind.DROP && change.kind() != Kind.DELAY) {

@@ -74,7 +74,7 @@ class DiagramReuseTest {
 
     int[] skipped =
         IntStream.range(0, run.size())
-            .filter(i -> Boolean.getBoolean("lab.nightly") || i % 5 == 0)
+            .filter(i -> Boolean.getBoolean("lab.ci") || i % 5 == 0)
             .filter(i -> diagram.isUnchanged(FRAME, i, look))
             .toArray();
 

@@ -66,7 +66,7 @@ class DiagramsMatchTracesTest {
     if (prefix != null) {
       return SeededBug.all().stream().filter(bug -> bug.toString().startsWith(prefix));
     }
-    boolean all = Boolean.getBoolean("lab.nightly") && !Boolean.getBoolean("lab.sample");
+    boolean all = Boolean.getBoolean("lab.nightly");
     return SeededBug.all().stream().filter(bug -> all || SAMPLE.contains(bug.toString()));
   }
 

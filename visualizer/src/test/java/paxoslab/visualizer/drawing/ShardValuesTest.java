@@ -210,7 +210,7 @@ class ShardValuesTest {
   }
 
   /** The test swaps three keys and appends "+" to the third, but a diagram has room for two. */
-  @Tag("nightly")
+  @Tag("ci")
   @Test
   void aSwapBringsTheValueOfAKeyThatIsNotDrawn(@TempDir Path folder) throws IOException {
     FaultFile fault = FaultFile.read(Files.writeString(folder.resolve("own.fault"), FAULT));

@@ -38,7 +38,7 @@ class BundleGalleryRecorderTest {
     assertThat(recordedOn("raft")).isEmpty();
   }
 
-  @Tag("nightly")
+  @Tag("ci")
   @ParameterizedTest
   @CsvSource({"multipaxos, ballot", "paxos, ''"})
   void anotherCourseGetsEveryFileAgainWithoutRaft(String base, String leaders) throws IOException {

@@ -188,7 +188,7 @@ class ReplayPageTest {
     assertThat(doms.get(2)).contains("because p0 broke its promise<small>", "event 62 of 62");
   }
 
-  @Tag("nightly")
+  @Tag("ci")
   @Test
   void aRunWithManyLanesHasALargerPicture() throws IOException {
     Path many = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8.jsonl");

@@ -244,7 +244,7 @@ class RunExporterTest {
     assertThat(first.leftOut().orElseThrow()).contains("are shown, the first:");
   }
 
-  @Tag("nightly")
+  @Tag("ci")
   @Test
   void aLongRunMakesAPageThatSaysWhichPartItIs() throws IOException {
     Path file = directory.resolve("long.html");
