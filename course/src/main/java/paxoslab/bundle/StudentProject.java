@@ -23,6 +23,7 @@ final class StudentProject {
       Pattern.compile("<artifactId>" + NAME + "</artifactId>\\s*<version>([\\w.-]+)</version>");
   private static final Pattern JVM =
       Pattern.compile("<lab\\.jvmArguments>([^<]*)</lab\\.jvmArguments>");
+  private static final Pattern JUNIT = Pattern.compile("<junit\\.version>([^<]+)<");
   private static final Pattern PLACE = Pattern.compile("@([\\w-]+)@");
   private static final Pattern JAR = Pattern.compile("(.+?)-(\\d[\\w.]*)\\.jar");
 
@@ -58,18 +59,6 @@ final class StudentProject {
               "org.apache.maven.plugins.resources=warn",
               "org.apache.maven.shared.filtering=warn",
               "org.codehaus.mojo.buildhelper=warn"));
-
-  /** Maven needs this dependency to run tests; the harness's manifest names all other jars. */
-  private static final String JUNIT = "junit-jupiter";
-
-  private static final String JUNIT_DEPENDENCY =
-      """
-          <dependency>
-            <groupId>org.junit.jupiter</groupId>
-            <artifactId>%s</artifactId>
-            <version>%s</version>
-          </dependency>
-      """;
 
   /** IntelliJ IDEA omits jars of this scope when it starts a program, unless this option is set. */
   private static final String INTELLIJ =
@@ -153,6 +142,7 @@ final class StudentProject {
     Map<String, Function<String, Optional<String>>> known =
         Map.of(
             "version", name -> first(VERSION, staffPom),
+            "junit", name -> first(JUNIT, staffPom),
             "jvmArguments", name -> first(JVM, staffPom),
             "jars", name -> Optional.of(LabJars.LIB + jars.folder()),
             "dependencies", name -> Optional.of(dependencies()));
@@ -186,8 +176,6 @@ final class StudentProject {
       Matcher jar = JAR.matcher(file);
       if (jar.matches() && OWN.contains(jar.group(1))) {
         all.append(OWN_DEPENDENCY.formatted(jar.group(1), jar.group(2), file));
-      } else if (jar.matches() && jar.group(1).equals(JUNIT)) {
-        all.append(JUNIT_DEPENDENCY.formatted(JUNIT, jar.group(2)));
       }
     }
     return all.toString();

@@ -12,13 +12,36 @@
     <!-- The grader compiles your code as Java 17, whatever your JDK is and whatever this says. -->
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- JUnit 6 works too, if your editor supports it. -->
+    <junit.version>@junit@</junit.version>
     <!-- Which graded tests "mvn test" runs, and which of your own. -->
     <lab.tests>**/CourseLessons.java</lab.tests>
     <lab.own>%regex[(?!paxoslab/(?!student/)).*], **/*Test.java, **/*Tests.java</lab.own>
     <lab.jars>${project.basedir}/@jars@</lab.jars>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>org.junit</groupId>
+        <artifactId>junit-bom</artifactId>
+        <version>${junit.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
+    <!-- These two come first, because the manifest of lab-harness names the lab's own JUnit. -->
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+    </dependency>
 @dependencies@  </dependencies>
 
   <build>
