@@ -30,7 +30,8 @@ import paxoslab.trace.TraceReader;
 /**
  * A correct solution passes all tests of its lab, whatever its style.
  *
- * <p>A usual build runs every fourth test of the {@link LabStyles}, and no variants.
+ * <p>The nightly build runs all tests on all {@link LabStyles}. CI runs every second test, and a
+ * usual build every fourth and no variants. Styles begin at different tests.
  */
 @Tag("slow")
 class OtherSolutionsTest {
@@ -52,6 +53,13 @@ class OtherSolutionsTest {
     }
   }
 
+  private static int step() {
+    if (TestLevel.NIGHTLY) {
+      return 1;
+    }
+    return TestLevel.CI ? 2 : 4;
+  }
+
   private static void passes(String solution, InstalledLab lab) throws IOException {
     int runs = Integer.getInteger("lab.random.runs", 100);
     int seeds = Math.max(1, runs / (LabStyles.isVariant(solution) ? 1_000 : 500));
@@ -63,7 +71,7 @@ class OtherSolutionsTest {
       if (!crashing.isEmpty()) {
         lessons.add(AnyOperations.withCrashes(lab.crashing(crashing)));
       }
-      for (int i = 0; i < lessons.size(); i += TestLevel.CI ? 1 : 4) {
+      for (int i = solutions().indexOf(solution) % step(); i < lessons.size(); i += step()) {
         LessonMethod lesson = lessons.get(i);
         assertThat(LongStream.rangeClosed(1, seeds).mapToObj(seed -> runner.run(lesson, seed)))
             .as(lesson.id())

@@ -91,7 +91,7 @@ class ReleasedFaultsTest {
 
     boolean isDetected =
         trial(lab, named).run(fault, true).asDemanded()
-            || trial(lab, lab.lessons()).run(fault, false).asDemanded();
+            || trial(lab, lab.lessons()).runUntilDetected(fault).asDemanded();
 
     assertThat(isDetected).isTrue();
   }
