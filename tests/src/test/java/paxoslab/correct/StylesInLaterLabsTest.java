@@ -63,10 +63,12 @@ class StylesInLaterLabsTest {
   private static final String TOO_SLOW = "waitall";
 
   /**
-   * By peer: the test of part B whose stated limit it exceeds. This one never stops sending its
-   * done number, and an idle store must be quiet.
+   * By peer: the test of part B whose stated limit it exceeds. The first never stops sending its
+   * done number, and an idle store must be quiet. The others call one peer after another, against
+   * the handout's advice, so with two dead peers their rounds outlast their backoff.
    */
-  private static final Map<String, String> OVER_A_LIMIT = Map.of("peers/gossip", "O06");
+  private static final Map<String, String> OVER_A_LIMIT =
+      Map.of("peers/gossip", "O06", "peers/sequential", "N09", "durable/onerecord", "N09");
 
   /** A service on a base, which runs every {@code step}th test, beginning with {@code first}. */
   private record Pair(String service, String base, int first, int step) {

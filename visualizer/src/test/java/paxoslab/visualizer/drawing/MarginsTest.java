@@ -97,8 +97,8 @@ class MarginsTest {
 
     DiagramLayout layout = diagram(run).layOut(FRAME, run.size() - 1, ViewFilter.ofProof(true));
 
-    double firstSwap = layout.x(run.indexOf(182));
-    double secondSwap = layout.x(run.indexOf(184));
+    double firstSwap = layout.x(run.indexOf(179));
+    double secondSwap = layout.x(run.indexOf(181));
     assertThat(layout.drawing().marks(Mark.Path.class))
         .map(Mark.Path::points)
         .filteredOn(points -> points.get(0).y() > layout.view().area().bottom())

@@ -287,7 +287,7 @@ class LectureTest {
         ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl"),
         pane -> {
           assertThat(words(pane).keySet()).noneMatch(word -> word.startsWith("c1 read "));
-          pane.player.goTo(pane.run().timeline().indexOf(617));
+          pane.player.goTo(pane.run().timeline().indexOf(602));
           press(pane, KeyCode.PAGE_DOWN, "");
           assertThat(words(pane).keySet()).anyMatch(word -> word.startsWith("c1 read b = \"2\""));
           assertThat(told(pane))

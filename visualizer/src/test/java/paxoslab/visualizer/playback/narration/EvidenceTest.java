@@ -104,8 +104,8 @@ class EvidenceTest {
     Labs.use("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Trace trace = TraceFile.open(file).trace();
-    int asked = 182;
-    int answered = 695;
+    int asked = 179;
+    int answered = 671;
     String text =
         "c0's operation 2, swap(\"a\", \"b\"), is still not complete after 30 s of virtual time:"
             + " c0's swap and c1's swap keep being refused; they may wait for each other";
