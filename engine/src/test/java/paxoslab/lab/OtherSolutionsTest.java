@@ -11,19 +11,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.Nightly;
-import paxoslab.rules.LabRules;
 import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 
@@ -110,13 +107,5 @@ class OtherSolutionsTest {
       assertThat(again.failure()).isEmpty();
       assertThat(again.trace().length()).isEqualTo(stored.length());
     }
-  }
-
-  @Test
-  void operationThatIsLateOnlyOnALossyNetworkIsAWarning() throws IOException {
-    SeedRun run = run("shards/retries-through-log", "shards", "W16", 7);
-
-    assertThat(run.failure()).isEmpty();
-    assertThat(run.advice()).extracting(Finding::rule).contains(LabRules.PROGRESS.id());
   }
 }

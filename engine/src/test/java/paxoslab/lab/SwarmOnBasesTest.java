@@ -58,7 +58,7 @@ class SwarmOnBasesTest {
   @Nightly
   @Test
   void hundredsOfSlowWritesStayWithinTheLimits() throws IOException {
-    SeedRun run = run("shards", "paxos", style("shards/retries-through-log"), "W19", 463);
+    SeedRun run = run("shards", "paxos", style("shards/pulls"), "W19", 463);
     assertThat(run.failure()).isEmpty();
     assertThat(run.events()).isGreaterThan(200_000);
   }
