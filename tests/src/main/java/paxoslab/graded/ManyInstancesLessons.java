@@ -36,7 +36,7 @@ class ManyInstancesLessons {
   }
 
   @Lesson(id = "E03")
-  void thousandInBatches(@Peers(3) Cluster cluster) {
+  void thousandAtOnce(@Peers(3) Cluster cluster) {
     for (int from = 0; from < 1_000; from += PeerGroup.BATCH) {
       for (int seq = from; seq < from + PeerGroup.BATCH; seq++) {
         cluster.peer(seq % 3).start(seq, seq);
