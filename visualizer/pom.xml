@@ -14,6 +14,8 @@
     <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
     <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
+    <!-- One JVM has one window toolkit, so only a second JVM can use the second core. -->
+    <lab.forks>2</lab.forks>
     <!-- With these, the tests need no screen. -->
     <lab.headless>-Djava.awt.headless=true -Dglass.platform=Monocle -Dmonocle.platform=Headless -Dprism.order=sw -Dheadless.geometry=1920x1080-32 -Dtestfx.robot=glass -Dtestfx.headless=true</lab.headless>
   </properties>

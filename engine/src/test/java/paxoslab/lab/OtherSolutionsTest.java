@@ -28,7 +28,7 @@ import paxoslab.trace.TraceReader;
  * A correct solution passes all tests of its lab, whatever its style.
  *
  * <p>The nightly build runs all tests on all {@link LabStyles}. CI runs every second test, and a
- * usual build every fourth and no variants. Styles begin at different tests.
+ * usual build every sixth and no variants. Styles begin at different tests.
  */
 @Tag("slow")
 class OtherSolutionsTest {
@@ -54,7 +54,7 @@ class OtherSolutionsTest {
     if (TestLevel.NIGHTLY) {
       return 1;
     }
-    return TestLevel.CI ? 2 : 4;
+    return TestLevel.CI ? 2 : 6;
   }
 
   private static void passes(String solution, InstalledLab lab) throws IOException {

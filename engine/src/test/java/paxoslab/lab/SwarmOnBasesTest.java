@@ -17,7 +17,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 
 /** Correct stores pass the rare schedules that these seeds of the swarm tests draw. */
-@Tag("slow")
+@Tag("ci")
 class SwarmOnBasesTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final String REFERENCE = InstalledLab.REFERENCE;
@@ -54,7 +54,6 @@ class SwarmOnBasesTest {
   }
 
   /** 300 writes on a bare majority take more events than one wait may have. */
-  @Tag("ci")
   @Test
   void hundredsOfSlowWritesStayWithinTheLimits() throws IOException {
     SeedRun run = run("shards", "paxos", style("shards/pulls"), "W19", 463);

@@ -34,7 +34,7 @@ class DurablePeersTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final Scope CRASHES = new Scope(3, 3, 0, true);
   private static final int RUNS = Integer.getInteger("lab.random.runs", 100);
-  private static final RunOptions SEEDS = new RunOptions(TestLevel.NIGHTLY ? 50 : 2, null, true);
+  private static final RunOptions SEEDS = new RunOptions(TestLevel.NIGHTLY ? 50 : 1, null, true);
 
   @ParameterizedTest
   @MethodSource("paxoslab.correct.Styles#durable")

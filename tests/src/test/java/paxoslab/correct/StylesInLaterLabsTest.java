@@ -36,10 +36,10 @@ import paxoslab.store.Part;
  * B, {@code kv} and {@code shards}. The peers of part D also pass part A.
  *
  * <p>All tests on all pairs would take hours. So each pair runs a share of its lab's tests with one
- * seed, and the shares rotate from one base to the next. Each service thus meets each test. A usual
- * build runs only the pairs in {@link #SAMPLE}.
+ * seed, and the shares rotate from one base to the next. Each service thus meets each test. CI runs
+ * only the pairs in {@link #SAMPLE}.
  */
-@Tag("slow")
+@Tag("ci")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class StylesInLaterLabsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();

@@ -39,6 +39,7 @@ class AimedCyclesTest {
     pool.close();
   }
 
+  @Tag("ci")
   @ParameterizedTest
   @ValueSource(strings = {"leader-takeover-sent-once", "acceptor-repeated-accept-skips-sync"})
   void multiPaxosBugFails(String bug) {

@@ -34,6 +34,7 @@ class ReportAccuracyTest {
           + " \"-Dsurefire.failIfNoSpecifiedTests=false\"";
 
   /** A nightly build plays them all, others a few: other ones after each change of the page. */
+  @Tag("ci")
   @Test
   void reportsAreAsNearAsThePageSays() throws IOException {
     List<Known> near =
