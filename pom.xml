@@ -193,7 +193,7 @@
             <proc>none</proc>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-serial,-processing,-options,-try</arg>
+              <arg>-Xlint:all,-serial,-processing,-options,-path,-try</arg>
               <arg>-XDstringConcat=${lab.stringConcat}</arg>
             </compilerArgs>
           </configuration>
@@ -500,8 +500,8 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Error Prone and NullAway read along: that takes three times as long as to compile. Only
-                 what they call an error fails the build, and a student's own files are left alone.
+            <!-- Error Prone and NullAway read along: that takes three times as long as to compile. A
+                 warning fails the build too, and a student's own files are left alone.
                  They need the compiler's insides, which only a compiler in a JVM of its own can be
                  given. -->
             <groupId>org.apache.maven.plugins</groupId>

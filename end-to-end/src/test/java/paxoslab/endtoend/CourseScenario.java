@@ -129,7 +129,9 @@ abstract class CourseScenario {
     assertThat(finalPoints("Zoe")).isEqualTo(hasDeadline ? points / 2.0 : points);
   }
 
-  /** Checks the autograder, which contains the course's own tests and the code that it hands out. */
+  /**
+   * Checks the autograder, which contains the course's own tests and the code that it hands out.
+   */
   void assertGradescopeGivesWhatTheStudentSaw() throws Exception {
     staff.succeed("./lab autograder ../autograder.zip --lab " + solution.lab());
     home.succeed("mkdir gradescope && unzip -q autograder.zip -d gradescope/source");

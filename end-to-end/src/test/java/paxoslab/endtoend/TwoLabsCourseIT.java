@@ -15,8 +15,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * A course with Paxos and a lab from {@code labs}; the student works on the second. It is the course
- * of {@code mvn verify}, so it also has the steps that are the same in every course.
+ * A course with Paxos and a lab from {@code labs}; the student works on the second. It is the
+ * course of {@code mvn verify}, so it also has the steps that are the same in every course.
  */
 class TwoLabsCourseIT extends CourseScenario {
   TwoLabsCourseIT() {

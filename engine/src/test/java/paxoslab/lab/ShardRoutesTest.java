@@ -27,8 +27,8 @@ import paxoslab.solution.Sources;
 /**
  * Solutions of the sharded store that go another way than the staff's, and are as right. Their
  * servers use a Paxos themselves, as the lab has always allowed. Each is written as changes to one
- * of them, in the form of a known mistake; its rule is not used. CI runs every third
- * lesson with one of them.
+ * of them, in the form of a known mistake; its rule is not used. CI runs every third lesson with
+ * one of them.
  */
 @Tag("ci")
 class ShardRoutesTest {

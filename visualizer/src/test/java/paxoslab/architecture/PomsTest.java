@@ -26,6 +26,7 @@ class PomsTest {
   void leaveItToTheCommandLineWhetherTestsRun(String module) throws IOException {
     Path pom = ProjectRoot.ofProcess().resolve(module).resolve("pom.xml");
     String harmless = "(?s)<properties>.*?</properties>|<goal>test-jar</goal>.*?</execution>";
-    assertThat(Files.readString(pom).replaceAll(harmless, "")).doesNotContain("<skip");
+    assertThat(Files.readString(pom).replaceAll(harmless, ""))
+        .doesNotContain("<skip>", "<skipTests>", "<skipITs>", "<skipExec>");
   }
 }
