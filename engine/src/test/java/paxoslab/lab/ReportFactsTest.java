@@ -319,7 +319,7 @@ class ReportFactsTest {
   void headlineDoesNotAssertARepeatThatALostWriteExplainsAsWell() throws IOException {
     String commit = "} else if (operation instanceof PartArgs part) {";
     String never = "} else if (operation instanceof PartArgs part && part.opId() < 0) {";
-    SeedRun run = mutated("shards", "OwnShard.java", commit, never, "W16");
+    SeedRun run = FaultyRun.mutated(folder, "shards", "OwnShard.java", commit, never, "W16", 2);
     Finding failure = run.failure().orElseThrow();
 
     assertThat(Verdict.of(failure, run.trace())).as(failure.text()).contains("lost");
