@@ -490,7 +490,11 @@
              ReferenceEquality: Agenda, Stable, Grader, TraceFolder and TraceDiff ask whether this
                is the very same event, run or line, of which there may be equal ones.
              UnusedVariable: each command has an option "help" that picocli alone sets and reads. -->
-        <lab.errorProne>-XepExcludedPaths:.*/paxoslab/student/.* -Xep:FutureReturnValueIgnored:OFF -Xep:ReferenceEquality:OFF -Xep:UnusedVariable:OFF</lab.errorProne>
+        <lab.errorProne>-XepExcludedPaths:.*/paxoslab/student/.* -Xep:FutureReturnValueIgnored:OFF -Xep:ReferenceEquality:OFF -Xep:UnusedVariable:OFF ${lab.styleChecks} ${lab.noisyChecks}</lab.errorProne>
+        <!-- Preferences of style that this project doesn't share. -->
+        <lab.styleChecks>-Xep:AnnotateFormatMethod:OFF -Xep:AssignmentExpression:OFF -Xep:BadImport:OFF -Xep:CanonicalDuration:OFF -Xep:DefaultPackage:OFF -Xep:DoNotCallSuggester:OFF -Xep:IdentityHashMapUsage:OFF -Xep:InlineFormatString:OFF -Xep:JavaLangClash:OFF -Xep:JdkObsolete:OFF -Xep:LoopOverCharArray:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:StringConcatToTextBlock:OFF -Xep:UnnecessaryLambda:OFF -Xep:UnnecessaryParentheses:OFF</lab.styleChecks>
+        <!-- Heuristics that report harmless code here, such as each String.split, or a List in an enum. -->
+        <lab.noisyChecks>-Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:FloatCast:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InvalidParam:OFF -Xep:LongDoubleConversion:OFF -Xep:NarrowCalculation:OFF -Xep:NullableOptional:OFF -Xep:OverrideThrowableToString:OFF -Xep:ReachabilityFenceUsage:OFF -Xep:RethrowReflectiveOperationExceptionAsLinkageError:OFF -Xep:StringSplitter:OFF -Xep:SystemConsoleNull:OFF</lab.noisyChecks>
         <!-- The packages that say with @Nullable where null is meant: all but api and student, which
              import the JDK alone, and reference, which has no more to import than a student.
              Fields that picocli always sets (Parameters, Spec) need no value of their own. -->
@@ -509,6 +513,7 @@
             <configuration>
               <fork>true</fork>
               <executable>${java.home}/bin/javac</executable>
+              <failOnWarning>true</failOnWarning>
               <compilerArgs combine.children="append">
                 <!-- Half the CPU time, for a compiler that is over so soon. -->
                 <arg>-J-XX:+UseSerialGC</arg>

@@ -107,12 +107,7 @@ public final class Patch {
     }
     Value part = now.get(inNew);
     Value was = old.get(inOld);
-    return isSameObject(part, was) || part.equals(was);
-  }
-
-  @SuppressWarnings("ReferenceEquality") // Only a shortcut for equals.
-  private static boolean isSameObject(Value one, Value other) {
-    return one == other;
+    return part == was || part.equals(was);
   }
 
   /** Skips to a later old item that equals this new one; false if none is found. */

@@ -72,10 +72,6 @@ class LeaderFramesTest {
         .draw(DrawingOptions.of(1600, 900, Theme.DARK), run.size() - 1);
   }
 
-  private static Stream<String> texts(Timeline run) {
-    return drawn(run).marks(Mark.Words.class).stream().map(Mark.Words::text);
-  }
-
   @Test
   void aScriptThatIgnoresAHigherBallotKeepsItsFrame() {
     events.add(new TraceEvent.Note(0, 0, Trace.PLAYS + "s2"));

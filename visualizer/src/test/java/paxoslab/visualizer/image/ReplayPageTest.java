@@ -148,19 +148,6 @@ class ReplayPageTest {
 
   // ---- what clients do with a key ----
 
-  private static String bars(String dom) {
-    int start = dom.indexOf("<svg id=\"bars\"");
-    return dom.substring(start, dom.indexOf("</svg>", start));
-  }
-
-  private static String attribute(String dom, String id, String name) {
-    Matcher tag = Pattern.compile("<[^>]*\\bid=\"" + id + "\"[^>]*>").matcher(dom);
-    assertThat(tag.find()).as(id).isTrue();
-    Matcher value = Pattern.compile("\\b" + name + "=\"([^\"]*)\"").matcher(tag.group());
-    assertThat(value.find()).as(id + "'s " + name).isTrue();
-    return value.group(1);
-  }
-
   @Test
   void aStoresPageShowsTheOperationsAndTheAddressNamesTheEventToOpenAt() throws Exception {
     Timeline run = new Timeline(StoreSample.staleRead());
