@@ -16,6 +16,7 @@ public class CanvasView extends StackPane {
   private @Nullable Function<DrawingOptions, Drawing> painter;
   private boolean stale;
 
+  @SuppressWarnings("this-escape") // Nothing is painted until paint is called.
   public CanvasView(String accessibleName) {
     canvas.setManaged(false);
     canvas.widthProperty().bind(widthProperty());
