@@ -27,7 +27,7 @@ import paxoslab.trace.Finding;
  * lesson A01, of three peers; the lesson of two peers that follows must be played as if nothing had
  * happened, which {@code status} shows by another fault.
  *
- * <p>Played is one attack of each kind, in CI every one.
+ * <p>A usual build runs one attack of each kind, and CI runs all.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Isolated("counts the child processes")

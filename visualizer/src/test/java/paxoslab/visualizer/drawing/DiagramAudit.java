@@ -44,6 +44,10 @@ final class DiagramAudit {
   private static final Pattern QUOTED = Pattern.compile("\"((?:\\\\.|[^\"\\\\])*)(?:\"|$)");
   private static final Pattern KEY =
       Pattern.compile("^(\\S+) = \"|\\b(?:get|put|append)\\(([^,)\"]+)");
+
+  /** The label of a command without a text. */
+  private static final String EMPTY_COMMAND = "read";
+
   private static final Pattern ENTRY = Pattern.compile("(?:term |t|ballot |b)\\d+: (.+)");
   private static final Pattern LEADS =
       Pattern.compile("(?:leads|(?:leader|primary) of) (?:term|view|ballot) (\\d+)");
@@ -245,6 +249,7 @@ final class DiagramAudit {
       require(
           !entry.matches()
               || TraceFacts.isMadeOf(entry.group(1).replace("\"", ""), known)
+              || (entry.group(1).equals(EMPTY_COMMAND) && known.contains(""))
               || !entry.group(1).matches("\\w+"),
           "value: %s has never seen the entry '%s'",
           run.laneName(node),
@@ -418,7 +423,8 @@ final class DiagramAudit {
                   run.event(i) instanceof TraceEvent.Heal
                       && view.x(i) > left + near
                       && view.x(i) < right - near)
-          .forEach(i -> require(false, "heal: a wall outlasts the heal at %s", name(i)));
+          .forEach(
+              i -> require(isAt(i, right, near), "heal: a wall outlasts the heal at %s", name(i)));
     }
   }
 

@@ -264,6 +264,7 @@ final class MarginAudit {
           band.height() == view.ribbon()
               && Math.abs(band.y() + band.height() / 2 - label.meant().y()) < 1
               && band.width() > 0
+              && band.ink() != theme.ground() // The gap before a band is no band.
               && band.x() < label.box().right() - Sizes.DISC
               && band.x() + band.width() > label.box().x() + Sizes.DISC;
       require(
