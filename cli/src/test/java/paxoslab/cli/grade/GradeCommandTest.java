@@ -142,7 +142,7 @@ class GradeCommandTest {
     Lab real = new Lab(root);
     String[] grade = {"grade", "--only", "A01", "--secret-seed", "hush"};
     real.run(concat(grade, "--in", "in", "--out", "whole"));
-    copy("in/dan", "first/dan");
+    copy("in/ada", "first/ada");
     real.run(concat(grade, "--in", "first", "--out", "r"));
     Process killed = process("grade", "--in", "in", "--only", "A01", "--out", "r");
     try (BufferedReader out = killed.inputReader(StandardCharsets.UTF_8)) {
