@@ -45,6 +45,11 @@ record SeededBug(String lab, FaultFile fault) {
 
   /** The first run that shows the bug. */
   Trace run() {
+    return run(1);
+  }
+
+  /** The same, but the search in the bug's own test begins at this seed. */
+  Trace run(int first) {
     List<LessonMethod> tests;
     FaultTrial trial;
     if (lab.isEmpty()) {
@@ -65,7 +70,8 @@ record SeededBug(String lab, FaultFile fault) {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(trial.broken(fault), pool);
       for (LessonMethod test : tests) {
-        for (int seed = 1; test.id().equals(fault.lesson()) && seed <= test.seeds(); seed++) {
+        int end = first + test.seeds();
+        for (int seed = first; test.id().equals(fault.lesson()) && seed < end; seed++) {
           Trace trace = runner.run(test, seed).trace();
           if (!trace.findings().isEmpty()) {
             return trace;

@@ -214,7 +214,7 @@ class ShardValuesTest {
   @Test
   void aSwapBringsTheValueOfAKeyThatIsNotDrawn(@TempDir Path folder) throws IOException {
     FaultFile fault = FaultFile.read(Files.writeString(folder.resolve("own.fault"), FAULT));
-    Timeline run = new Timeline(new SeededBug("shards", fault).run());
+    Timeline run = new Timeline(new SeededBug("shards", fault).run(2));
     ShardHistory history = ShardHistory.of(run).orElseThrow();
 
     assertThat(history.objects()).containsExactly("a", "b");
