@@ -56,7 +56,7 @@ class ReleasedFaultsTest {
   static List<Released> changedSinceTheirRelease() throws IOException {
     List<Released> changed = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
-    for (String release : TestLevel.CI ? RELEASES : RELEASES.subList(0, 2)) {
+    for (String release : TestLevel.CI ? RELEASES : RELEASES.subList(0, 3)) {
       try (FileSystem zip = FileSystems.newFileSystem(RELEASED.resolve(release + "/faults.zip"));
           Stream<Path> all = Files.walk(zip.getPath(""))) {
         for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
