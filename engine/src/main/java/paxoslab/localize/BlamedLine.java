@@ -9,6 +9,8 @@ import paxoslab.diagnose.StoreText;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.solution.LineNames;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;

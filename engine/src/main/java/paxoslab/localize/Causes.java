@@ -17,6 +17,17 @@ import paxoslab.diagnose.paxos.MissingChoose;
 import paxoslab.diagnose.paxos.UndecidedCause;
 import paxoslab.diagnose.service.NeedlessProposals;
 import paxoslab.diagnose.service.RepeatedProposals;
+import paxoslab.localize.paxos.BallotOrigin;
+import paxoslab.localize.paxos.LostState;
+import paxoslab.localize.paxos.MisappliedOperation;
+import paxoslab.localize.paxos.MissingRequest;
+import paxoslab.localize.paxos.RecordReader;
+import paxoslab.localize.paxos.ServerReplay;
+import paxoslab.localize.paxos.StaleMessage;
+import paxoslab.localize.paxos.VoteOnceDecided;
+import paxoslab.localize.paxos.WrongCondition;
+import paxoslab.localize.paxos.WrongStoreResult;
+import paxoslab.localize.replay.FailedRun;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
@@ -126,7 +137,7 @@ final class Causes {
           // A server never calls done, so point to the line at which it learns decisions.
           line(
               by(Cause.DONE_UNCALLED).and(finding -> finding.where() == null),
-              run -> run.peer().lineOfDecision()),
+              run -> new ServerReplay(run.peer()).lineOfDecision()),
           // ---- A result in another lab is wrong.
 
           // A server mistook an operation for another one.

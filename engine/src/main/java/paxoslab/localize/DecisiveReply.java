@@ -7,6 +7,8 @@ import paxoslab.api.Request;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;

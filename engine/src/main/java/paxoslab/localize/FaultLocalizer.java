@@ -1,5 +1,6 @@
 package paxoslab.localize;
 
+import paxoslab.localize.replay.FailedRun;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -19,11 +20,16 @@ public final class FaultLocalizer {
    * @param finding a violation with a node and an event of the trace
    */
   public Finding explain(ReplayableTest test, Trace trace, Finding finding) {
-    return Causes.explain(new FailedRun(test, trace, finding, repairs));
+    return Causes.explain(failed(test, trace, finding));
   }
 
   /** Adds the line of the step that a lab's invariant blames, if a line matches the step's clue. */
   public Finding blame(ReplayableTest test, Trace trace, Finding finding) {
-    return BlamedLine.in(new FailedRun(test, trace, finding, repairs), solution);
+    return BlamedLine.in(failed(test, trace, finding), solution);
+  }
+
+  private FailedRun failed(ReplayableTest test, Trace trace, Finding finding) {
+    return new FailedRun(
+        () -> test.recorded(trace), trace, finding, found -> repairs.explain(test, trace, found));
   }
 }

@@ -8,6 +8,8 @@ import paxoslab.history.ClientLog;
 import paxoslab.history.ClientOperation;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;

@@ -10,6 +10,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.ReplayableTest.Outcome;
+import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 

@@ -3,6 +3,7 @@ package paxoslab.localize;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.trace.Trace;
 
 /** A test under one seed, which fault localisation may run again. */

@@ -31,7 +31,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.StuckTaskException;
 import paxoslab.host.ThreadRefusedException;
 import paxoslab.junit.LessonInvocation;
-import paxoslab.localize.ReplayableRun;
+import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.scenario.LessonFailed;

@@ -2,8 +2,8 @@ package paxoslab.runner;
 
 import java.util.List;
 import paxoslab.host.ClassCopy;
-import paxoslab.localize.ReplayableRun;
 import paxoslab.localize.ReplayableTest;
+import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.sim.Choices;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;

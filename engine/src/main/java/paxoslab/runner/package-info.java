@@ -6,8 +6,9 @@
  * paxoslab.runner.LessonRunner} runs it.
  *
  * <p>Imports {@code config}, {@code diagnose}, {@code explore}, {@code guard}, {@code host}, {@code
- * host.local}, {@code junit}, {@code lab}, {@code localize}, {@code rules}, {@code scenario},
- * {@code sim}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code wire}.
+ * host.local}, {@code junit}, {@code lab}, {@code localize}, {@code localize.replay}, {@code
+ * rules}, {@code scenario}, {@code sim}, {@code solution}, {@code solution.bytecode}, {@code
+ * trace}, {@code wire}.
  *
  * <pre>{@code
  * LessonResult result = new LessonRunner(solution, pool).run(lesson, options);

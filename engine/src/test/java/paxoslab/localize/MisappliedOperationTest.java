@@ -19,6 +19,9 @@ import paxoslab.check.TraceBuilder;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.paxos.MisappliedOperation;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
@@ -90,7 +93,8 @@ class MisappliedOperationTest {
         new TraceEvent.Result(
             id + 3, 0, 3, "get", 0, null, new Value.Text(value), 0, id + 2, null));
     Trace trace = new Trace(TraceBuilder.peers(4).trace().header(), List.of(), events, List.of());
-    return new FailedRun(new Server(heard, held), trace, wrong.at(id + 3, 3), new RepairSearch());
+    return new FailedRun(
+        () -> new Server(heard, held), trace, wrong.at(id + 3, 3), any -> Optional.empty());
   }
 
   private int call(int client, String op, String text, Request<?> request) {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.SeqArgs;
@@ -15,6 +16,7 @@ import paxoslab.check.restart.CrashExplainer;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.RecordedStimulus;
@@ -75,7 +77,7 @@ class RecordReaderTest {
             List.of(
                 new RecordedStimulus(1, 0, new Stimulus.Created(), TraceEvent.NONE),
                 new RecordedStimulus(1, 0, new Stimulus.Restart(disk, List.of()), restart)));
-    return Causes.explain(new FailedRun(peer, trace, finding, new RepairSearch()));
+    return Causes.explain(new FailedRun(() -> peer, trace, finding, any -> Optional.empty()));
   }
 
   /** A peer that reads its record as a list when it restarts. */

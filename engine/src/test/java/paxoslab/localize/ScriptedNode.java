@@ -1,6 +1,7 @@
 package paxoslab.localize;
 
 import java.util.List;
+import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Trace;
 

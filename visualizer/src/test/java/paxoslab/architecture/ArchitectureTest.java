@@ -48,8 +48,6 @@ class ArchitectureTest {
 
   private static final Pattern ARROW = Pattern.compile("(?m)^ +(\\w+) --> (\\w+(?: & \\w+)*)$");
 
-  private static final Pattern MARKED = Pattern.compile("`(\\w+)`");
-
   /** The types of the students' API that each protocol needs. */
   private static final Set<String> ENGINE =
       Set.of(
@@ -62,6 +60,80 @@ class ArchitectureTest {
           "Request",
           "RpcFuture",
           "StateMachine");
+
+  /** The packages that serve only Paxos and its store. */
+  private static final Set<String> PAXOS_PACKAGES =
+      Set.of(
+          "check.ballots",
+          "check.paxos",
+          "check.restart",
+          "check.store",
+          "diagnose.paxos",
+          "localize.paxos");
+
+  /** The graded tests and tools of Paxos, and the visualizer, which has its own rule below. */
+  private static final Set<String> EXEMPT =
+      Set.of("bench", "graded", "net", "restart", "store", "visualizer");
+
+  /** The classes of the other packages that use those packages or Paxos's part of the API. */
+  private static final Set<String> KNOW_PAXOS =
+      Set.of(
+          "check.Checks",
+          "check.GroupChecks",
+          "child.EffectValidator",
+          "child.HostCodecs",
+          "cli.run.FindingsText",
+          "course.results.Leaderboard",
+          "diagnose.EventText",
+          "diagnose.Explanation",
+          "diagnose.Question",
+          "diagnose.QuorumSummary",
+          "diagnose.Step",
+          "diagnose.StoreText",
+          "diagnose.Verdict",
+          "diagnose.service.LastAttempts",
+          "diagnose.service.NeedlessProposals",
+          "diagnose.service.RepeatedProposals",
+          "diagnose.service.StalledOperation",
+          "explore.RunCoverage",
+          "explore.Schedules",
+          "explore.Strategy",
+          "host.Effect",
+          "host.local.LocalHost",
+          "host.local.Marshal",
+          "host.local.PeerEnv",
+          "host.local.ValueAudit",
+          "host.local.WatchedPaxos",
+          "host.local.Watches",
+          "host.node.GroupLog",
+          "host.node.PaxosGroup",
+          "host.node.StudentObjects",
+          "junit.AcceptedAt",
+          "junit.Client",
+          "junit.Cluster",
+          "junit.Store",
+          "lab.LawChecks",
+          "localize.Causes",
+          "localize.StoppedRun",
+          "recorder.ObjectReader",
+          "scenario.FirstUndecided",
+          "scenario.Supervisor",
+          "sim.Knowledge",
+          "solution.StoreOnOtherPeers",
+          "trace.LineDecoder",
+          "trace.RecordType",
+          "trace.TraceEvent",
+          "wire.Messages");
+
+  /** The simulator and the checks, whose results must depend only on the seed. */
+  private static final String[] DETERMINISTIC = {
+    "paxoslab.host..",
+    "paxoslab.sim..",
+    "paxoslab.guard..",
+    "paxoslab.check..",
+    "paxoslab.lab..",
+    "paxoslab.history.."
+  };
 
   @BeforeAll
   static void read() throws IOException {
@@ -151,46 +223,33 @@ class ArchitectureTest {
     return some.stream().map(one -> SourcePackage.topLevel(one.name())).collect(toSet());
   }
 
-  /** docs/architecture.md lists the packages that play any protocol, and what in them doesn't. */
   @Test
-  void onlyTheClassesThatThePageNamesKnowPaxos() throws IOException {
-    String section = section("## What is general, and what is Paxos");
-    String general = section.substring(section.indexOf("- **Any"), section.indexOf("- **Paxos"));
-    Set<String> anyProtocol =
-        MARKED.matcher(general).results().map(found -> found.group(1)).collect(toSet());
-    Set<String> sorted =
-        MARKED
-            .matcher(section.substring(0, section.indexOf("\n\nSome classes")))
-            .results()
-            .map(found -> found.group(1))
-            .collect(toSet());
-    assertThat(sorted).isEqualTo(topLevels(packages));
-    Set<String> named =
-        section
-            .lines()
-            .filter(line -> line.startsWith("| `"))
-            .flatMap(line -> MARKED.matcher(line.split("\\|")[2]).results())
-            .map(found -> found.group(1))
-            .collect(toSet());
-
+  void onlyTheListedClassesOfGeneralPackagesKnowPaxos() {
+    assertThat(packages).extracting(SourcePackage::name).containsAll(PAXOS_PACKAGES);
     Set<String> know = new TreeSet<>();
-    for (String name : anyProtocol) {
-      main.getPackage("paxoslab." + name)
-          .getClassDependenciesFromThisPackageTree()
-          .forEach(
-              use -> {
-                JavaClass target = use.getTargetClass();
-                if (target.getPackageName().equals("paxoslab.api")
-                    && !ENGINE.contains(target.getSimpleName())) {
-                  know.add(topLevel(use.getOriginClass()));
-                }
-              });
+    for (JavaClass type : main) {
+      boolean usesPaxos =
+          type.getDirectDependenciesFromSelf().stream()
+              .anyMatch(use -> isPaxos(use.getTargetClass().getBaseComponentType()));
+      if (usesPaxos
+          && !isPaxos(type)
+          && !EXEMPT.contains(SourcePackage.topLevel(outerClass(type)))) {
+        know.add(outerClass(type));
+      }
     }
-    assertThat(know).isEqualTo(new TreeSet<>(named));
+    assertThat(know).hasSameElementsAs(KNOW_PAXOS);
   }
 
-  private static String topLevel(JavaClass type) {
-    return type.getName().replaceFirst(".*\\.", "").replaceFirst("\\$.*", "");
+  private static boolean isPaxos(JavaClass type) {
+    String name = type.getPackageName().replaceFirst("^paxoslab\\.", "");
+    if (name.equals("api")) {
+      return !ENGINE.contains(type.getSimpleName());
+    }
+    return PAXOS_PACKAGES.contains(name);
+  }
+
+  private static String outerClass(JavaClass type) {
+    return type.getName().replaceFirst("^paxoslab\\.", "").replaceFirst("\\$.*", "");
   }
 
   @Test
@@ -271,10 +330,10 @@ class ArchitectureTest {
   }
 
   @Test
-  void hostAndWorldKnowNoRealTimeAndNoChance() {
+  void simulatorAndChecksUseNoClockAndNoUnseededRandomness() {
     noClasses()
         .that()
-        .resideInAnyPackage("paxoslab.host..", "paxoslab.sim..", "paxoslab.guard..")
+        .resideInAnyPackage(DETERMINISTIC)
         .should()
         .callMethod(Thread.class, "sleep", long.class)
         .orShould()
@@ -297,8 +356,7 @@ class ArchitectureTest {
   void onlyTheCarrierPoolStartsThreads() {
     noClasses()
         .that()
-        .resideInAnyPackage(
-            "paxoslab.host..", "paxoslab.sim..", "paxoslab.guard..", "paxoslab.check..")
+        .resideInAnyPackage(DETERMINISTIC)
         .and()
         .doNotHaveFullyQualifiedName("paxoslab.host.CarrierPool")
         .should()

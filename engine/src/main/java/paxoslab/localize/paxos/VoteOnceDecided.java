@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,9 @@ import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
-import paxoslab.localize.PeerReplay.Question;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
+import paxoslab.localize.replay.PeerReplay.Question;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -29,7 +31,7 @@ import paxoslab.wire.Messages;
  * Detects an acceptor that replies differently once its peer knows the decision. Such a peer has
  * lost no state: a fresh peer shows the same bug as soon as it gets a choose, and not before.
  */
-final class VoteOnceDecided {
+public final class VoteOnceDecided {
   /** A value that a peer learned was chosen, and the event that shows it. */
   private record Decision(int at, Object value) {}
 
@@ -46,7 +48,7 @@ final class VoteOnceDecided {
   private final TraceIndex index;
   private final PeerReplay peer;
 
-  VoteOnceDecided(FailedRun run) {
+  public VoteOnceDecided(FailedRun run) {
     this.finding = run.finding;
     this.rule = run.rule;
     this.shows = run.shows;
@@ -55,7 +57,7 @@ final class VoteOnceDecided {
   }
 
   /** Returns the violation with this cause, if a replay confirms it. */
-  Optional<Finding> explain() {
+  public Optional<Finding> explain() {
     Request<?> asked = index.request(shows).map(TraceEvent.Send::msg).orElse(null);
     if (!(shows instanceof Reply) || asked == null || Messages.ballot(asked) < 0) {
       return Optional.empty();

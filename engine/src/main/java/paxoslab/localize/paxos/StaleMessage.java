@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +10,8 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -24,14 +26,14 @@ import paxoslab.wire.Messages;
  * <p>The peer is replayed alone without the message. If it then behaves correctly, that turn is the
  * cause.
  */
-final class StaleMessage {
+public final class StaleMessage {
   private final FailedRun run;
   private final Finding finding;
   private final TraceIndex index;
   private final PeerReplay peer;
   private final TraceEvent shows;
 
-  StaleMessage(FailedRun run) {
+  public StaleMessage(FailedRun run) {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
@@ -42,7 +44,7 @@ final class StaleMessage {
   // ---- votes ----
 
   /** The line at which a vote from another round or phase entered the current one. */
-  Optional<String> lineOfVote() {
+  public Optional<String> lineOfVote() {
     int last = peer.turn(shows.cause());
     for (int turn : last < 0 ? List.<Integer>of() : strayVotes()) {
       if (turn >= 0
@@ -99,7 +101,7 @@ final class StaleMessage {
   // ---- done numbers ----
 
   /** Blames the line at which an older done number replaced the latest. */
-  Optional<Finding> overwritten() {
+  public Optional<Finding> overwritten() {
     int last = peer.turns() - 1;
     int min = latest(mins(peer.effects(peer.upTo(last))));
     int turn = peer.turn(finding.at());
@@ -111,7 +113,7 @@ final class StaleMessage {
   }
 
   /** Blames the line that last raised min, or else the one that received the last done number. */
-  Optional<Finding> unused() {
+  public Optional<Finding> unused() {
     int last = peer.turns() - 1;
     List<Integer> mins = mins(peer.effects(peer.upTo(last)));
     int min = mins.get(last);

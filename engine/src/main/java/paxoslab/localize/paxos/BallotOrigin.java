@@ -1,17 +1,18 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.List;
 import java.util.Optional;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.host.Effect;
+import paxoslab.localize.replay.FailedRun;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /** Finds the line that computed a request's ballot. */
-record BallotOrigin(FailedRun run) {
+public record BallotOrigin(FailedRun run) {
   /** The last line that computed the request's ballot before it was sent. */
-  Optional<String> line() {
+  public Optional<String> line() {
     return run.shows instanceof Send send && send.msg() instanceof PrepareArgs
         ? computing(send).stream().findFirst()
         : ofUnprepared();

@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +15,8 @@ import paxoslab.api.Request;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
@@ -30,7 +32,7 @@ import paxoslab.wire.Messages;
  * <p>The peer is replayed alone, each time with a different condition inverted, until it behaves
  * correctly. That condition is the line to report.
  */
-final class WrongCondition {
+public final class WrongCondition {
   /** The most {@linkplain paxoslab.host.Host turns} that are tried. */
   static final int MOST_TURNS = 8;
 
@@ -45,7 +47,7 @@ final class WrongCondition {
   /** The turn in which the violation appears, or -1. */
   private final int last;
 
-  WrongCondition(FailedRun run) {
+  public WrongCondition(FailedRun run) {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
@@ -57,7 +59,7 @@ final class WrongCondition {
   // ---- a wrong reply ----
 
   /** The last condition whose inversion makes the handler reply, or act, correctly. */
-  Optional<String> answer() {
+  public Optional<String> answer() {
     boolean isChoose = finding.rule().equals(Rules.CHOOSE_BELIEVED.id());
     Predicate<List<Effect>> right = isChoose ? this::knowsTheDecision : this::refuses;
     return last < 0 ? Optional.empty() : peer.search(last, last, here -> "", right);
@@ -95,7 +97,7 @@ final class WrongCondition {
   // ---- an unjustified request ----
 
   /** The condition at which the proposer misread the promise whose value it had to adopt. */
-  Optional<String> adoption() {
+  public Optional<String> adoption() {
     return replies(Comparator.comparing(turn -> -accepted(turn)))
         .limit(MOST_TURNS)
         .flatMap(turn -> lineOf(turn, this::proposesTheDemanded).stream())
@@ -103,7 +105,7 @@ final class WrongCondition {
   }
 
   /** Blames the condition that let the proposer count a rejection or a timeout as a vote. */
-  Optional<Finding> count() {
+  public Optional<Finding> count() {
     // An inverted condition may try to read a missing reply, so ignore exceptions.
     Predicate<List<Effect>> right = effects -> isSilent(withoutException(effects));
     // Omitting a real vote would only make the count smaller, not correct.
@@ -120,7 +122,7 @@ final class WrongCondition {
   }
 
   /** The condition that let the latest start launch another proposer for the same instance. */
-  Optional<String> rivals() {
+  public Optional<String> rivals() {
     List<Integer> starts = starts(peer.turns() - 1);
     int latest = starts.isEmpty() ? 0 : starts.get(starts.size() - 1);
     return peer.search(
@@ -131,7 +133,7 @@ final class WrongCondition {
    * The condition that let a second start of an instance launch a second proposer; empty if the
    * wrong request is also sent without it.
    */
-  Optional<String> secondStart() {
+  public Optional<String> secondStart() {
     List<Integer> starts = starts(last);
     return starts.size() < 2
         ? Optional.empty()

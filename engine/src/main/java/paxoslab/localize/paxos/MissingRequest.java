@@ -1,17 +1,19 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 
 /** Finds the condition at which a peer stopped although it still had to send a request. */
-final class MissingRequest {
+public final class MissingRequest {
   private final Finding finding;
   private final TraceIndex index;
   private final PeerReplay peer;
@@ -22,7 +24,7 @@ final class MissingRequest {
    *
    * @param owed the request types that it still has to send
    */
-  MissingRequest(FailedRun run, Class<?>... owed) {
+  public MissingRequest(FailedRun run, Class<?>... owed) {
     this.finding = run.finding;
     this.index = run.index;
     this.peer = run.peer();
@@ -33,7 +35,7 @@ final class MissingRequest {
    * Searches for the {@linkplain paxoslab.host.Host turn} in which the peer could have continued,
    * latest first.
    */
-  Optional<String> line() {
+  public Optional<String> line() {
     int latest = latest();
     int started = peer.turn(finding.at());
     IntStream turns =

@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.replay;
 
 import java.util.Iterator;
 import java.util.List;

@@ -1,8 +1,8 @@
-package paxoslab.localize;
+package paxoslab.localize.replay;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -12,26 +12,24 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.Fate;
 import paxoslab.api.Request;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Value;
 
 /**
  * Replays one peer of a run in isolation, up to any turn or line, and queries it there. A peer is a
  * pure function of its stimuli, so it replies as it would have in the run. A <i>turn</i> is its
  * handling of one stimulus, until all its tasks wait.
  */
-final class PeerReplay {
+public final class PeerReplay {
   /** A delivery id that no run uses, and a line limit that no turn reaches. */
-  static final int ALL = Integer.MAX_VALUE;
+  public static final int ALL = Integer.MAX_VALUE;
 
   /** The most conditions that are tried in one turn. */
-  static final int MOST_CONDITIONS = 40;
+  public static final int MOST_CONDITIONS = 40;
 
   /** The most lines that are examined individually in one turn. */
   private static final int MAX_LINES = 200;
@@ -43,24 +41,24 @@ final class PeerReplay {
   /**
    * A probe request and the reply to look for, usually the wrong one that the peer gave in the run.
    */
-  record Question(Request<?> request, Predicate<Record> answer) {}
+  public record Question(Request<?> request, Predicate<Record> answer) {}
 
-  PeerReplay(ReplayableRun run, int peer) {
+  public PeerReplay(ReplayableRun run, int peer) {
     this.run = run;
     this.peer = peer;
     this.heard = run.record(peer);
   }
 
-  int turns() {
+  public int turns() {
     return heard.size();
   }
 
-  RecordedStimulus heard(int turn) {
+  public RecordedStimulus heard(int turn) {
     return heard.get(turn);
   }
 
   /** The index of the turn that an event began, or -1. */
-  int turn(int event) {
+  public int turn(int event) {
     return IntStream.range(0, heard.size())
         .filter(i -> event != TraceEvent.NONE && heard.get(i).event() == event)
         .findFirst()
@@ -70,11 +68,11 @@ final class PeerReplay {
   /**
    * True if the peer gives the expected reply after running at most {@code mostLines} of a turn.
    */
-  boolean repliesAsExpected(Question question, int turn, int mostLines) {
+  public boolean repliesAsExpected(Question question, int turn, int mostLines) {
     return repliesAsExpected(question, upTo(turn, mostLines), heard.get(turn).nowMicros());
   }
 
-  boolean repliesAsExpected(Question question, List<IsolatedPeer.Turn> before, long now) {
+  public boolean repliesAsExpected(Question question, List<IsolatedPeer.Turn> before, long now) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
     turns.add(new IsolatedPeer.Turn(now, new Stimulus.Deliver(ALL, question.request())));
     return last(turns).stream()
@@ -86,7 +84,7 @@ final class PeerReplay {
   }
 
   /** Finds by binary search the first wrong step between a correct step and a wrong one. */
-  static int firstWrong(int right, int wrong, IntPredicate isWrong) {
+  public static int firstWrong(int right, int wrong, IntPredicate isWrong) {
     int low = right;
     int high = wrong;
     while (high - low > 1) {
@@ -101,7 +99,7 @@ final class PeerReplay {
   }
 
   /** The line of a turn after which the reply is wrong; null if none is known. */
-  @Nullable String lineThatChanges(int turn, IntPredicate isWrongAfter) {
+  public @Nullable String lineThatChanges(int turn, IntPredicate isWrongAfter) {
     int lines = 1;
     while (lines < ALL / 2 && lineAfter(turn, lines) != null) {
       lines *= 2;
@@ -110,24 +108,24 @@ final class PeerReplay {
   }
 
   /** The line at which the peer begins a turn; null if it runs none of its code. */
-  @Nullable String firstLine(int turn) {
+  public @Nullable String firstLine(int turn) {
     return lineAfter(turn, 0);
   }
 
   /** The line at which a task resumes after waiting, skipping a helper method that only waits. */
-  @Nullable String lineAfterWait(int turn) {
+  public @Nullable String lineAfterWait(int turn) {
     String first = lineAfter(turn, 0);
     String next = lineAfter(turn, 1);
     return next == null || methodOf(first).equals(methodOf(next)) ? first : next;
   }
 
   /** The lines of a turn in execution order, up to {@link #MAX_LINES}. */
-  List<String> lines(int turn) {
+  public List<String> lines(int turn) {
     return eachLine(turn).toList();
   }
 
   /** Like {@link #lines}, but lazy, because each line costs a replay. */
-  Stream<String> eachLine(int turn) {
+  public Stream<String> eachLine(int turn) {
     return IntStream.range(0, MAX_LINES)
         .mapToObj(lines -> lineAfter(turn, lines))
         .takeWhile(Objects::nonNull);
@@ -143,7 +141,7 @@ final class PeerReplay {
   }
 
   /** Returns a new, mutable list of all turns up to this one. */
-  List<IsolatedPeer.Turn> upTo(int turn) {
+  public List<IsolatedPeer.Turn> upTo(int turn) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>();
     for (RecordedStimulus recorded : heard.subList(0, turn + 1)) {
       turns.add(new IsolatedPeer.Turn(recorded.nowMicros(), recorded.stimulus()));
@@ -152,17 +150,17 @@ final class PeerReplay {
   }
 
   /** All turns up to this one, which stops after {@code mostLines} lines. */
-  List<IsolatedPeer.Turn> upTo(int turn, int mostLines) {
+  public List<IsolatedPeer.Turn> upTo(int turn, int mostLines) {
     return upTo(turn, turn, mostLines);
   }
 
   /** All turns up to {@code last}, with {@code turn} stopped after {@code mostLines} lines. */
-  List<IsolatedPeer.Turn> upTo(int last, int turn, int mostLines) {
+  public List<IsolatedPeer.Turn> upTo(int last, int turn, int mostLines) {
     return mostLines == ALL ? upTo(last) : changed(new Stimulus.StopAfter(mostLines), turn, last);
   }
 
   /** All turns up to {@code last}, with a stimulus inserted that changes how {@code turn} runs. */
-  List<IsolatedPeer.Turn> changed(Stimulus change, int turn, int last) {
+  public List<IsolatedPeer.Turn> changed(Stimulus change, int turn, int last) {
     List<IsolatedPeer.Turn> turns = upTo(last);
     turns.add(turn, new IsolatedPeer.Turn(heard.get(turn).nowMicros(), change));
     return turns;
@@ -175,10 +173,10 @@ final class PeerReplay {
    * @param effects the effects of the changed turn and all later ones
    * @param here the location of the change
    */
-  record Trial(List<IsolatedPeer.Turn> turns, List<Effect> effects, Effect.Located here) {}
+  public record Trial(List<IsolatedPeer.Turn> turns, List<Effect> effects, Effect.Located here) {}
 
   /** Inverts each condition of a turn, one at a time, and replays to the last turn each time. */
-  Stream<Trial> conditions(int turn, int last) {
+  public Stream<Trial> conditions(int turn, int last) {
     return trials(Stimulus.Invert::new, 0, turn, last);
   }
 
@@ -198,25 +196,8 @@ final class PeerReplay {
         .map(here -> new Trial(turns, effects, (Effect.Located) here));
   }
 
-  /**
-   * The value that a store's server returns for a key after these turns; null if it returns none.
-   *
-   * @param decisions the values that the other peers have chosen by then, by instance
-   */
-  @Nullable String valueOf(
-      String key, List<IsolatedPeer.Turn> turns, Map<Integer, Value> decisions) {
-    List<AgreeingPeers> world = new ArrayList<>();
-    run.replayAlone(
-        peer,
-        effects -> {
-          world.add(new AgreeingPeers(peer, effects, turns, key, decisions));
-          return world.get(0);
-        });
-    return world.get(0).answer();
-  }
-
   /** The last turn that began before an event. */
-  int turnBefore(int event) {
+  public int turnBefore(int event) {
     return IntStream.range(0, heard.size())
         .filter(i -> heard.get(i).event() != TraceEvent.NONE && heard.get(i).event() < event)
         .max()
@@ -229,7 +210,7 @@ final class PeerReplay {
    *
    * @param right tests whether the peer is correct after these turns, the last of which is changed
    */
-  Optional<String> firstDecision(int turn, Predicate<List<IsolatedPeer.Turn>> right) {
+  public Optional<String> firstDecision(int turn, Predicate<List<IsolatedPeer.Turn>> right) {
     return helping(Stimulus.Deny::new, turn, 0, right)
         .findFirst()
         .map(Effect.Located::at)
@@ -247,7 +228,7 @@ final class PeerReplay {
    *
    * @param skipped the number of the turn's conditions that come too early to matter
    */
-  Optional<String> innermostDecision(
+  public Optional<String> innermostDecision(
       int turn, int skipped, Predicate<List<IsolatedPeer.Turn>> right) {
     return helping(Stimulus.Deny::new, turn, 0, right)
         .findFirst()
@@ -270,20 +251,15 @@ final class PeerReplay {
         .map(Trial::here);
   }
 
-  /** True if a server still makes all the calls to its peer that it made before the change. */
-  static boolean keepsPeerCalls(List<Effect> effects, List<Effect> before) {
-    return before.stream().filter(Effect.PeerCalled.class::isInstance).allMatch(effects::contains);
-  }
-
   /** The effects of a range of turns, with the first turn's stimulus replaced. */
-  List<Effect> hearing(Stimulus other, int from, int to) {
+  public List<Effect> hearing(Stimulus other, int from, int to) {
     List<IsolatedPeer.Turn> turns = upTo(to);
     turns.set(from, new IsolatedPeer.Turn(heard.get(from).nowMicros(), other));
     return effectsFrom(from, turns);
   }
 
   /** The effects of each turn, up to the first in which the peer's code fails. */
-  List<List<Effect>> untilFault(List<IsolatedPeer.Turn> turns) {
+  public List<List<Effect>> untilFault(List<IsolatedPeer.Turn> turns) {
     return run.replayAlone(peer, past -> turns.stream().takeWhile(any -> !failed(past)).iterator());
   }
 
@@ -300,7 +276,7 @@ final class PeerReplay {
   }
 
   /** Fires the timers that the peer set in a {@link Trial}, and returns the effects of the last. */
-  List<Effect> afterPauses(Trial trial) {
+  public List<Effect> afterPauses(Trial trial) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(trial.turns());
     long now = turns.get(turns.size() - 1).nowMicros();
     for (Effect effect : trial.effects()) {
@@ -312,46 +288,26 @@ final class PeerReplay {
   }
 
   /** The effects of a turn, including the location of each line that computes this number. */
-  List<Effect> seeking(int number, int turn) {
+  public List<Effect> seeking(int number, int turn) {
     return last(changed(new Stimulus.Seek(number), turn, turn));
   }
 
   /** The effects of each turn. */
-  List<List<Effect>> effects(List<IsolatedPeer.Turn> turns) {
+  public List<List<Effect>> effects(List<IsolatedPeer.Turn> turns) {
     return run.replayAlone(peer, turns);
   }
 
-  /** The status calls that a store's server made to its peer, in each turn up to this one. */
-  List<List<Effect.PeerCalled>> reads(int last) {
-    List<IsolatedPeer.Turn> turns = upTo(last);
-    turns.add(1, new IsolatedPeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
-    // The inserted turn shifts all others by one.
-    return effects(turns).stream().skip(1).map(PeerReplay::readsIn).toList();
+  /** Replays the peer in an environment that chooses each turn from the effects so far. */
+  public void replayIn(Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> environment) {
+    run.replayAlone(peer, environment);
   }
 
-  /** The line at which a store's server learned its last decision. */
-  Optional<String> lineOfDecision() {
-    return reads(turns() - 1).stream()
-        .flatMap(List::stream)
-        .filter(read -> isAnswer(read, Fate.CHOSEN) && read.at() != null)
-        .map(read -> String.valueOf(read.at()))
-        .reduce((earlier, later) -> later);
-  }
-
-  static List<Effect.PeerCalled> readsIn(List<Effect> effects) {
-    return effects.stream()
-        .filter(effect -> effect instanceof Effect.PeerCalled call && call.op().equals("status"))
-        .map(Effect.PeerCalled.class::cast)
-        .toList();
-  }
-
-  /** True if the status call returned this fate. */
-  static boolean isAnswer(Effect.PeerCalled read, Fate fate) {
-    return new Value.Text(fate.name()).equals(read.value());
+  public int node() {
+    return peer;
   }
 
   /** The effects of the last turn. */
-  List<Effect> last(List<IsolatedPeer.Turn> turns) {
+  public List<Effect> last(List<IsolatedPeer.Turn> turns) {
     List<List<Effect>> effects = effects(turns);
     return effects.isEmpty() ? List.of() : effects.get(effects.size() - 1);
   }
@@ -363,7 +319,7 @@ final class PeerReplay {
    * @param place the frame whose method a condition must share with the turn's first condition: the
    *     innermost, or the one through which the simulator entered the student's code
    */
-  Optional<String> search(
+  public Optional<String> search(
       int turn,
       int last,
       Function<Effect.Located, @Nullable String> place,
@@ -381,16 +337,16 @@ final class PeerReplay {
   }
 
   /** Strips the method from a location, leaving for example {@code PaxosPeer.java:41}. */
-  static String placeOf(String line) {
+  public static String placeOf(String line) {
     return line.replaceFirst(".*, ", "");
   }
 
-  static String methodOf(@Nullable String line) {
+  public static String methodOf(@Nullable String line) {
     return String.valueOf(line).replaceFirst(", .*", "");
   }
 
   /** True if the peer sends a request of one of these types. */
-  static boolean sends(List<Class<?>> owed, List<Effect> effects) {
+  public static boolean sends(List<Class<?>> owed, List<Effect> effects) {
     return effects.stream()
         .anyMatch(
             effect ->

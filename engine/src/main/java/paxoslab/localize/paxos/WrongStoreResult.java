@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.Comparator;
 import java.util.List;
@@ -15,6 +15,8 @@ import paxoslab.diagnose.TraceIndex;
 import paxoslab.history.ClientOperation;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -26,12 +28,12 @@ import paxoslab.wire.Messages;
  * Finds the line that led to a store's wrong result. The line that returned the result may be
  * correct, so the client or the server is replayed alone with changes until it behaves correctly.
  */
-final class WrongStoreResult {
+public final class WrongStoreResult {
   private final FailedRun run;
   private final Finding finding;
   private final TraceIndex index;
 
-  WrongStoreResult(FailedRun run) {
+  public WrongStoreResult(FailedRun run) {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
@@ -43,7 +45,7 @@ final class WrongStoreResult {
    * Blames the last condition that could have kept a client retrying, or else the last line before
    * its method returned.
    */
-  Optional<Finding> byClient() {
+  public Optional<Finding> byClient() {
     PeerReplay client = run.peer();
     int turn = client.turn(run.shows.cause());
     if (turn < 0) {
@@ -67,7 +69,7 @@ final class WrongStoreResult {
 
   // ---- a server's unjustified DONE ----
 
-  Optional<Finding> unearned() {
+  public Optional<Finding> unearned() {
     return finding.marks().stream()
         .flatMap(id -> index.event(id).stream())
         .filter(Reply.class::isInstance)
@@ -92,7 +94,7 @@ final class WrongStoreResult {
         turn,
         turns -> {
           List<Effect> effects = server.last(turns);
-          return PeerReplay.keepsPeerCalls(effects, before)
+          return ServerReplay.keepsPeerCalls(effects, before)
               && effects.stream()
                   .noneMatch(
                       effect ->
@@ -107,8 +109,8 @@ final class WrongStoreResult {
    * Detects an operation that a server acknowledged although no instance chose it: the get itself,
    * or the last write that the get doesn't reflect.
    */
-  Optional<Finding> unchosen() {
-    return run.get().flatMap(this::unchosen);
+  public Optional<Finding> unchosen() {
+    return WrongGet.of(run.finding, run.trace).flatMap(this::unchosen);
   }
 
   private Optional<Finding> unchosen(WrongGet get) {

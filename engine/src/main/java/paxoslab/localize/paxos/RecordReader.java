@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +12,8 @@ import paxoslab.api.SeqArgs;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
@@ -27,9 +29,9 @@ import paxoslab.wire.Value;
  * <p>A trace doesn't record reads, so the replay changes the record's type to make the reading line
  * fail.
  */
-record RecordReader(FailedRun run) {
+public record RecordReader(FailedRun run) {
   /** Returns the violation with that line; empty if the record lacks the data, or isn't read. */
-  Optional<Finding> explain() {
+  public Optional<Finding> explain() {
     PeerReplay peer = run.peer();
     // A missed deadline's event may precede the restart.
     int end = run.finding.evidence().stream().reduce(run.finding.at(), Math::max);

@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +15,9 @@ import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
-import paxoslab.localize.PeerReplay.Question;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
+import paxoslab.localize.replay.PeerReplay.Question;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -33,7 +35,7 @@ import paxoslab.wire.Messages;
  * search finds the {@linkplain paxoslab.host.Host turn} after which its reply is wrong, and another
  * finds the line within that turn.
  */
-final class LostState {
+public final class LostState {
   private final FailedRun run;
   private final Finding finding;
   private final TraceIndex index;
@@ -55,7 +57,7 @@ final class LostState {
     }
   }
 
-  LostState(FailedRun run) {
+  public LostState(FailedRun run) {
     this.run = run;
     this.finding = run.finding;
     this.index = run.index;
@@ -67,7 +69,7 @@ final class LostState {
   /**
    * Returns the violation with the point of loss, if an acceptor lost a promise or an acceptance.
    */
-  Optional<Finding> ofVote() {
+  public Optional<Finding> ofVote() {
     return run.shows instanceof Reply reply ? ofReply(reply).map(this::withLoss) : Optional.empty();
   }
 
@@ -202,7 +204,7 @@ final class LostState {
   // ---- a result of status, max or min ----
 
   /** Returns the violation with the point of loss, if the peer contradicts an earlier result. */
-  Optional<Finding> ofAnswer() {
+  public Optional<Finding> ofAnswer() {
     return run.shows instanceof Result result && binds(result)
         ? ofResult(result).map(this::withLoss)
         : Optional.empty();

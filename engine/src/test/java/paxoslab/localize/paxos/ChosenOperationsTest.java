@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.trace.TraceEvent.NONE;

@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.List;
 import java.util.Objects;
@@ -13,7 +13,9 @@ import paxoslab.host.Effect;
 import paxoslab.host.Effect.PeerCalled;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
-import paxoslab.localize.ChosenOperations.Write;
+import paxoslab.localize.paxos.ChosenOperations.Write;
+import paxoslab.localize.replay.FailedRun;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
@@ -30,7 +32,7 @@ import paxoslab.wire.Value;
  *
  * @param reads the server's status calls to its peer, in each turn before it replies to the get
  */
-record MisappliedOperation(
+public record MisappliedOperation(
     TraceIndex index, WrongGet get, Write wrong, PeerReplay server, List<List<PeerCalled>> reads) {
   /** An upper bound on the conditions evaluated in one turn. */
   private static final int MAX_DECIDED = 1 << 16;
@@ -44,8 +46,8 @@ record MisappliedOperation(
   private static final int UNKNOWN = Integer.MAX_VALUE;
 
   /** Returns a wrong get's violation with that line; empty if none is found. */
-  static Optional<Finding> locate(FailedRun run) {
-    return run.get().flatMap(get -> locate(run, get));
+  public static Optional<Finding> locate(FailedRun run) {
+    return WrongGet.of(run.finding, run.trace).flatMap(get -> locate(run, get));
   }
 
   private static Optional<Finding> locate(FailedRun run, WrongGet get) {
@@ -55,7 +57,8 @@ record MisappliedOperation(
     if (!chosen.knowsValue() || get.returned().equals(chosen.value())) {
       return Optional.empty();
     }
-    List<List<PeerCalled>> reads = server.reads(server.turnBefore(get.answer().id()));
+    List<List<PeerCalled>> reads =
+        new ServerReplay(server).reads(server.turnBefore(get.answer().id()));
     for (Write write : chosen.shownTooOften(get.returned())) {
       Optional<Finding> found =
           new MisappliedOperation(run.index, get, write, server, reads).appliedTwice(finding);
@@ -107,7 +110,8 @@ record MisappliedOperation(
         server.innermostDecision(
             turn,
             decidedBefore(turn),
-            turns -> error(turns) < error && PeerReplay.keepsPeerCalls(server.last(turns), before));
+            turns ->
+                error(turns) < error && ServerReplay.keepsPeerCalls(server.last(turns), before));
     if (line.isPresent()) {
       return Optional.of(misread(finding, turn, PeerReplay.placeOf(line.get())));
     }
@@ -300,15 +304,15 @@ record MisappliedOperation(
   }
 
   private @Nullable String valueAfter(List<IsolatedPeer.Turn> turns) {
-    return server.valueOf(get.key(), turns, get.chosen().upTo(wrong.seq()));
+    return new ServerReplay(server).valueOf(get.key(), turns, get.chosen().upTo(wrong.seq()));
   }
 
   private boolean isIts(PeerCalled read, Fate fate) {
-    return read.seq() == wrong.seq() && PeerReplay.isAnswer(read, fate);
+    return read.seq() == wrong.seq() && ServerReplay.isAnswer(read, fate);
   }
 
   private static boolean isChosen(PeerCalled read) {
-    return PeerReplay.isAnswer(read, Fate.CHOSEN);
+    return ServerReplay.isAnswer(read, Fate.CHOSEN);
   }
 
   /** The number of conditions that a turn evaluates before the server reads the instance. */

@@ -1,11 +1,12 @@
-package paxoslab.localize;
+package paxoslab.localize.replay;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
@@ -14,29 +15,35 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /** A finished run and its violation, with a cached replay of each node. */
-final class FailedRun {
-  private final ReplayableTest test;
-  final Trace trace;
-  final TraceIndex index;
-  final Finding finding;
+public final class FailedRun {
+  private final Supplier<ReplayableRun> recorded;
+  public final Trace trace;
+  public final TraceIndex index;
+  public final Finding finding;
 
   /** The violated rule, or for a missed deadline the rule whose violation caused it. */
-  final String rule;
+  public final String rule;
 
   /** The event at which the violation appears. */
-  final TraceEvent shows;
+  public final TraceEvent shows;
 
-  private final RepairSearch repairs;
+  private final Function<Finding, Optional<Finding>> repair;
   private final Map<Integer, PeerReplay> replays = new HashMap<>();
-  private @Nullable Optional<WrongGet> get;
 
   /**
    * Wraps a run for analysis.
    *
+   * @param recorded prepares the run again, because each can be executed only once
    * @param finding the violation, which must have an event and a node
+   * @param repair see {@link #repaired}
    */
-  FailedRun(ReplayableTest test, Trace trace, Finding finding, RepairSearch repairs) {
-    this.test = test;
+  public FailedRun(
+      Supplier<ReplayableRun> recorded,
+      Trace trace,
+      Finding finding,
+      Function<Finding, Optional<Finding>> repair) {
+    this.recorded = recorded;
+    this.repair = repair;
     this.trace = trace;
     this.index = new TraceIndex(trace);
     this.finding = finding;
@@ -46,52 +53,43 @@ final class FailedRun {
             .map(RuleEntry::id)
             .orElse(finding.rule());
     this.shows = index.event(finding.at()).orElseThrow();
-    this.repairs = repairs;
   }
 
   /** Adds to a violation the line at which a mutation makes the test pass, if there is one. */
-  Optional<Finding> repaired(Finding found) {
-    return repairs.explain(test, trace, found);
+  public Optional<Finding> repaired(Finding found) {
+    return repair.apply(found);
   }
 
   /** The replay of the node that the violation blames. */
-  PeerReplay peer() {
+  public PeerReplay peer() {
     return replay(finding.peer());
   }
 
-  PeerReplay replay(int node) {
-    return replays.computeIfAbsent(node, one -> new PeerReplay(test.recorded(trace), one));
-  }
-
-  /** The get with the wrong result; empty if the violation is about something else. */
-  Optional<WrongGet> get() {
-    if (get == null) {
-      get = WrongGet.of(finding, trace);
-    }
-    return get;
+  public PeerReplay replay(int node) {
+    return replays.computeIfAbsent(node, one -> new PeerReplay(recorded.get(), one));
   }
 
   /**
    * The first line of the {@linkplain paxoslab.host.Host turn} that sent the violating message;
    * empty for a call's result.
    */
-  Optional<String> entry() {
+  public Optional<String> entry() {
     int turn = shows instanceof TraceEvent.Result ? -1 : peer().turn(shows.cause());
     return turn < 0 ? Optional.empty() : Optional.ofNullable(peer().firstLine(turn));
   }
 
   /** Returns the event ids with one added, in order. */
-  static List<Integer> with(List<Integer> events, int event) {
+  public static List<Integer> with(List<Integer> events, int event) {
     return Stream.concat(events.stream(), Stream.of(event)).sorted().distinct().toList();
   }
 
   /** Returns the violation with the line that led to it. */
-  Finding at(String line) {
+  public Finding at(String line) {
     return finding.shownBy(finding.evidence(), PeerReplay.placeOf(line));
   }
 
   /** Like {@link #at}, for a line whose change gave the correct result in a replay. */
-  Finding provedAt(String line) {
+  public Finding provedAt(String line) {
     return at(line).proved();
   }
 }

@@ -1,4 +1,4 @@
-package paxoslab.localize;
+package paxoslab.localize.paxos;
 
 import java.util.Comparator;
 import java.util.HashMap;
@@ -21,6 +21,7 @@ import paxoslab.api.SeqReply;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer.Turn;
 import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;

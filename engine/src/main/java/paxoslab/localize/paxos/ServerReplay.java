@@ -1,0 +1,66 @@
+package paxoslab.localize.paxos;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.Fate;
+import paxoslab.host.Effect;
+import paxoslab.host.IsolatedPeer;
+import paxoslab.host.Stimulus;
+import paxoslab.localize.replay.PeerReplay;
+import paxoslab.wire.Value;
+
+/** Queries the replay of a store's server for its values and its calls to its Paxos peer. */
+public record ServerReplay(PeerReplay server) {
+  /**
+   * The value that the server returns for a key after these turns; null if it returns none.
+   *
+   * @param decisions the values that the other peers have chosen by then, by instance
+   */
+  @Nullable String valueOf(
+      String key, List<IsolatedPeer.Turn> turns, Map<Integer, Value> decisions) {
+    List<AgreeingPeers> world = new ArrayList<>();
+    server.replayIn(
+        effects -> {
+          world.add(new AgreeingPeers(server.node(), effects, turns, key, decisions));
+          return world.get(0);
+        });
+    return world.get(0).answer();
+  }
+
+  /** The status calls that a store's server made to its peer, in each turn up to this one. */
+  List<List<Effect.PeerCalled>> reads(int last) {
+    List<IsolatedPeer.Turn> turns = server.upTo(last);
+    turns.add(1, new IsolatedPeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
+    // The inserted turn shifts all others by one.
+    return server.effects(turns).stream().skip(1).map(ServerReplay::readsIn).toList();
+  }
+
+  /** The line at which a store's server learned its last decision. */
+  public Optional<String> lineOfDecision() {
+    return reads(server.turns() - 1).stream()
+        .flatMap(List::stream)
+        .filter(read -> isAnswer(read, Fate.CHOSEN) && read.at() != null)
+        .map(read -> String.valueOf(read.at()))
+        .reduce((earlier, later) -> later);
+  }
+
+  private static List<Effect.PeerCalled> readsIn(List<Effect> effects) {
+    return effects.stream()
+        .filter(effect -> effect instanceof Effect.PeerCalled call && call.op().equals("status"))
+        .map(Effect.PeerCalled.class::cast)
+        .toList();
+  }
+
+  /** True if the status call returned this fate. */
+  static boolean isAnswer(Effect.PeerCalled read, Fate fate) {
+    return new Value.Text(fate.name()).equals(read.value());
+  }
+
+  /** True if a server still makes all the calls to its peer that it made before the change. */
+  static boolean keepsPeerCalls(List<Effect> effects, List<Effect> before) {
+    return before.stream().filter(Effect.PeerCalled.class::isInstance).allMatch(effects::contains);
+  }
+}
