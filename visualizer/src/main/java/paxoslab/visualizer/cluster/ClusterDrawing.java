@@ -29,7 +29,6 @@ public final class ClusterDrawing {
   private static final double WIDTH = 1200;
 
   private static final double HEIGHT = 560;
-  private static final double SLIDE_HEIGHT = 470;
   private static final double MARGIN = 24;
   private static final double HEADLINE = 72;
   private static final double LINE = 25;
@@ -81,22 +80,6 @@ public final class ClusterDrawing {
   /** The violation that ends the run, if it has happened by now. */
   public static Optional<Finding> violationAt(Timeline run, Moment now) {
     return run.trace().failure().filter(it -> run.size() == 0 || run.indexOf(it) <= now.index());
-  }
-
-  /** The ring and the logs alone, for a slide that has its own headline. */
-  public Drawing slide() {
-    double scale = Math.min(frame.width() / WIDTH, frame.height() / SLIDE_HEIGHT);
-    Pen pen = new Pen(frame.theme(), measure, scale);
-    double width = frame.width() / scale;
-    double height = frame.height() / scale;
-    double split = log == null ? width - MARGIN : 0.6 * width;
-    cluster(pen, scale, new Box(MARGIN, 0, split - MARGIN, height), Overlay.of(null));
-    if (log != null) {
-      double top = Math.max(8, (height - 62 * run.peerLanes().size() - 60) / 2);
-      Box side = new Box(split + 8, top, width - split - 8 - MARGIN, height - top);
-      new LogTable(run, nodes, log, pen).draw(side, 62);
-    }
-    return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
   }
 
   /** The whole view. */

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -44,14 +45,26 @@ public final class ClusterHeadlines {
   private ClusterHeadlines(Timeline run) {
     this.run = run;
     this.protocol = Protocol.of(run);
+    RetryHeadlines retries = new RetryHeadlines(run);
     for (int i = 0; i < run.size(); i++) {
       add(i, protocol.progress(i), false);
+      add(i, retries.next(i), false);
       add(i, fault(i), true);
       Optional<Arrow> sent = run.arrows().leaving(i).findFirst();
       if (sent.isPresent() && sent.get().kind() == Arrow.Kind.REQUEST) {
         followRecovery(sent.get());
       }
     }
+    if (run.isPaxosAlone()) {
+      // Below a service, each operation already has three headlines.
+      Majority.of(run).stream().filter(Majority::chooses).forEach(this::addChosen);
+      items.sort(Comparator.comparingInt(Item::index));
+    }
+  }
+
+  private void addChosen(Majority majority) {
+    String text = "A majority has accepted %s in instance %d: it is chosen";
+    add(majority.index(), text.formatted(majority.quoted(), majority.place()), false);
   }
 
   private void add(int index, String text, boolean fault) {

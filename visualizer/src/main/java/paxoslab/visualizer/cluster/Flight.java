@@ -30,6 +30,10 @@ public record Flight(Arrow arrow, double start, double end, double crossing, boo
     return new Flight(arrow, start, start + takes, takes, routine);
   }
 
+  Flight withRoutine(boolean isRoutine) {
+    return new Flight(arrow, start, end, crossing, isRoutine);
+  }
+
   /** True if the message ends in a cross, because it is dropped or nobody receives it. */
   boolean dies() {
     return arrow.end() >= 0 && !arrow.isHeard();

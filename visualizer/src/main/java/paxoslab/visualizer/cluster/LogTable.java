@@ -1,6 +1,7 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.List;
+import java.util.function.IntPredicate;
 import paxoslab.visualizer.drawing.Palette;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -20,11 +21,20 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
 
   /** Draws the table at the top of an area, and returns the y coordinate of its bottom. */
   double draw(Box area, double maxRowHeight) {
+    return draw(area, maxRowHeight, Integer.MAX_VALUE, place -> false);
+  }
+
+  /**
+   * The same with a limit on the columns.
+   *
+   * @param chosen true for a position, from 0, whose head says that it is chosen
+   */
+  double draw(Box area, double maxRowHeight, int maxColumns, IntPredicate chosen) {
     List<Integer> servers = run.peerLanes();
     long groups = servers.stream().map(run::group).distinct().count();
     double row = Math.min(maxRowHeight, (area.height() - LEGEND - groups * HEAD) / servers.size());
-    int columns = Math.max(1, (int) ((area.width() - NAMES) / cellWidth()));
-    double width = (area.width() - NAMES) / columns;
+    int columns = Math.max(1, Math.min(maxColumns, (int) ((area.width() - NAMES) / cellWidth())));
+    double width = Math.min(2 * WIDEST, (area.width() - NAMES) / columns);
     double left = area.x() + NAMES;
     double y = area.y();
     int first = 0;
@@ -32,7 +42,7 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
       int lane = servers.get(i);
       if (i == 0 || !run.group(lane).equals(run.group(servers.get(i - 1)))) {
         first = Math.max(0, longestInGroup(lane) - columns);
-        head(new Box(left, y, width, HEAD), first, columns);
+        head(new Box(left, y, width, HEAD), first, columns, chosen);
         y += HEAD;
       }
       row(lane, new Box(left, y, width, row), first, columns);
@@ -62,14 +72,19 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
         .orElse(0);
   }
 
-  private void head(Box firstCell, int first, int columns) {
+  private void head(Box firstCell, int first, int columns, IntPredicate chosen) {
     int ink = pen.theme.muted();
     Point left = new Point(firstCell.x(), firstCell.y() + HEAD / 2);
     pen.text(terms.position(), left.plus(-4, 0), Pen.SMALL, ink, Pen.RIGHT);
     for (int column = 0; column < columns; column++) {
       String position = String.valueOf(first + column + terms.first());
-      pen.text(
-          position, left.plus((column + 0.5) * firstCell.width(), 0), Pen.SMALL, ink, Pen.CENTRE);
+      Point centre = left.plus((column + 0.5) * firstCell.width(), 0);
+      if (chosen.test(first + column)) {
+        int green = pen.theme.words(pen.theme.decided());
+        pen.text(position + " chosen", centre, new Font(14, true), green, Pen.CENTRE);
+      } else {
+        pen.text(position, centre, Pen.SMALL, ink, Pen.CENTRE);
+      }
     }
   }
 
@@ -114,7 +129,8 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
       room -= pen.text("" + cell.number(), corner, new Font(12, true), ink, Pen.RIGHT);
     }
     String text = cell.text().isEmpty() ? "no-op" : cell.text();
-    Font font = new Font(Math.min(text.length() > 2 ? 14 : 21, 0.7 * box.height()), true);
+    double size = pen.width(text, new Font(21, true)) <= room ? 21 : 14;
+    Font font = new Font(Math.min(size, 0.7 * box.height()), true);
     Point centre = new Point(box.x() + 3 + room / 2, box.y() + box.height() / 2 - 1);
     pen.text(pen.fit(text, font, room), centre, font, ink, Pen.CENTRE);
   }

@@ -58,7 +58,12 @@ final class MessageMarks {
    * @param selected the index of the event that sent the selected message, or -1
    */
   void drawArrows(int selected) {
-    List<Flight> flights = Motion.of(run).flights(now);
+    drawArrows(Motion.of(run).flights(now), selected);
+  }
+
+  /** The same for given messages, of which the first get the best places for their labels. */
+  void drawArrows(List<Flight> messages, int selected) {
+    List<Flight> flights = new ArrayList<>(messages);
     flights.removeIf(it -> !ring.has(it.arrow().from()) || !ring.has(it.arrow().to()));
     // One label of each broadcast gets a place before its other copies compete for one.
     Set<List<Object>> broadcasts = new HashSet<>();
@@ -103,6 +108,20 @@ final class MessageMarks {
         .filter(message -> message.flight().isInFlight(now) && distance(message, point) < REACH)
         .min(Comparator.comparingDouble(message -> distance(message, point)))
         .map(Placed::flight);
+  }
+
+  /** The point just left of a message's label, or else its head; empty if it isn't drawn. */
+  Optional<Point> beside(Arrow arrow) {
+    for (Placed message : placed) {
+      Label label = message.label();
+      if (message.flight().arrow().equals(arrow)) {
+        return Optional.of(
+            label == null
+                ? message.tip()
+                : new Point(label.box().x() - 10, label.box().y() + label.box().height() / 2));
+      }
+    }
+    return Optional.empty();
   }
 
   private static double distance(Placed message, Point point) {

@@ -48,6 +48,10 @@ final class Pen {
     marks.add(new Mark.Line(scaled(from), scaled(to), width * scale, dash * scale, ink));
   }
 
+  void path(List<Point> points, double width, int ink) {
+    marks.add(new Mark.Path(points.stream().map(this::scaled).toList(), width * scale, 0, ink));
+  }
+
   void disc(Point centre, double radius, int ink) {
     marks.add(new Mark.Disc(scaled(centre), radius * scale, ink));
   }

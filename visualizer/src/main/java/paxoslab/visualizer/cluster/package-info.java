@@ -1,12 +1,14 @@
 /**
  * Draws any trace as servers on a ring with moving messages, without a screen. {@link
  * paxoslab.visualizer.cluster.Motion} maps screen time to moments of the run, and {@link
- * paxoslab.visualizer.cluster.ClusterDrawing} draws one moment.
+ * paxoslab.visualizer.cluster.ClusterDrawing} draws one moment. {@link
+ * paxoslab.visualizer.cluster.RingSlide} draws a lecture's slide.
  *
  * <p>Imports {@code debug}, {@code diagnose}, {@code rules}, {@code trace}, {@code
  * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
- * visualizer.playback.source}, {@code visualizer.playback.state}.
+ * visualizer.playback.file}, {@code visualizer.playback.narration}, {@code
+ * visualizer.playback.protocol}, {@code visualizer.playback.source}, {@code
+ * visualizer.playback.state}.
  *
  * <pre>{@code
  * Moment moment = Motion.of(timeline).atSecond(2.5);

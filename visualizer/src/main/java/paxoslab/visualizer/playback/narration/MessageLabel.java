@@ -232,7 +232,9 @@ public record MessageLabel(
 
   private static MessageLabel reply(LabReply reply) {
     Value.Struct body = reply.body();
-    String text = fit(StoreText.outcome(reply), OTHER);
+    // Where a declared label has no room, a view uses its brief form.
+    boolean hasTemplate = Words.template(body).isPresent();
+    String text = fit(StoreText.outcome(reply), hasTemplate ? WITH_REMARK : OTHER);
     if (reply.isRefusal() && !Words.hasRejectionLabel(body)) {
       List<String> fields = body.fields().stream().map(Value.Field::name).toList();
       return new MessageLabel(Kind.REJECTION, text, "rejected", "rejected", "", -1, fields);

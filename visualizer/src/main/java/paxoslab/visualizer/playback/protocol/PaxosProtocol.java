@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
 import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
@@ -85,9 +87,26 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
         run.last(index, lane, e -> isStart(e) || e instanceof TraceEvent.Kill).orElse(null);
     if (last instanceof TraceEvent.Call start) {
       Fate fate = Acceptors.of(run).at(index, start.seq(), lane).fate();
-      return fate == null || fate == Fate.PENDING ? "proposes " + value(start.value()) : "";
+      if (fate == null || fate == Fate.PENDING) {
+        Object sent = lastProposed(index, lane, start);
+        return Objects.equals(sent, start.value())
+            ? "proposes " + value(sent)
+            : "adopted " + value(sent);
+      }
     }
     return "";
+  }
+
+  /** The value of a peer's last accept request since a call of start, or else that of the call. */
+  private @Nullable Object lastProposed(int index, int lane, TraceEvent.Call start) {
+    for (int i = index; run.event(i).id() > start.id(); i--) {
+      if (run.lane(i) == lane
+          && run.carries(i) instanceof AcceptArgs accept
+          && accept.seq() == start.seq()) {
+        return accept.v();
+      }
+    }
+    return start.value();
   }
 
   final String value(@Nullable Object value) {

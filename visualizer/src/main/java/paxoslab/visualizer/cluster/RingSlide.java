@@ -1,0 +1,213 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Notes.Note;
+import paxoslab.visualizer.playback.protocol.LogTerms;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/**
+ * The picture of a lecture's slide on the ring, and the animation that leads to it: the servers,
+ * their logs, the latest majorities, and the messages that the slide is about. The visualizer and
+ * exported pages both use it.
+ */
+public final class RingSlide {
+  /** The sizes, in pixels, of a wide and of a tall frame that need no scaling. */
+  private static final Box WIDE = new Box(0, 0, 1200, 470);
+
+  private static final Box TALL = new Box(0, 0, 480, 830);
+  private static final double MARGIN = 24;
+  private static final double ROW = 62;
+
+  /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
+  private static final double LONGEST = 12;
+
+  /** An arriving message stops short by this fraction of its path, so that it stays visible. */
+  private static final double BEFORE_ARRIVAL = 0.1;
+
+  private final Timeline run;
+  private final int index;
+  private final int shown;
+
+  /** Majorities after this event are hidden, because they might answer the slide's question. */
+  private final int revealed;
+
+  /** The events that the note points to, once it may. */
+  private final List<Integer> marks;
+
+  /** The number of marks that have a caption. */
+  private final int numbered;
+
+  /**
+   * The slide at an event, which needn't be a stop.
+   *
+   * @param waits true until the question at that event is answered
+   */
+  public RingSlide(Timeline run, LectureStops stops, int index, boolean waits) {
+    Note note = stops.notes().get(index);
+    this.run = run;
+    this.index = index;
+    this.shown = LectureStops.shown(note, index, waits, run);
+    this.revealed = waits ? shownBefore(stops) : shown;
+    this.marks = marks(waits ? null : note);
+    this.numbered =
+        note != null && note.labelsMarks() ? Math.min(marks.size(), note.choices().size()) : 0;
+  }
+
+  private int shownBefore(LectureStops stops) {
+    Map.Entry<Integer, Note> before = stops.notes().lowerEntry(index);
+    return before == null ? -1 : LectureStops.shown(before.getValue(), before.getKey(), false, run);
+  }
+
+  private List<Integer> marks(@Nullable Note note) {
+    return note == null
+        ? List.of()
+        : LectureStops.marks(note, run).stream().filter(mark -> mark <= shown).toList();
+  }
+
+  /** The slide once its animation has ended. */
+  public Drawing draw(DrawingOptions frame, TextMeasure measure) {
+    Moment now = rest(shown);
+    List<Integer> cited = new ArrayList<>(marks);
+    if (cited.isEmpty() && run.size() > 0) {
+      cited.add(index);
+    }
+    // Messages that happen to be in flight would distract from the numbered ones.
+    List<Flight> flights = numbered > 0 ? List.of() : Motion.of(run).flights(now);
+    return draw(frame, measure, new CitedMessages(run, now, cited), flights, numbered);
+  }
+
+  /** The duration of the animation from the slide that showed an earlier event. */
+  public double secondsFrom(int from) {
+    return Math.max(0, Math.min(LONGEST, length(from)));
+  }
+
+  private double length(int from) {
+    return Motion.of(run).secondsAt(rest(shown)) - Motion.of(run).secondsAt(rest(from));
+  }
+
+  /** A frame of that animation. */
+  public Drawing drawOnTheWay(DrawingOptions frame, TextMeasure measure, int from, double second) {
+    Motion motion = Motion.of(run);
+    double played = length(from) * second / secondsFrom(from);
+    Moment at = motion.atSecond(motion.secondsAt(rest(from)) + played);
+    // Later events at the same virtual time would reveal an answer.
+    Moment now = new Moment(at.micros(), Math.max(from, Math.min(at.index(), shown)));
+    return draw(frame, measure, new CitedMessages(run, now, List.of()), motion.flights(now), 0);
+  }
+
+  /**
+   * The moment at which a slide rests: the state right after an event, with the messages of that
+   * step halfway, where their labels and their losses can be seen. If it sends none, the message
+   * that it receives is just arriving.
+   */
+  private Moment rest(int event) {
+    Motion motion = Motion.of(run);
+    Moment exact = motion.atEvent(event);
+    double micros = exact.micros();
+    for (Flight flight : motion.flights(exact)) {
+      if (flight.start() == exact.micros()) {
+        micros = Math.max(micros, flight.start() + flight.crossing() / 2);
+      }
+    }
+    if (micros == exact.micros()) {
+      for (Flight flight : motion.flights(new Moment(micros - 1, exact.index()))) {
+        boolean arrives =
+            flight.arrow().isHeard()
+                && flight.arrow().end() >= run.firstOfStep(event)
+                && flight.arrow().end() <= event;
+        if (arrives) {
+          micros = flight.end() - flight.crossing() * BEFORE_ARRIVAL;
+        }
+      }
+    }
+    return new Moment(micros, exact.index());
+  }
+
+  private Drawing draw(
+      DrawingOptions frame,
+      TextMeasure measure,
+      CitedMessages cited,
+      List<Flight> flights,
+      int numbers) {
+    Moment now = cited.now();
+    boolean tall = frame.height() > frame.width();
+    Box usual = tall ? TALL : WIDE;
+    double scale = Math.min(frame.width() / usual.width(), frame.height() / usual.height());
+    double width = frame.width() / scale;
+    double height = frame.height() / scale;
+    Pen pen = new Pen(frame.theme(), measure, scale);
+    List<NodeState> nodes = nodes(now.index());
+    MajorityMarks majorities = new MajorityMarks(run, majorities(now, nodes), nodes, pen);
+
+    LogTerms log = Protocol.of(run).log().orElse(null);
+    Box area = new Box(MARGIN, 0, width - 2 * MARGIN, height);
+    if (log != null && tall) {
+      area = new Box(0, 0, width, 0.53 * height);
+      logs(
+          new Box(16, area.bottom(), width - 16, height - area.bottom()),
+          nodes,
+          log,
+          majorities,
+          pen);
+    } else if (log != null) {
+      area = new Box(MARGIN, 0, 0.6 * width - MARGIN, height);
+      logs(new Box(area.right() + 16, 0, 0.4 * width - 40, height), nodes, log, majorities, pen);
+    }
+
+    Ring ring = new Ring(run, area);
+    NodeMarks servers = new NodeMarks(run, now, nodes, ring, pen);
+    MessageMarks messages = new MessageMarks(run, now, ring, pen);
+    majorities.drawBands(ring);
+    servers.drawLinks();
+    messages.drawArrows(cited.before(flights), -1);
+    servers.drawNodes(-1, ClusterDrawing.violationAt(run, now).map(Finding::peer).orElse(-1));
+    messages.drawLabels(-1);
+    cited.draw(ring, messages, pen, numbers);
+    return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
+  }
+
+  private List<Majority> majorities(Moment now, List<NodeState> nodes) {
+    return Majority.of(run).stream()
+        .filter(it -> it.index() <= now.index())
+        .filter(it -> it.index() <= revealed || isKnown(it, nodes))
+        .toList();
+  }
+
+  /** True if a log already shows that the majority's value is chosen. */
+  private static boolean isKnown(Majority majority, List<NodeState> nodes) {
+    return majority.chooses()
+        && nodes.stream()
+            .map(NodeState::log)
+            .anyMatch(log -> majority.place() < log.size() && log.get(majority.place()).decided());
+  }
+
+  private List<NodeState> nodes(int event) {
+    return IntStream.range(0, run.laneNames().size())
+        .mapToObj(lane -> Protocol.of(run).node(event, lane))
+        .toList();
+  }
+
+  /** Draws the logs, with as many columns as the run needs, below the majorities' captions. */
+  private void logs(
+      Box area, List<NodeState> nodes, LogTerms log, MajorityMarks majorities, Pen pen) {
+    double captions = Majority.of(run).isEmpty() ? 0 : 2 * MajorityMarks.CAPTION + 8;
+    double spare = area.height() - captions - ROW * run.peerLanes().size() - 60;
+    double top = area.y() + Math.max(4, spare / 2) + captions;
+    majorities.drawCaptions(new Box(area.x(), top - captions, area.width(), captions - 8));
+    int columns = nodes(run.size() - 1).stream().mapToInt(it -> it.log().size()).max().orElse(0);
+    Box table = new Box(area.x(), top, area.width(), area.bottom() - top);
+    new LogTable(run, nodes, log, pen).draw(table, ROW, columns, majorities::isChosen);
+  }
+}
