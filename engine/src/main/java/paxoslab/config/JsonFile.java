@@ -1,32 +1,21 @@
 package paxoslab.config;
 
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toSet;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
-import com.google.gson.Strictness;
-import com.google.gson.stream.JsonReader;
-import com.google.gson.stream.JsonToken;
-import java.io.EOFException;
-import java.io.IOException;
-import java.io.StringReader;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +31,7 @@ import paxoslab.rules.RuleEntry;
  * }</pre>
  */
 public final class JsonFile {
-  private static final int MAX_PROBLEMS = 20;
   private static final int DEFAULT_MAX_INT = 1_000_000;
-
-  /** Gson exposes positions only in its messages. */
-  private static final Pattern PLACE = Pattern.compile("line (\\d+) column (\\d+)");
 
   /** The largest edit distance at which an unknown field counts as a misspelling of a known one. */
   private static final int MAX_EDIT_DISTANCE = 2;
@@ -57,32 +42,10 @@ public final class JsonFile {
   private static final Pattern OUTER_SPACE = Pattern.compile("^[" + SPACE + "]+|[" + SPACE + "]+$");
   private static final Pattern SEPARATOR = Pattern.compile("[," + SPACE + "]+");
 
-  private final String file;
-
-  /** The position of each object and field, by JSON path. */
-  private final Map<String, Place> places = new HashMap<>();
-
-  private final List<Problem> problems = new ArrayList<>();
-
-  private record Place(int line, int column) {
-    /**
-     * Parses the line and column in a Gson message. Gson is one character ahead, so this subtracts
-     * one column.
-     */
-    static Place in(@Nullable String text) {
-      Matcher position = PLACE.matcher(String.valueOf(text));
-      return position.find()
-          ? new Place(
-              Integer.parseInt(position.group(1)),
-              Math.max(1, Integer.parseInt(position.group(2)) - 1))
-          : new Place(1, 1);
-    }
-  }
-
-  private record Problem(Place place, String text) {}
+  private final JsonSource source;
 
   private JsonFile(String file) {
-    this.file = file;
+    this.source = new JsonSource(file);
   }
 
   /**
@@ -95,10 +58,8 @@ public final class JsonFile {
    */
   public static <T> T read(String file, String text, Function<Fields, T> parser) {
     JsonFile json = new JsonFile(file);
-    T read = parser.apply(json.new Fields(json.parse(text), "$", "the file", null));
-    if (!json.problems.isEmpty()) {
-      throw new IllegalArgumentException(json.message());
-    }
+    T read = parser.apply(json.new Fields(json.source.parse(text), "$", "the file", null));
+    json.source.throwIfInvalid();
     return read;
   }
 
@@ -110,70 +71,6 @@ public final class JsonFile {
   /** The names in a string that separates them by spaces or commas. */
   public static List<String> words(String text) {
     return SEPARATOR.splitAsStream(text).filter(word -> !word.isEmpty()).toList();
-  }
-
-  private JsonElement parse(String text) {
-    JsonReader json = new LocatingReader(text);
-    json.setStrictness(Strictness.LENIENT);
-    try {
-      JsonElement all = JsonParser.parseReader(json);
-      if (json.peek() != JsonToken.END_DOCUMENT) {
-        problem(Place.in(json.toString()), "something follows the end; remove it");
-      }
-      return all;
-    } catch (JsonParseException | IOException e) {
-      String what =
-          e instanceof EOFException || e.getCause() instanceof EOFException
-              ? "the file ends too early; a brace or bracket is missing"
-              : "this is not JSON; look for a comma or quote before it";
-      problem(Place.in(e.getMessage()), what);
-      throw new IllegalArgumentException(message(), e);
-    }
-  }
-
-  private void problem(Place place, String text) {
-    problems.add(new Problem(place, text));
-  }
-
-  private String message() {
-    int more = problems.size() - MAX_PROBLEMS;
-    return problems.stream()
-        .sorted(
-            Comparator.comparingInt((Problem p) -> p.place.line)
-                .thenComparingInt(p -> p.place.column))
-        .limit(MAX_PROBLEMS)
-        .map(p -> "%s:%d:%d: %s".formatted(file, p.place.line, p.place.column, p.text))
-        .collect(
-            joining("\n", "", more > 0 ? "\n%s: and %d more errors".formatted(file, more) : ""));
-  }
-
-  /** Records where objects and fields begin, and reports duplicate fields. */
-  private final class LocatingReader extends JsonReader {
-    LocatingReader(String text) {
-      super(new StringReader(text));
-    }
-
-    /** The position of the next object or name. */
-    private Place next() throws IOException {
-      var unused = peek();
-      return Place.in(toString());
-    }
-
-    @Override
-    public void beginObject() throws IOException {
-      places.putIfAbsent(getPath(), next());
-      super.beginObject();
-    }
-
-    @Override
-    public String nextName() throws IOException {
-      Place place = next();
-      String name = super.nextName();
-      if (places.putIfAbsent(getPath(), place) != null) {
-        problem(place, name + " appears twice; remove one");
-      }
-      return name;
-    }
   }
 
   /**
@@ -193,7 +90,7 @@ public final class JsonFile {
       this.owner = owner;
       this.general = general;
       if (json != null && !json.isJsonObject()) {
-        problem(place(path), owner + " is not an object, { … }");
+        source.problem(path, owner + " is not an object, { … }");
       }
     }
 
@@ -222,21 +119,12 @@ public final class JsonFile {
 
     /** Records an error at a field, or at the object if it has no such field. */
     public void wrong(String name, String what) {
-      problem(place(holding(name).path + "." + name), what);
-    }
-
-    private Place place(String of) {
-      Place known = places.get(of);
-      if (known != null) {
-        return known;
-      }
-      int end = Math.max(of.lastIndexOf('.'), of.lastIndexOf('['));
-      return end < 0 ? new Place(1, 1) : place(of.substring(0, end));
+      source.problem(holding(name).path + "." + name, what);
     }
 
     /** The line of a field, or of the object if it has no such field. */
     public int line(String name) {
-      return place(holding(name).path + "." + name).line;
+      return source.line(holding(name).path + "." + name);
     }
 
     /** Records an error for each field that isn't one of these, and returns this. */

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing;
 
+import paxoslab.visualizer.drawing.canvas.TermColours;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;

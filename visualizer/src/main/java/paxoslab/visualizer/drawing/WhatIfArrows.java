@@ -1,18 +1,13 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Comparator;
+import static paxoslab.visualizer.drawing.WhatIfArrowLabels.IMPORTANT_RANK;
+
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.drawing.canvas.Box;
-import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Line;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -26,7 +21,6 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Round;
-import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
@@ -36,25 +30,16 @@ import paxoslab.visualizer.playback.state.ServerTable;
  */
 final class WhatIfArrows extends Marks {
   /** The distance of the first waiting message from its lane. Each further one adds half of it. */
-  private static final double TRACK = 14;
+  static final double TRACK = 14;
 
   /** The fraction of the last gap between lanes that an undelivered arrow stops short by. */
   private static final double AHEAD = 0.4;
 
-  private static final double CROSS = 7;
-
-  /** The rank of an important label: it is placed early, but hides no other message. */
-  private static final double IMPORTANT_RANK = 2 * Labels.PROOF - 2;
+  static final double CROSS = 7;
 
   private final WhatIfLayout strip;
-  private final Font font;
-  private final Font strong;
-  private final double radius;
-  private final BitSet proposals = timeline.where(Call.class::isInstance);
+  private final WhatIfArrowLabels names;
   private final Map<Arrow, Wait> waits = new HashMap<>();
-
-  /** Messages of one ballot with the same text share one label. */
-  private final Map<ArrowLabel, List<Line>> labelLines = new LinkedHashMap<>();
 
   /**
    * The dotted line of a waiting message, from its send to the point where it turns to its
@@ -62,15 +47,10 @@ final class WhatIfArrows extends Marks {
    */
   private record Wait(Point start, Point end, Line line) {}
 
-  private record ArrowLabel(
-      String text, MessageLabel label, int ballot, boolean asks, int ink, double rank) {}
-
   WhatIfArrows(Plan plan, WhatIfLayout strip) {
     super(plan);
     this.strip = strip;
-    this.font = sketch.font(look.parts() ? 14 : 15, false);
-    this.radius = Math.max(sketch.px(CROSS), view.ribbon() / 2);
-    this.strong = sketch.font(16, true);
+    this.names = new WhatIfArrowLabels(plan, strip);
   }
 
   void draw() {
@@ -92,12 +72,13 @@ final class WhatIfArrows extends Marks {
     }
     // The question mark must avoid all other messages, so it is placed last.
     seen.stream().filter(a -> a.start() == strip.asked()).forEach(this::asked);
-    labelLines.forEach(this::write);
+    names.place();
     if (earlier > 0) {
       String text = "◂ " + earlier + " earlier message" + (earlier == 1 ? "" : "s");
       Point corner = new Point(view.area().x(), view.area().bottom() + sketch.px(10));
-      sketch.words(corner.x(), corner.y(), text, font, theme.second());
-      labels.reserve(new Box(0, corner.y() - font.size(), sketch.frame().width(), font.size()));
+      sketch.words(corner.x(), corner.y(), text, names.font, theme.second());
+      labels.reserve(
+          new Box(0, corner.y() - names.font.size(), sketch.frame().width(), names.font.size()));
     }
   }
 
@@ -105,9 +86,13 @@ final class WhatIfArrows extends Marks {
     return index >= 0 && plan.isKept(index) && !plan.isHidden(index);
   }
 
-  /** True for the highlighted message. In a manual run the user chooses them all, so none is. */
   private boolean isChosen(Arrow arrow) {
-    return plan.isChosen(arrow) && !look.isByHand();
+    return isHighlighted(arrow, plan);
+  }
+
+  /** True for the chosen message. In a manual run the user chooses them all, so none is. */
+  static boolean isHighlighted(Arrow arrow, Plan plan) {
+    return plan.isChosen(arrow) && !plan.look().isByHand();
   }
 
   private boolean isLate(Arrow arrow) {
@@ -122,8 +107,6 @@ final class WhatIfArrows extends Marks {
     boolean spare = yes && Round.isSurplusReply(timeline, arrow);
     return !own && (spare || (arrow.isLost() && look.parts())) ? theme.faint(ink, 0.7) : ink;
   }
-
-  // ---- paths ----
 
   private void asked(Arrow arrow) {
     double ahead = strip.middle() - view.axis().at(plan.present());
@@ -146,7 +129,7 @@ final class WhatIfArrows extends Marks {
             : 2 * IMPORTANT_RANK; // Else it would hide its arrowhead.
     double apart = look.isByHand() ? disc : 1.8 * disc;
     List<Line> way = List.of(line);
-    labels.atOrBeside(sign, apart, Side.AFTER, way, name(arrow), large, theme.text(), rank);
+    labels.atOrBeside(sign, apart, Side.AFTER, way, names.text(arrow), large, theme.text(), rank);
   }
 
   /**
@@ -190,8 +173,8 @@ final class WhatIfArrows extends Marks {
     labels.reserve(Box.around(end, 2 * disc, 2 * disc));
     String fate = arrow.refusal(timeline).isPresent() ? "1 s late, rejected" : "1 s late";
     Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
-    labels.at(end, disc, side, fate, strong, theme.text(), 2 * IMPORTANT_RANK);
-    nameChosen(arrow, wait.line());
+    labels.at(end, disc, side, fate, names.strong, theme.text(), 2 * IMPORTANT_RANK);
+    names.nameChosen(arrow, wait.line());
   }
 
   /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
@@ -217,12 +200,13 @@ final class WhatIfArrows extends Marks {
       sketch.add(new Mark.Cross(to, size, 0.4 * size, labelled ? theme.text() : ink(arrow)));
       labels.reserve(Box.around(to, 2 * size, 2 * size));
       String fate = lost ? "lost" : "receiver down";
-      labelFate(to, Side.AFTER, labelled ? fate : "");
+      names.labelFate(to, Side.AFTER, labelled ? fate : "");
       if (!labelled
           && look.parts()
           && arrow.isLost()
           && plan.isWith(strip.message(), arrow.start())) {
-        labels.at(to, size, Side.AFTER, "lost" + whither, font, theme.second(), IMPORTANT_RANK);
+        labels.at(
+            to, size, Side.AFTER, "lost" + whither, names.font, theme.second(), IMPORTANT_RANK);
       }
     }
     Line line = line(arrow, from, to);
@@ -253,7 +237,7 @@ final class WhatIfArrows extends Marks {
     double size = sketch.px(1.5 * CROSS);
     PauseMarks.clock(sketch, at, size, theme.text());
     labels.reserve(Box.around(at, 2 * size, 2 * size));
-    labelFate(at, Side.AFTER, fate);
+    names.labelFate(at, Side.AFTER, fate);
   }
 
   private void arrives(Arrow arrow) {
@@ -271,7 +255,7 @@ final class WhatIfArrows extends Marks {
     }
     boolean copy = arrow.copy() && isChosen(arrow);
     if ((copy || !arrow.isHeard()) && !numbered && !timeline.isClient(arrow.to())) {
-      labelFate(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
+      names.labelFate(lane, Side.MIDDLE, copy ? "duplicate" : "too late");
     }
   }
 
@@ -347,173 +331,8 @@ final class WhatIfArrows extends Marks {
     return waits.computeIfAbsent(arrow, any -> new Wait(start, way.get(2), labels.line(way)));
   }
 
-  // ---- labels ----
-
-  /**
-   * Places a label. Requests and reported values are labelled outside the lanes, where they cross
-   * nothing.
-   */
-  private void write(ArrowLabel word, List<Line> lines) {
-    Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
-    Point at = way.points().get(0);
-    boolean report =
-        look.isByHand()
-            && word.label().kind() == MessageLabel.Kind.PROMISE
-            && !word.label().value().isEmpty();
-    boolean fan = word.asks() && (look.isByHand() ? !look.parts() : look.parts());
-    if (fan && look.isByHand() && at.y() > view.y(0) && at.y() < way.end().y()) {
-      labels.ahead(at, word.text(), font, word.ink(), word.rank());
-    } else if (report || fan) {
-      // The call's label is on the left of a ballot's first messages.
-      boolean first = fan && word.label().kind() == MessageLabel.Kind.PREPARE && look.isByHand();
-      Side side = way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
-      at = at.plus(first ? sketch.px(2 * TRACK) : 0, 0);
-      labels.atOrBeside(at, radius, side, lines, word.text(), font, word.ink(), word.rank());
-    } else {
-      labels.on(lines, word.text(), font, word.ink(), word.rank());
-    }
-  }
-
-  private void labelFate(Point at, Side side, String fate) {
-    // In a manual run, a label over another message would be mistaken for that one's fate.
-    double rank = look.isByHand() ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK + 1;
-    Font letters = look.isByHand() ? font : strong;
-    if (!fate.isEmpty()) {
-      labels.at(at, sketch.px(1.5 * CROSS), side, fate, letters, theme.text(), rank);
-    }
-  }
-
   /** Labels a message. One that has waited is labelled at its wait, near its sender. */
   private void name(Arrow arrow, Line way, String fate) {
-    Line line = waits.containsKey(arrow) ? waits.get(arrow).line() : way;
-    String text = name(arrow);
-    boolean important =
-        !fate.isEmpty()
-            || timeline.bringsValue(arrow.start())
-            || arrow.copy()
-            || (look.parts() && isTwin(arrow));
-    // Labels of terms and steps take precedence over labels of replies.
-    double usual = arrow.kind() == Kind.REQUEST || look.isByHand() ? Labels.PROOF - 2 : 0;
-    if (isChosen(arrow)) {
-      nameChosen(arrow, line);
-    } else if (!fate.isEmpty() || !isAlreadyLabelled(arrow)) {
-      int ballot = timeline.matter().ballot(arrow.start());
-      // A label in its message's colour isn't mistaken for a neighbour's.
-      int ink = theme.words(palette.arrow(arrow));
-      // A turning point may already label the send. In a manual run, that is enough.
-      boolean free =
-          strip.steps().turningPoints().keySet().stream()
-              .noneMatch(i -> plan.isWith(i, arrow.start()));
-      boolean asks =
-          arrow.kind() == Kind.REQUEST && fate.isEmpty() && arrow.phase() != Phase.DECIDE;
-      ArrowLabel word =
-          new ArrowLabel(
-              text + fate,
-              MessageLabel.of(arrow, timeline),
-              ballot,
-              asks && free,
-              ink,
-              important ? IMPORTANT_RANK : usual);
-      if (free || !asks || !look.isByHand()) {
-        labelLines.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
-      }
-    }
-  }
-
-  /**
-   * True if the what-if choice, a step number, a rejection's symbol or a bar already labels the
-   * message, or it needs no label.
-   */
-  private boolean isAlreadyLabelled(Arrow arrow) {
-    int sent = arrow.start();
-    int own = look.isByHand() ? strip.asked() : strip.message();
-    boolean before = look.isByHand() ? arrow.end() < 0 : sent < own && arrow.kind() == Kind.REQUEST;
-    boolean beside = plan.isWith(own, sent) || (own >= 0 && before);
-    boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
-    boolean labelled =
-        isNamedAtNumber(arrow)
-            || plan.labelsAtNumber(sent).anyMatch(step -> step.kind() == StepLabel.Kind.RETRY);
-    // With a second proposer, a dot is enough for a vote.
-    boolean plain =
-        arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent) && !reportsNothing(arrow);
-    boolean crowded = !look.isByHand() || (!look.parts() && proposals.cardinality() > 1);
-    boolean irrelevant = plain && crowded && arrow.phase() != Phase.STORE;
-    irrelevant |= look.isByHand() && arrow.phase() == Phase.DECIDE && arrow.isHeard();
-    return (alike && !arrow.copy())
-        || labelled
-        || irrelevant
-        || arrow.rejected()
-        || plan.isInBar(arrow);
-  }
-
-  /** Labels the chosen message at its send, unless a client's bar already names it. */
-  private void nameChosen(Arrow arrow, Line line) {
-    boolean said = isNamedAtNumber(arrow);
-    if (!arrow.copy() && !said && (!plan.isOfBar(arrow) || arrow.kind() == Kind.REPLY)) {
-      Point start = view.at(arrow.start(), arrow.from());
-      Side side = view.y(arrow.to()) < start.y() ? Side.BELOW : Side.MIDDLE;
-      List<Line> way = List.of(line);
-      if (plan.isNumbered(arrow.start())) {
-        labels.on(way, name(arrow), strong, theme.text(), IMPORTANT_RANK + 1);
-      } else {
-        labels.atOrBeside(
-            start, radius, side, way, name(arrow), strong, theme.text(), 2 * IMPORTANT_RANK);
-      }
-    }
-  }
-
-  /** True if the numbered step that sends a message already has its label. */
-  private boolean isNamedAtNumber(Arrow arrow) {
-    StepLabel same = new StepLabel(StepLabel.Kind.MESSAGE, MessageLabel.of(arrow, timeline).text());
-    boolean reworded = arrow.copy() || arrow.kind() == Kind.REPLY;
-    return !reworded && plan.labelsAtNumber(arrow.start()).anyMatch(same::equals);
-  }
-
-  /** True for a promise without a value on which the outcome of a what-if depends. */
-  private boolean reportsNothing(Arrow arrow) {
-    boolean outcome = look.parts() && !look.isByHand() && !isChosen(arrow);
-    boolean promise =
-        arrow.phase() == Phase.PREPARE && arrow.kind() == Kind.REPLY && !arrow.rejected();
-    return outcome
-        && promise
-        && !timeline.bringsValue(arrow.start())
-        && arrow.isHeard()
-        && plan.isNumbered(arrow.end());
-  }
-
-  private boolean answersHeartbeat(Arrow reply) {
-    Record request = timeline.carries(timeline.matter().sentAt(reply.start()));
-    return request != null && ServerTable.of(timeline).isHeartbeat(request);
-  }
-
-  /** True for another message with the same sender, receiver and step as the chosen one. */
-  private boolean isTwin(Arrow arrow) {
-    return plan.isWith(strip.message(), arrow.start())
-        && timeline.arrows().leaving(strip.message()).anyMatch(chosen -> chosen.to() == arrow.to());
-  }
-
-  private String name(Arrow arrow) {
-    return arrow.copy() ? protocol.duplicate(original(arrow)) : original(arrow);
-  }
-
-  private String original(Arrow arrow) {
-    MessageLabel label = MessageLabel.of(arrow, timeline);
-    // The label of a promise may be placed at another lane, so it names its sender.
-    String sender = plan.instance(arrow) + timeline.laneName(arrow.from());
-    if (ServerTable.of(timeline).isAck(arrow.start())) {
-      return answersHeartbeat(arrow) ? "heartbeat ack" : "ack";
-    } else if (reportsNothing(arrow)) {
-      return sender + " reports no value";
-    }
-    return switch (label.kind()) {
-      case VALUE -> "the reply " + label.text();
-      case PROMISE ->
-          label.value().isEmpty()
-              ? plan.label(arrow)
-              : sender + " reports " + label.value() + " at " + label.ballot();
-      case REJECTION -> plan.instance(arrow) + protocol.rejection(label);
-      case HEARTBEAT -> label.brief();
-      default -> plan.label(arrow);
-    };
+    names.name(arrow, waits.containsKey(arrow) ? waits.get(arrow).line() : way, fate);
   }
 }

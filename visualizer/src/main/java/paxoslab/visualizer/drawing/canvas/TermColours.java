@@ -1,11 +1,10 @@
-package paxoslab.visualizer.drawing;
+package paxoslab.visualizer.drawing.canvas;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedSet;
-import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Roles;
 
@@ -13,15 +12,15 @@ import paxoslab.visualizer.playback.state.Roles;
  * The colours of a run's terms, views or ballots. Ballots skip numbers, so a number gives up its
  * usual colour if one of the four before it in this run has that.
  */
-final class TermColours {
+public final class TermColours {
   /** By number, the term whose usual colour it has. */
   private final Map<Integer, Integer> like = new HashMap<>();
 
-  static TermColours of(Timeline run) {
+  public static TermColours of(Timeline run) {
     return run.cached(TermColours.class, () -> new TermColours(Roles.of(run).numbers()));
   }
 
-  TermColours(SortedSet<Integer> numbers) {
+  public TermColours(SortedSet<Integer> numbers) {
     Deque<Integer> recent = new ArrayDeque<>();
     for (int number : numbers.tailSet(0)) {
       int colour = number % Theme.TERMS;
@@ -36,7 +35,7 @@ final class TermColours {
     }
   }
 
-  int ink(int number, Theme theme) {
+  public int ink(int number, Theme theme) {
     return theme.term(like.getOrDefault(number, number));
   }
 }
