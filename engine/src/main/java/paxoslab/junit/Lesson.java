@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * A graded scenario. The method takes one {@link Cluster}, annotated {@link Peers}.
+ * A graded scenario. The method takes one {@link Cluster}, annotated {@link Peers}, or one {@link
+ * Service} or {@link Store}, annotated {@link Servers}.
  *
  * <p>If a {@code rubric.json} stands beside the class, it gives title, points and seeds by the
  * lesson's id; otherwise this annotation does.

@@ -39,7 +39,7 @@ import paxoslab.recorder.Tape.Shape;
 final class ObjectReader {
   private static final int END_OF_TEXT = 60;
 
-  /** An object of a hidden class is named by one of these interfaces, never by its own class. */
+  /** An object of the simulator is named by one of these interfaces, never by its own class. */
   private static final List<Class<?>> KNOWN =
       List.of(
           Env.class,

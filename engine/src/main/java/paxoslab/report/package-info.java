@@ -1,5 +1,5 @@
 /**
- * Grades: known faults, scores and reports.
+ * Grades: scores and reports.
  *
  * <p>Imports {@code diagnose}, {@code explore}, {@code host}, {@code host.local}, {@code lab},
  * {@code localize}, {@code rules}, {@code runner}, {@code scenario}, {@code sim}, {@code solution},

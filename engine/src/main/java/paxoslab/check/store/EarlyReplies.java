@@ -26,7 +26,7 @@ import paxoslab.trace.TraceEvent.Send;
  * an earlier instance was undecided. Only a later read exposes this, and that read isn't the bug.
  */
 final class EarlyReplies {
-  private static final int AHEAD = 100;
+  private static final int EARLIER_INSTANCES = 100;
 
   private record Vote(int seq, int ballot) {}
 
@@ -112,7 +112,7 @@ final class EarlyReplies {
       text = text.formatted(name, write, seq);
       return WrongReadExplainer.withReason(finding, answer, text, Cause.ANSWERED_EARLY);
     }
-    for (int before = Math.max(0, seq - AHEAD); before < seq; before++) {
+    for (int before = Math.max(0, seq - EARLIER_INSTANCES); before < seq; before++) {
       if (isOpen(before, answer.t())) {
         String text = "%s replied DONE to %s in instance %d, while instance %d was still undecided";
         text = text.formatted(name, write, seq, before);

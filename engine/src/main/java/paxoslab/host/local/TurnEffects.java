@@ -25,8 +25,10 @@ final class TurnEffects {
   private boolean dead;
 
   /**
-   * Effects of one peer, whose code {@code halt} stops; {@code here} is the student's line that
-   * runs.
+   * Collects the effects of one peer.
+   *
+   * @param halt stops the peer's code
+   * @param here returns the line of the student's code that is running, or null
    */
   TurnEffects(Runnable halt, Supplier<@Nullable String> here) {
     this.halt = halt;

@@ -80,7 +80,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   }
 
   void exportViolationPage() {
-    SaveDialog.ask(window, "Save how it came about", "bug.html")
+    SaveDialog.ask(window, "Save the explanation", "bug.html")
         .ifPresent(file -> export(file, true));
   }
 

@@ -152,7 +152,7 @@ final class TaskEntries {
             "You can't violate this, because the simulator copies each message when it is sent."),
         said(
             HostRules.DETERMINISTIC,
-            "Look for iteration over a `HashMap` whose keys don't define `hashCode`."),
+            "Look for the default `hashCode` or `toString` of an object such as an array, or for iteration over a `ConcurrentHashMap` with such keys."),
         said(
             HostRules.SOLO_REPLAY,
             "Grading replays some peers alone, in a process without the others. A peer that uses shared memory, a clock or its own randomness behaves differently there."),

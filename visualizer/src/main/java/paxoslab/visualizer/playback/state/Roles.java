@@ -85,7 +85,9 @@ public final class Roles {
             timeline.lab().filter(lab -> !lab.leaders().isEmpty()).or(timeline::baseLab));
     SortedMap<Integer, Value> sent = new TreeMap<>();
     String counted = "";
-    // Backwards, because without a declaration only a leader's message shows what is counted.
+    // Scans backwards, so that lastLed gets a leader's last message, and the run's first such
+    // message
+    // decides the word for its numbers, such as "term" or "view".
     for (int i = timeline.size() - 1; i >= 0; i--) {
       Record message = timeline.carries(i);
       if (Records.body(message) == null || timeline.isClient(timeline.lane(i))) {
