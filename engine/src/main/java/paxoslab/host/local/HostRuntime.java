@@ -285,7 +285,7 @@ final class HostRuntime implements GuardRuntime {
 
   @Override
   public void lock(Object monitor, @Nullable String at) {
-    node.locks().take(monitor, at != null ? at : node.code.here());
+    node.locks().take(monitor, node.orFromStack(at));
   }
 
   @Override

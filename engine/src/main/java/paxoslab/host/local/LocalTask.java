@@ -32,6 +32,9 @@ final class LocalTask extends Task {
    */
   boolean ofStatus;
 
+  /** True for a handler or task of the consensus protocol below a server. */
+  boolean ofBase;
+
   /** True if the task must unwind at its next call of the simulator. */
   boolean stopping;
 

@@ -75,13 +75,14 @@ final class Messenger {
       String what = "reply to " + requestName(call.request);
       audit.late(Messages.seq(call.request), what, call.at);
     }
-    node.inline("a callback", () -> call.future.deliver(decoded(arrived.reply(), call.request)));
+    node.callback(call.request, () -> call.future.deliver(decoded(arrived.reply(), call.request)));
   }
 
   void noReply(Stimulus.NoReply none) {
     OpenCall call = end(none.call());
     String what = Messages.name(call.request) + " to " + node.cast.names().get(call.to);
-    node.inline("a callback", () -> call.future.fail(new NoReplyException("no reply to " + what)));
+    node.callback(
+        call.request, () -> call.future.fail(new NoReplyException("no reply to " + what)));
   }
 
   private OpenCall end(int number) {

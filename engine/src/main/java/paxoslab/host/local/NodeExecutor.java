@@ -41,6 +41,7 @@ final class NodeExecutor {
   private final Map<Integer, Runnable> timers = new HashMap<>();
   private int nextTimer;
   private long waits;
+  private boolean inCallbackOfBase;
   long now;
 
   /** The running task, or null in callbacks, API calls and the constructor. */
@@ -113,6 +114,13 @@ final class NodeExecutor {
       // Code that can't wait leaves a lock held only through a bug; no task can block on it.
       inlineLocks.clear();
     }
+  }
+
+  /** Runs the callbacks of a call that has ended. */
+  void callback(Request<?> request, Runnable body) {
+    inCallbackOfBase = code.isOfBase(request);
+    inline("a callback", body);
+    inCallbackOfBase = false;
   }
 
   /** Runs a server's call to its peer: it may not wait, just as when a scenario calls. */
@@ -193,6 +201,7 @@ final class NodeExecutor {
   /** Queues a new task; {@code request} is null unless it is a handler. */
   LocalTask schedule(@Nullable Request<?> request, Runnable body) {
     LocalTask task = new LocalTask(taskRunner, request, body);
+    task.ofBase = request != null ? code.isOfBase(request) : code.isOfBase(body);
     effects.spawned();
     tasks.add(task);
     return task;
@@ -264,7 +273,16 @@ final class NodeExecutor {
 
   /** The student's line that is calling the simulator, or null. */
   @Nullable String line() {
-    String at = guard.takeLine();
-    return at != null ? at : code.here();
+    return orFromStack(guard.takeLine());
+  }
+
+  /**
+   * A line that the guard knows, or else the one on the stack. A base with hidden source never has
+   * a line, and searching the stack at each of its calls would take a fifth of a run's time.
+   */
+  @Nullable String orFromStack(@Nullable String known) {
+    LocalTask self = current;
+    boolean onlyBase = alone == null && (self != null ? self.ofBase : inCallbackOfBase);
+    return known != null || onlyBase ? known : code.here();
   }
 }

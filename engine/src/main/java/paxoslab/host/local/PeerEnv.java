@@ -98,8 +98,7 @@ final class PeerEnv implements NodeEnv {
   public <R> RpcFuture<R> call(String peer, Request<R> request) {
     node.checkRunning();
     refuseAlone("env.call");
-    String known = node.guard.takeLineOf(request);
-    String at = known != null ? known : node.code.here();
+    String at = node.orFromStack(node.guard.takeLineOf(request));
     runtime.checkMaySend(at);
     List<String> peers = node.cast.names();
     int to = peer == null ? -1 : peers.indexOf(peer);

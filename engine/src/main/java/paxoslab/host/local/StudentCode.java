@@ -4,19 +4,24 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.api.Request;
 import paxoslab.guard.Guard;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.wire.LabRequest;
+import paxoslab.wire.Messages;
 
 /**
  * Finds the student's own lines in stack traces.
  *
  * @param own the prefix of the classes that solve the lab
  * @param below that of the student's own Paxos or Raft below a lab's server; else the same
+ * @param base the prefix of the Paxos or Raft below a server, whoever wrote it; null without one
+ * @param api the prefix of the lab's own messages
  */
-record StudentCode(String own, String below) {
+record StudentCode(String own, String below, @Nullable String base, String api) {
   private static final int MOST_FRAMES = 12;
 
   static StudentCode of(Solution solution, NodeList cast) {
@@ -24,7 +29,24 @@ record StudentCode(String own, String below) {
     String own = packageOf(cast.isStore() ? solution.serverClass() : peer);
     boolean wroteBoth =
         solution.kit().needsPeers() && peer.startsWith(SolutionCompiler.STUDENT_PACKAGE);
-    return new StudentCode(own, wroteBoth ? packageOf(peer) : own);
+    String base = packageOf(peer).equals(own) ? null : packageOf(peer);
+    return new StudentCode(
+        own, wroteBoth ? packageOf(peer) : own, base, solution.kit().apiPackage());
+  }
+
+  /** True for a request of the consensus protocol below a server. */
+  boolean isOfBase(Request<?> request) {
+    if (base == null) {
+      return false;
+    }
+    return request instanceof LabRequest lab
+        ? !lab.own() && !lab.body().type().startsWith(api)
+        : !Messages.isOfStore(request);
+  }
+
+  /** True for the body of a task that this protocol spawns. */
+  boolean isOfBase(Runnable body) {
+    return base != null && body.getClass().getName().startsWith(base);
   }
 
   private static String packageOf(String type) {
