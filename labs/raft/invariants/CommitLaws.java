@@ -32,12 +32,12 @@ final class CommitLaws {
             WriteArgs.class,
             (now, write, reply) -> {
               Set<Place> its = logs.entriesOf(RaftLaws.operation(write)).keySet();
+              if (!reply.ok() || its.stream().anyMatch(any -> logs.isOnMajority(now, any))) {
+                return;
+              }
               for (Place place : its) {
                 Place other = logs.replacement(now.node(), place).orElse(null);
-                if (reply.ok()
-                    && other != null
-                    && its.stream().noneMatch(any -> logs.isOnMajority(now, any))
-                    && entries.isOnDiskInsteadOf(now, place, other)) {
+                if (other != null && entries.isOnDiskInsteadOf(now, place, other)) {
                   now.step("{p} replies to {other} as if its own entry were committed")
                       .label("replies ok")
                       .breaks(

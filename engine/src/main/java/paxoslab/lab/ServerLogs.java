@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -145,11 +146,15 @@ public final class ServerLogs<O> {
    */
   public <Q extends Request<A>, A extends Record> Law entries(
       Law law, Class<Q> type, Function<? super Q, Piece<O>> piece, Predicate<? super A> ok) {
-    return law.sends(type, (now, args) -> sent(now, piece.apply(args)))
-        .receives(type, (now, args) -> received(now, piece.apply(args)))
-        .answers(type, (now, args, reply) -> answered(now, piece.apply(args), ok.test(reply)))
+    // A request is seen four times, and its repetitions are usually the same object.
+    Map<Q, Piece<O>> pieces = new IdentityHashMap<>();
+    Function<Q, Piece<O>> cached = args -> pieces.computeIfAbsent(args, piece);
+    return law.sendsNew(type, (now, args) -> shows(now, cached.apply(args)))
+        .sends(type, (now, args) -> sent(now, cached.apply(args)))
+        .receives(type, (now, args) -> received(now, cached.apply(args)))
+        .answers(type, (now, args, reply) -> answered(now, cached.apply(args), ok.test(reply)))
         .receivesAnswer(
-            type, (now, args, reply) -> acknowledged(now, piece.apply(args), ok.test(reply)))
+            type, (now, args, reply) -> acknowledged(now, cached.apply(args), ok.test(reply)))
         .restarts(
             now ->
                 held.computeIfPresent(
@@ -173,7 +178,7 @@ public final class ServerLogs<O> {
     inSnapshots.merge(now.node(), last, (old, its) -> its.index() > old.index() ? its : old);
   }
 
-  private void sent(Moment now, Piece<O> piece) {
+  private void shows(Moment now, Piece<O> piece) {
     List<Place> places = piece.places();
     Map<Integer, Place> log = shown.computeIfAbsent(piece.leaderTerm(), any -> new HashMap<>());
     Place previous = null;
@@ -193,6 +198,9 @@ public final class ServerLogs<O> {
     }
     ends.merge(
         piece.leaderTerm(), piece.last(), (old, its) -> its.index() > old.index() ? its : old);
+  }
+
+  private void sent(Moment now, Piece<O> piece) {
     hold(now, new Held(piece.leaderTerm(), piece.last(), SENT, now));
   }
 

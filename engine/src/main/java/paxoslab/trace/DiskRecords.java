@@ -54,17 +54,24 @@ public final class DiskRecords {
 
   /** The records of a type that the run's latest write holds, and the value before it didn't. */
   public List<Value.Struct> added(Disk write, Class<?> type) {
+    Value old = valueBefore(write);
     List<Value.Struct> found = new ArrayList<>();
-    collect(write.value(), type, found);
+    collect(write.value(), old, type, found);
     if (!found.isEmpty()) {
       List<Value.Struct> before = new ArrayList<>();
-      disk(write.peer()).getOrDefault(write.name(), new ArrayDeque<>()).stream()
-          .skip(1)
-          .findFirst()
-          .ifPresent(old -> collect(old.value(), type, before));
+      collect(old, type, before);
       found.removeAll(before);
     }
     return found;
+  }
+
+  private @Nullable Value valueBefore(Disk latest) {
+    for (Disk write : disk(latest.peer()).getOrDefault(latest.name(), new ArrayDeque<>())) {
+      if (write.id() != latest.id()) {
+        return write.value();
+      }
+    }
+    return null;
   }
 
   /**
@@ -110,18 +117,33 @@ public final class DiskRecords {
   }
 
   private static void collect(@Nullable Value value, Class<?> type, List<Value.Struct> found) {
+    collect(value, null, type, found);
+  }
+
+  /** Skips the parts that an earlier version shares at the same position, such as old entries. */
+  @SuppressWarnings("ReferenceEquality")
+  private static void collect(
+      @Nullable Value value, @Nullable Value old, Class<?> type, List<Value.Struct> found) {
+    if (value == old) {
+      return;
+    }
     if (value instanceof Value.Sequence list) {
+      List<Value> items = old instanceof Value.Sequence was ? was.items() : List.of();
       for (int i = 0; i < list.items().size(); i++) {
-        collect(list.items().get(i), type, found);
+        collect(list.items().get(i), i < items.size() ? items.get(i) : null, type, found);
       }
     } else if (value instanceof Value.Struct its) {
       if (its.type().equals(type.getName()) || hasSameNameAndFields(its, type)) {
         found.add(its);
       } else {
+        List<Value.Field> fields =
+            old instanceof Value.Struct was && was.type().equals(its.type())
+                ? was.fields()
+                : List.of();
         for (int i = 0; i < its.fields().size(); i++) {
           Value part = its.fields().get(i).value();
           if (part instanceof Value.Struct || part instanceof Value.Sequence) {
-            collect(part, type, found);
+            collect(part, i < fields.size() ? fields.get(i).value() : null, type, found);
           }
         }
       }

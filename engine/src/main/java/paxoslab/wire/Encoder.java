@@ -4,6 +4,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +28,11 @@ public final class Encoder {
   /** As {@link Value#letters}, of the parts that are encoded so far. */
   private long letters;
 
-  private Encoder() {}
+  private final @Nullable Map<Object, EncodedItems.Item> known;
+
+  private Encoder(@Nullable Map<Object, EncodedItems.Item> known) {
+    this.known = known;
+  }
 
   /** A value that cannot cross the network; the message says which, and what to use. */
   public static class UnsendableException extends RuntimeException {
@@ -101,9 +106,17 @@ public final class Encoder {
    * write, and a server may write its whole log for each new entry.
    */
   public static Value encode(Object object, @Nullable Value before) {
-    Encoder encoder = new Encoder();
-    Value value = encoder.encode(object, 0, before);
-    requireShort(encoder.letters, "a value");
+    return new Encoder(null).whole(object, before);
+  }
+
+  /** The same, without taking apart the items that an earlier call with this cache has seen. */
+  public static Value encode(Object object, @Nullable Value before, EncodedItems cache) {
+    return new Encoder(cache.byIdentity()).whole(object, before);
+  }
+
+  private Value whole(Object object, @Nullable Value before) {
+    Value value = encode(object, 0, before);
+    requireShort(letters, "a value");
     return value;
   }
 
@@ -223,9 +236,25 @@ public final class Encoder {
     List<Value> old = before instanceof Value.Sequence its ? its.items() : List.of();
     List<Value> items = new ArrayList<>(list.size());
     for (Object item : list) {
-      items.add(
-          encode(item, nesting + 1, items.size() < old.size() ? old.get(items.size()) : null));
+      items.add(item(item, nesting + 1, items.size() < old.size() ? old.get(items.size()) : null));
     }
     return new Value.Sequence(items);
+  }
+
+  private Value item(@Nullable Object item, int nesting, @Nullable Value before) {
+    if (known == null || !(item instanceof Record) || nesting >= MOST_NESTING) {
+      return encode(item, nesting, before);
+    }
+    EncodedItems.Item cached = known.get(item);
+    if (cached != null) {
+      letters += cached.letters();
+      return cached.value();
+    }
+    long earlier = letters;
+    Value value = encode(item, nesting, before);
+    if (RecordClass.of(item.getClass()).isFlat()) {
+      known.put(item, new EncodedItems.Item(value, letters - earlier));
+    }
+    return value;
   }
 }

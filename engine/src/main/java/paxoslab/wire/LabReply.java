@@ -1,5 +1,7 @@
 package paxoslab.wire;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The answer to a {@link LabRequest}, in neutral form.
  *
@@ -22,5 +24,16 @@ public record LabReply(Value.Struct body, boolean own) {
   /** True if its field {@code ok} is false. */
   public boolean isRefusal() {
     return body.fields().contains(REFUSED);
+  }
+
+  // Written out for speed, as in Value.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof LabReply its && own == its.own && body.equals(its.body);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * body.hashCode() + Boolean.hashCode(own);
   }
 }

@@ -1,5 +1,6 @@
 package paxoslab.wire;
 
+import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 
 /**
@@ -17,5 +18,16 @@ public record LabRequest(Value.Struct body, boolean own) implements Request<LabR
   /** The same request with other contents. */
   public LabRequest with(Value.Struct other) {
     return new LabRequest(other, own);
+  }
+
+  // Written out for speed, as in Value.
+  @Override
+  public boolean equals(@Nullable Object other) {
+    return other instanceof LabRequest its && own == its.own && body.equals(its.body);
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * body.hashCode() + Boolean.hashCode(own);
   }
 }

@@ -64,6 +64,11 @@ public final class RecordClass {
     return constructor.newInstance(components);
   }
 
+  /** True if all components are of immutable types, and so none is a list or record. */
+  boolean isFlat() {
+    return fixed;
+  }
+
   /** True if no component of a record can change. */
   boolean isFixed(Record record) {
     for (int i = 0; i < fields.length && !fixed; i++) {

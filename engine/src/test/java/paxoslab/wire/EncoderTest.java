@@ -3,6 +3,7 @@ package paxoslab.wire;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -42,6 +43,28 @@ class EncoderTest {
         (Value.Sequence) Encoder.encode(List.of(new Entry(1, "a"), new Entry(1, "b")), before);
 
     assertThat(now.items().get(0)).isSameAs(before.items().get(0));
+  }
+
+  @Test
+  void cacheNoticesAnItemWhoseListHasChanged() {
+    record Batch(List<String> commands) {}
+    List<String> commands = new ArrayList<>(List.of("a"));
+    List<Record> log = List.of(new Entry(1, "a"), new Batch(commands));
+    EncodedItems cache = new EncodedItems();
+    Value before = Encoder.encode(log, null, cache);
+    commands.add("b");
+
+    assertThat(Encoder.encode(log, before, cache))
+        .isEqualTo(Encoder.encode(log))
+        .isNotEqualTo(before);
+  }
+
+  @Test
+  void limitCountsCachedItems() {
+    Entry half = new Entry(1, "x".repeat(Encoder.MOST_LETTERS / 2));
+
+    assertThatThrownBy(() -> Encoder.encode(List.of(half, half), null, new EncodedItems()))
+        .isInstanceOf(Encoder.TooLongException.class);
   }
 
   @Test

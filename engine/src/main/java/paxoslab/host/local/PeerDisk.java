@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Disk;
 import paxoslab.host.Effect;
 import paxoslab.rules.Cause;
+import paxoslab.wire.EncodedItems;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
@@ -20,6 +21,7 @@ final class PeerDisk implements Disk {
   private final NodeExecutor node;
   private final HostRuntime runtime;
   private final TreeMap<String, Value> held;
+  private final EncodedItems items = new EncodedItems();
 
   /** The hidden prefix of all names in this view. */
   private final String folder;
@@ -56,7 +58,7 @@ final class PeerDisk implements Disk {
     try {
       String full = folder.concat(name);
       Value before = held.get(full);
-      Value copy = Patch.shared(before, Encoder.encode(value, before));
+      Value copy = Patch.shared(before, Encoder.encode(value, before, items));
       held.put(full, copy);
       node.effects.add(new Effect.DiskWrite(full, copy, at));
     } catch (Encoder.TooLongException e) {
@@ -69,7 +71,7 @@ final class PeerDisk implements Disk {
   @Override
   @SuppressWarnings("unchecked")
   public <T> T read(String name, T otherwise) {
-    line();
+    dropLine();
     Value value = held.get(folder + name);
     return value == null ? otherwise : (T) Objects.requireNonNull(node.marshal.toObject(value));
   }
@@ -84,7 +86,7 @@ final class PeerDisk implements Disk {
 
   @Override
   public List<String> names() {
-    line();
+    dropLine();
     return held.keySet().stream()
         .filter(name -> name.startsWith(folder))
         .map(name -> name.substring(folder.length()))
@@ -94,6 +96,12 @@ final class PeerDisk implements Disk {
   @Override
   public void sync() {
     runtime.sync(line());
+  }
+
+  /** A read is no event, and the next call must not inherit its line. */
+  private void dropLine() {
+    node.checkRunning();
+    node.guard.takeLine();
   }
 
   private @Nullable String line() {
