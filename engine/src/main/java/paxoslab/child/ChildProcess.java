@@ -245,10 +245,13 @@ final class ChildProcess implements AutoCloseable {
 
   private void watch() {
     Deadline deadline = new Deadline(limits);
+    long now = 0;
     while (!closed) {
       LockSupport.parkNanos(POLL_NANOS);
-      long now = owed;
-      if (now == 0 || closed) {
+      long before = now;
+      now = owed;
+      // Measuring lists all processes of the machine, so it waits until an answer is late.
+      if (now == 0 || now != before || closed) {
         continue;
       }
       Optional<String> late = deadline.check(now, System.nanoTime(), cpuNanos());
