@@ -45,6 +45,9 @@ final class Explainer {
 
   /** Attaches the text of each violation's source line, so that later edits can be detected. */
   static Trace withSources(Trace trace, Solution solution) {
+    if (trace.findings().isEmpty()) {
+      return trace;
+    }
     List<Finding> findings =
         trace.findings().stream().map(finding -> withSource(finding, solution)).toList();
     return new Trace(trace.header(), trace.choices(), trace.events(), findings);

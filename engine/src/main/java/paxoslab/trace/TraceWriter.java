@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.zip.GZIPOutputStream;
 
 /** Writes trace files. A file appears under its name only when it is complete. */
@@ -21,6 +22,9 @@ public final class TraceWriter implements TraceSink {
 
   /** A compressed file holds at most this multiple of its limit, which bounds the time for gzip. */
   private static final int MOST_COMPRESSION = 50;
+
+  /** Nearly all traces are shorter, and measuring one takes as long as writing it. */
+  private static final long UNMEASURED_BYTES = 20_000_000;
 
   private static final int BUFFER_CHARS = 1 << 16;
 
@@ -46,19 +50,33 @@ public final class TraceWriter implements TraceSink {
   }
 
   /**
-   * The same with a lower limit. The trace is measured first, so no more than the limit is ever
-   * written.
+   * The same with a lower limit. No more than the limit is ever written.
    *
    * @param mostBytes the limit on the file's size, after compression
    * @return false, with nothing written, if even the abbreviated trace is too large
    */
   public static boolean writeWithin(Path file, Trace trace, long mostBytes) throws IOException {
     long limit = Math.min(mostBytes, MOST_BYTES);
+    if (!isCompressed(file) && writeIfShort(file, trace, Math.min(limit, UNMEASURED_BYTES))) {
+      return true;
+    }
     Optional<Trace> stored = TruncatedTrace.fitting(trace, limit, it -> fits(file, it, limit));
     if (stored.isPresent()) {
       write(file, sink -> sink.accept(stored.get()));
     }
     return stored.isPresent();
+  }
+
+  private static boolean writeIfShort(Path file, Trace trace, long limit) throws IOException {
+    try {
+      write(file, sink -> sink.accept(trace), bytes -> new SizeCheck(bytes, limit, true));
+      return true;
+    } catch (IOException e) {
+      if (e.getCause() instanceof TooLargeException) {
+        return false;
+      }
+      throw e;
+    }
   }
 
   private static boolean fits(Path file, Trace trace, long limit) {
@@ -70,7 +88,8 @@ public final class TraceWriter implements TraceSink {
   }
 
   private static boolean fits(Trace trace, boolean compressed, long limit) {
-    try (Writer out = writer(new SizeCheck(limit, !compressed), compressed)) {
+    OutputStream check = new SizeCheck(OutputStream.nullOutputStream(), limit, !compressed);
+    try (Writer out = writer(check, compressed)) {
       new TraceWriter(out).accept(trace);
     } catch (IOException | UncheckedIOException tooLarge) {
       return false; // Only the size check can fail here.
@@ -78,15 +97,19 @@ public final class TraceWriter implements TraceSink {
     return true;
   }
 
-  /**
-   * Discards its bytes, and fails as soon as there are too many, or too many for a reader's line.
-   */
+  private static final class TooLargeException extends IOException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  /** Passes bytes on, and fails as soon as there are too many, or too many for a reader's line. */
   private static final class SizeCheck extends OutputStream {
+    private final OutputStream out;
     private final boolean isText;
     private long left;
     private int line;
 
-    SizeCheck(long limit, boolean isText) {
+    SizeCheck(OutputStream out, long limit, boolean isText) {
+      this.out = out;
       this.left = limit;
       this.isText = isText;
     }
@@ -104,9 +127,10 @@ public final class TraceWriter implements TraceSink {
       }
       left -= length;
       if (left < 0 || line + length > Lines.LONGEST) {
-        throw new IOException("too large");
+        throw new TooLargeException();
       }
       line = lineEnd > offset ? offset + length - lineEnd : line + length;
+      out.write(bytes, offset, length);
     }
   }
 
@@ -116,11 +140,16 @@ public final class TraceWriter implements TraceSink {
 
   /** Writes line by line, so that a generated run needs little memory. No size limit applies. */
   public static void write(Path file, Consumer<TraceSink> run) throws IOException {
+    write(file, run, UnaryOperator.identity());
+  }
+
+  private static void write(Path file, Consumer<TraceSink> run, UnaryOperator<OutputStream> check)
+      throws IOException {
     try {
       WholeFile.write(
           file,
           bytes -> {
-            try (Writer out = writer(bytes, isCompressed(file))) {
+            try (Writer out = writer(check.apply(bytes), isCompressed(file))) {
               run.accept(new TraceWriter(out));
             }
           });

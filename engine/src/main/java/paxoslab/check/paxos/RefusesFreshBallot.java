@@ -22,6 +22,9 @@ final class RefusesFreshBallot extends Monitor {
       return;
     }
     handling.groundless = true;
+    if (silenced(handling.seq())) {
+      return;
+    }
     String promised =
         now.ballot() < 0
             ? "promised nothing"

@@ -3,7 +3,6 @@ package paxoslab.host.local;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,18 +33,31 @@ final class Watches {
   private static final int ROTATION_OF_STEP = 64;
   private static final int MOST_FORGOTTEN = 256;
 
-  /** Differs from every answer, so that the first is news. */
-  private static final Effect.StatusIs NOT_ASKED =
-      new Effect.StatusIs(-1, Fate.PENDING, null, null);
+  /** The latest status of a watched instance. */
+  private static final class Answer {
+    private final int seq;
 
-  private final Map<Integer, Effect.StatusIs> answers = new LinkedHashMap<>();
+    /** Null until the peer is asked. */
+    private Effect.@Nullable StatusIs status;
 
-  /**
-   * The objects of the chosen values that can't change: where a peer answers with the same object,
-   * there is nothing to compare, and a value may be long.
-   */
-  private final Map<Integer, WeakReference<Object>> fixed = new HashMap<>();
+    /** The chosen value's object if it is immutable, so that the same one needs no comparison. */
+    private @Nullable WeakReference<Object> fixed;
 
+    Answer(int seq) {
+      this.seq = seq;
+    }
+
+    /** Tells without encoding a value whether the status is unchanged; false if in doubt. */
+    boolean repeats(Status now) {
+      if (status == null || status.fate() != now.fate()) {
+        return false;
+      }
+      // Unlike get, refersTo is a native call until the optimizing JIT has run.
+      return now.fate() != Fate.CHOSEN || (fixed != null && fixed.get() == now.value());
+    }
+  }
+
+  private final Map<Integer, Answer> answers = new LinkedHashMap<>();
   private final Set<Integer> undecided = new LinkedHashSet<>();
   private final ArrayDeque<Integer> rotation = new ArrayDeque<>();
   private final ArrayDeque<Integer> forgotten = new ArrayDeque<>();
@@ -63,7 +75,8 @@ final class Watches {
   }
 
   void watch(int seq) {
-    if (seq >= 0 && answers.putIfAbsent(seq, NOT_ASKED) == null) {
+    if (seq >= 0 && !answers.containsKey(seq)) {
+      answers.put(seq, new Answer(seq));
       undecided.add(seq);
       rotation.add(seq);
     }
@@ -106,28 +119,24 @@ final class Watches {
       touchBelow(min());
     }
     for (int seq : touched) {
-      askStatus(peer, seq, effects);
+      askStatus(peer, seq, answers.get(seq), effects);
     }
     touched.clear();
   }
 
   /** Most turns end here, and to add all instances to the touched ones would double its cost. */
   private void askAll(Paxos peer, List<Effect> effects) {
-    int[] all = new int[touched.size() + answers.size()];
-    int count = 0;
+    Answer[] all = answers.values().toArray(new Answer[answers.size()]);
+    askNumbers(peer, effects);
     for (int seq : touched) {
-      all[count++] = seq;
+      askStatus(peer, seq, answers.get(seq), effects);
     }
-    for (Integer seq : answers.keySet()) {
-      if (touched.isEmpty() || !touched.contains(seq)) {
-        all[count++] = seq;
+    for (Answer answer : all) {
+      if (touched.isEmpty() || !touched.contains(answer.seq)) {
+        askStatus(peer, answer.seq, answer, effects);
       }
     }
     touched.clear();
-    askNumbers(peer, effects);
-    for (int i = 0; i < count; i++) {
-      askStatus(peer, all[i], effects);
-    }
   }
 
   private void rotate(int count) {
@@ -149,7 +158,7 @@ final class Watches {
     }
   }
 
-  private void askStatus(Paxos peer, int seq, List<Effect> effects) {
+  private void askStatus(Paxos peer, int seq, @Nullable Answer before, List<Effect> effects) {
     Status status = status(peer, seq);
     if (status == null || status.fate() == null) {
       throw new NoFateException("status(" + seq + ") returned " + status);
@@ -158,22 +167,19 @@ final class Watches {
     if (fate == Fate.CHOSEN && status.value() == null) {
       throw new Encoder.NullValueException("status(" + seq + ") returned CHOSEN without a value");
     }
-    Effect.StatusIs before = answers.get(seq);
-    if (fate == Fate.CHOSEN && isObjectOf(before, status.value())) {
+    if (before == null ? fate == Fate.FORGOTTEN : before.repeats(status)) {
       return;
     }
     Value value = fate == Fate.CHOSEN ? Encoder.proposal(status.value()) : null;
     Effect.StatusIs answer = new Effect.StatusIs(seq, fate, value, line.get());
-    boolean news = before == null ? fate != Fate.FORGOTTEN : !answer.says(before);
-    if (news) {
+    Answer latest = before != null ? before : new Answer(seq);
+    if (latest.status == null || !answer.says(latest.status)) {
       effects.add(answer);
-      remember(answer);
+      latest.status = answer;
+      remember(latest, fate);
     }
-    if (fate == Fate.CHOSEN && Encoder.isFixed(status.value())) {
-      fixed.put(seq, new WeakReference<>(status.value()));
-    } else {
-      fixed.remove(seq);
-    }
+    boolean isFixed = fate == Fate.CHOSEN && Encoder.isFixed(status.value());
+    latest.fixed = isFixed ? new WeakReference<>(status.value()) : null;
   }
 
   private Status status(Paxos peer, int seq) {
@@ -185,19 +191,10 @@ final class Watches {
     }
   }
 
-  private boolean isObjectOf(Effect.@Nullable StatusIs before, Object value) {
-    if (before == null || before.fate() != Fate.CHOSEN) {
-      return false;
-    }
-    WeakReference<Object> object = fixed.get(before.seq());
-    return object != null && object.refersTo(value);
-  }
-
-  private void remember(Effect.StatusIs answer) {
-    int seq = answer.seq();
-    if (answer.fate() == Fate.FORGOTTEN && min != null && seq < min) {
+  private void remember(Answer answer, Fate fate) {
+    int seq = answer.seq;
+    if (fate == Fate.FORGOTTEN && min != null && seq < min) {
       answers.remove(seq);
-      fixed.remove(seq);
       undecided.remove(seq);
       forgotten.add(seq);
       if (forgotten.size() > MOST_FORGOTTEN) {
@@ -208,7 +205,7 @@ final class Watches {
     if (answers.put(seq, answer) == null) {
       rotation.add(seq);
     }
-    if (answer.fate() == Fate.PENDING) {
+    if (fate == Fate.PENDING) {
       undecided.add(seq);
     } else {
       undecided.remove(seq);
