@@ -20,7 +20,8 @@ public final class FileTexts {
    */
   private static final Pattern MARKUP =
       Pattern.compile(
-          "(?m)</?[a-z][^<>\\n]*>|&#?\\w+;|\\\\(?:[nrt]|u\\p{XDigit}{4})|\\e\\[[\\d;]*m|^ *\\d+\\b");
+          "(?m)<li\\b[^<>\\n]*><b>\\d+</b>"
+              + "|</?[a-z][^<>\\n]*>|&#?\\w+;|\\\\(?:[nrt]|u\\p{XDigit}{4})|\\e\\[[\\d;]*m|^ *\\d+\\b");
 
   private FileTexts() {}
 
@@ -44,9 +45,18 @@ public final class FileTexts {
     String bytewise = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
     return Stream.of(of(content), bytewise)
         .distinct()
-        .flatMap(text -> Stream.of(text, withoutMarkup(text)))
+        .flatMap(text -> Stream.of(text, withoutMarkup(text), withoutEscapedMarkup(text)))
         .distinct()
         .toList();
+  }
+
+  /** An exported page keeps its markup in JSON, which escapes the characters that begin it. */
+  private static String withoutEscapedMarkup(String text) {
+    if (!text.contains("\\u003c/")) {
+      return text;
+    }
+    return withoutMarkup(
+        text.replace("\\u003c", "<").replace("\\u003e", ">").replace("\\u0026", "&"));
   }
 
   /** Tries the pattern only where it can begin, which is much faster than a search. */

@@ -66,8 +66,10 @@ class LeakCheckTest {
         StaffTree.METHOD.replace("<", "&lt;").replaceAll("\\b(if|new|int)\\b", "<b>$1</b>");
     String notebook = new Gson().toJson(StaffTree.METHOD);
     String listing = StaffTree.METHOD.replaceAll("(?m)^", " 17 ");
+    String numbered = page.replaceAll("(?m)^.+$", "<li class=\"ran\"><b>17</b>$0</li>");
+    String exported = new Gson().toJson(numbered);
 
-    for (String text : List.of(page, notebook, listing)) {
+    for (String text : List.of(page, notebook, listing, numbered, exported)) {
       assertThat(check(text.getBytes(UTF_8))).as(text).hasSize(1);
     }
   }
