@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
       "  ./lab autograder auto.zip --rubric rubric.json --secret-file secret.txt",
       "  ./lab autograder --force autograder.zip --only A,B    the first two topics",
       "",
-      "Upload the file under \"Configure Autograder\". It grades one lab. It contains no",
+      "Upload the file under \"Configure Autograder\". It grades one lab: without --lab,",
+      "part A, or the first lab of a course.json that lacks part A. It contains no",
       "solution code, except the compiled reference protocol if the lab is",
       "graded on it. With --secret-file it contains the secret, so don't share it. The",
       "defaults suit Gradescope's smallest container (768 MB, half a processor) and its",
@@ -101,7 +102,7 @@ public final class AutograderCommand extends ZipCommand {
         secret == null
             ? "visible seeds only"
             : "visible and secret seeds; the secret is in the file, so keep it to yourself";
-    out().printf("grades    %d tests, with %s%n", lessons.size(), seeds);
+    printWrapped("grades    %d tests, with %s".formatted(lessons.size(), seeds));
     if (labs.size() > 1) {
       out()
           .printf(

@@ -127,7 +127,7 @@ public final class BundleCommand extends ZipCommand {
     out().printf("%s: %d files, %s%n", out, bundle.files().size(), size(zip.length));
     out().println("folder    " + bundle.folder());
     out().println("sha256    " + ZipFile.sha256(zip));
-    out().println("left out  " + leftOut(bundle));
+    printWrapped("left out  " + leftOut(bundle));
     for (ConsensusProtocol one : Labs.handedOut(root().resolve(CourseFile.NAME), root())) {
       out()
           .printf("holds     the reference %s, as classes: course.json asks for it%n", one.title());

@@ -53,7 +53,7 @@ public final class CourseOptions {
       paramLabel = "LAB",
       description =
           "A: Paxos; B: the store on top of it; D: crash recovery; or the name of a lab in the"
-              + " folder labs. Default: A, or all labs that course.json names.")
+              + " folder labs.")
   private @Nullable String lab;
 
   @Option(

@@ -45,6 +45,7 @@ import picocli.CommandLine.Parameters;
       "Each DIR is one submission: a directory, a zip, a tar or a single source. Its",
       "name, without .zip, .tar or .java, identifies the submission.",
       "",
+      "Without --lab, this grades the labs that course.json names, or else part A.",
       "If course.json names several labs, each one that a submission holds is graded,",
       "and results/grades.csv has one row with all labs for each student.",
       "",
