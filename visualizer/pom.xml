@@ -14,6 +14,7 @@
     <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
     <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
+    <commonmark.version>0.33.0</commonmark.version>
     <!-- One JVM has one window toolkit, so only a second JVM can use the second core. -->
     <lab.forks>2</lab.forks>
     <!-- With these, the tests need no screen. -->
@@ -34,6 +35,23 @@
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
+    </dependency>
+    <!-- "./lab release" turns the handouts into web pages, with GitHub's tables and anchors. It runs
+         only in a checkout, so no zip includes these jars (LabClassPath). -->
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-gfm-tables</artifactId>
+      <version>${commonmark.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.commonmark</groupId>
+      <artifactId>commonmark-ext-heading-anchor</artifactId>
+      <version>${commonmark.version}</version>
     </dependency>
     <!-- The window. JavaFX would choose its build itself, but knows none for Windows on ARM, where
          nothing could be built then. -->

@@ -17,7 +17,8 @@ import picocli.CommandLine.Model.OptionSpec;
 record StaffHelp(boolean shown) {
   /** Commands that need the reference, and those for a whole course. */
   private static final List<String> COMMANDS =
-      List.of("demo", "faults", "new", "bundle", "gallery", "grade", "autograder", "bench");
+      List.of(
+          "demo", "faults", "new", "bundle", "release", "gallery", "grade", "autograder", "bench");
 
   private static final Pattern MARKED = Pattern.compile("\\[\\[(.*?)]]");
 

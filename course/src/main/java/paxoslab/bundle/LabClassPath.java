@@ -19,8 +19,12 @@ import java.util.regex.Pattern;
  * @param libraries the third-party jars by name, without JavaFX
  */
 record LabClassPath(Map<JarKind, List<Path>> parts, SortedMap<String, byte[]> libraries) {
-  /** JavaFX differs between systems; jars of sources and of unit tests aren't libraries. */
-  private static final Pattern NEITHER = Pattern.compile("javafx.*|.*-(sources|tests)\\.jar");
+  /**
+   * JavaFX differs between systems, and only a checkout renders Markdown. Jars of sources and of
+   * unit tests aren't libraries.
+   */
+  private static final Pattern NEITHER =
+      Pattern.compile("javafx.*|commonmark.*|.*-(sources|tests)\\.jar");
 
   static LabClassPath of(List<Path> classPath) throws IOException {
     Map<JarKind, List<Path>> parts = new EnumMap<>(JarKind.class);

@@ -16,7 +16,6 @@ import paxoslab.bundle.ExcludedLabFiles;
 import paxoslab.bundle.Problem;
 import paxoslab.bundle.StaffPackage;
 import paxoslab.bundle.ZipFile;
-import paxoslab.cli.common.Build;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.GalleryRecorder;
@@ -182,10 +181,6 @@ public final class BundleCommand extends ZipCommand {
       tell("warning: " + what + ":");
       files.forEach(path -> err().println("  " + path));
     }
-  }
-
-  private Path toolkit() throws IOException, InterruptedException {
-    return new Build(root(), surroundings().environment(), System.err).toolkit();
   }
 
   private void tell(List<Problem> problems) {

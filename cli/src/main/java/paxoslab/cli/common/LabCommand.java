@@ -1,5 +1,6 @@
 package paxoslab.cli.common;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +69,11 @@ public abstract class LabCommand implements Callable<Integer> {
   /** True if the program runs from a package, not in a checkout of its repository. */
   protected final boolean isPackaged() {
     return Files.exists(root().resolve("lib/jars.txt"));
+  }
+
+  /** The folder with JavaFX for all systems, which a checkout fetches once. */
+  protected final Path toolkit() throws IOException, InterruptedException {
+    return new Build(root(), surroundings().environment(), System.err).toolkit();
   }
 
   /** Prints a whole report, which a narrow terminal fits to its width. */

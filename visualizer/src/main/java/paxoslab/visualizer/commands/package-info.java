@@ -7,7 +7,7 @@
  * {@code visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.cluster.live}, {@code
  * visualizer.drawing.canvas}, {@code visualizer.gallery}, {@code visualizer.image}, {@code
  * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.source},
- * {@code visualizer.view}.
+ * {@code visualizer.release}, {@code visualizer.view}.
  *
  * <pre>{@code
  * ./lab view target/lab/A07-42.jsonl --at 11

@@ -1,0 +1,35 @@
+package paxoslab.visualizer.release;
+
+import com.google.gson.JsonObject;
+import java.nio.file.Path;
+import paxoslab.cli.common.Json;
+import paxoslab.cli.common.LabContents;
+import paxoslab.lab.ConsensusProtocol;
+import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
+
+/** The course of a release without {@code course.json}: every lab, with its default settings. */
+final class AllLabsCourse {
+  private AllLabsCourse() {}
+
+  /** The text of its {@code course.json}, for a project that has none. */
+  static String json(Path root) {
+    JsonObject course = new JsonObject();
+    course.addProperty("assignment", "Paxos Lab");
+    course.add("labs", Json.array(LabContents.all(root), lab -> settings(lab.name(), root)));
+    return Json.text(course);
+  }
+
+  private static JsonObject settings(String name, Path root) {
+    JsonObject settings = new JsonObject();
+    settings.addProperty("lab", name);
+    if (Labs.names(root).contains(name)) {
+      InstalledLab lab = Labs.find(name, root);
+      if (lab.kit().needsPeers()) {
+        // The list of labs would change the base, but the staff's package grades on the default.
+        settings.addProperty("on", ConsensusProtocol.below(lab).name());
+      }
+    }
+    return settings;
+  }
+}

@@ -1,0 +1,53 @@
+package paxoslab.visualizer.release;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import org.commonmark.renderer.html.HtmlWriter;
+
+/** The markup that all pages of the site share. */
+final class Html {
+  private static final String PAGE =
+      """
+      <!DOCTYPE html>
+      <html lang="en">
+      <head>
+      <meta charset="utf-8">
+      <meta name="viewport" content="width=device-width, initial-scale=1">
+      <title>%s</title>
+      <link rel="stylesheet" href="%s">
+      </head>
+      <body>
+      %s</body>
+      </html>
+      """;
+
+  private Html() {}
+
+  /**
+   * A whole page.
+   *
+   * @param top the way from the page to the site's folder, such as {@code ../../}
+   */
+  static String page(String title, String top, String body) {
+    return PAGE.formatted(escaped(title), top + Site.STYLE, body);
+  }
+
+  static String link(String path, String text) {
+    return "<a href=\"%s\">%s</a>".formatted(url(path), escaped(text));
+  }
+
+  /** A relative path as the value of an attribute. */
+  static String url(String path) {
+    try {
+      return escaped(new URI(null, null, path, null).toASCIIString());
+    } catch (URISyntaxException e) {
+      throw new IllegalArgumentException("no link can lead to " + path, e);
+    }
+  }
+
+  static String escaped(String text) {
+    StringBuilder html = new StringBuilder();
+    new HtmlWriter(html).text(text);
+    return html.toString();
+  }
+}

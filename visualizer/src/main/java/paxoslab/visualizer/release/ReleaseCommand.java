@@ -1,0 +1,137 @@
+package paxoslab.visualizer.release;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import paxoslab.bundle.Problem;
+import paxoslab.bundle.ProjectCopy;
+import paxoslab.bundle.StaffMaterial;
+import paxoslab.bundle.StaffPackage;
+import paxoslab.cli.Main;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.ExitStatus;
+import paxoslab.cli.common.LabCommand;
+import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.common.UserError;
+import paxoslab.trace.Folders;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lab release}: builds everything that is published. */
+@Command(
+    name = "release",
+    description = "Build a website with the students' zip, and the staff's package.",
+    footer = {
+      "",
+      "Examples:",
+      "  ./lab release target/release",
+      "  ./lab release --force --site-only target/release    after a correction",
+      "",
+      "FOLDER/site is for students: index.html offers their zip, the handouts and the",
+      "lectures. It needs no server or network, and is checked like ./lab bundle's zip.",
+      "The staff's package has the solutions, so it is written beside the site.",
+      "The release has the labs of course.json, or all labs if there is no such file.",
+      "",
+      "Exit status: 0 written, 1 the site would contain staff material, 2 the command",
+      "could not run."
+    })
+public final class ReleaseCommand extends LabCommand {
+  @Parameters(paramLabel = "FOLDER", description = "The folder to write.")
+  private Path named;
+
+  @Option(names = "--force", description = "Replace an earlier release in that folder.")
+  private boolean force;
+
+  @Option(names = "--site-only", description = "Don't build the staff's package.")
+  private boolean siteOnly;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (isPackaged()) {
+      throw new UserError(
+          "a release is built from the project's sources; run this in a checkout of its repository");
+    }
+    ReleaseFolder folder = ReleaseFolder.writable(file(named), force);
+    Path work = Files.createTempDirectory("lab-release-");
+    try {
+      return release(folder, work);
+    } finally {
+      Folders.delete(work);
+    }
+  }
+
+  private int release(ReleaseFolder folder, Path work) throws IOException, InterruptedException {
+    Path toolkit = toolkit();
+    Path project = root();
+    if (!Files.exists(root().resolve(CourseFile.NAME))) {
+      project = work.resolve("project");
+      ProjectCopy.write(root(), toolkit, project);
+      Files.writeString(project.resolve(CourseFile.NAME), AllLabsCourse.json(project));
+    }
+    Path zip = work.resolve("students.zip");
+    int status = bundle(project, zip);
+    if (status != ExitStatus.PASSED) {
+      return status;
+    }
+    StudentsZip students = StudentsZip.unpack(zip, work.resolve("students"));
+    Path built = work.resolve("release");
+    Path site = built.resolve(ReleaseFolder.SITE);
+    String staffZip = "";
+    try (Progress progress = progress()) {
+      List<Site.Chapter> chapters = new Site(students, project, site).write(progress::now);
+      progress.now("comparing the site with the staff's files");
+      List<Problem> problems = StaffMaterial.in(site, project);
+      if (!problems.isEmpty()) {
+        progress.clear();
+        tell("not written, because the site would contain staff material:");
+        problems.forEach(problem -> err().println("  " + problem));
+        return ExitStatus.FAILED;
+      }
+      // The bundle's own check has searched the zip.
+      Files.copy(zip, site.resolve(students.name()));
+      if (!siteOnly) {
+        progress.now("packing the staff's package");
+        StaffPackage staff = StaffPackage.of(root(), surroundings().classPath(), toolkit);
+        staffZip = staff.folder() + ".zip";
+        Files.write(built.resolve(staffZip), staff.zip());
+      }
+      folder.replaceWith(built);
+      progress.clear();
+      printSummary(chapters, students.name(), staffZip);
+    }
+    return ExitStatus.PASSED;
+  }
+
+  /** Runs {@code lab bundle} in a project. Only its warnings and errors are shown. */
+  private int bundle(Path project, Path zip) {
+    Surroundings here = surroundings();
+    Surroundings there =
+        new Surroundings(
+            project,
+            here.directory(),
+            new PrintWriter(Writer.nullWriter()),
+            here.err(),
+            false,
+            here.errTerminal(),
+            here.environment(),
+            here.classPath());
+    return new Main(there).run("bundle", zip.toString());
+  }
+
+  private void printSummary(List<Site.Chapter> chapters, String studentsZip, String staffZip) {
+    Path site = named.resolve(ReleaseFolder.SITE);
+    int lectures = chapters.stream().mapToInt(chapter -> chapter.lectures().size()).sum();
+    out().println("site      " + site.resolve(Site.INDEX));
+    out().printf("          handouts: %d, lectures: %d, no solution%n", chapters.size(), lectures);
+    out().println("students  " + site.resolve(studentsZip));
+    if (!staffZip.isEmpty()) {
+      out().println("staff     " + named.resolve(staffZip));
+      out().println("          WITH THE SOLUTIONS: publish only the folder " + ReleaseFolder.SITE);
+    }
+  }
+}

@@ -1,0 +1,193 @@
+package paxoslab.visualizer.release;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.bundle.ProjectCopy;
+import paxoslab.bundle.StaffMaterial;
+import paxoslab.cli.Main;
+import paxoslab.cli.common.Build;
+import paxoslab.cli.common.LabContents;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.config.ProjectRoot;
+import paxoslab.trace.Folders;
+import paxoslab.trace.Trace;
+import paxoslab.visualizer.image.ExportKind;
+import paxoslab.visualizer.image.RunExporter;
+import paxoslab.visualizer.image.SnapshotOptions;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.source.RunSources;
+
+@Tag("slow")
+class ReleaseCommandTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+
+  private static final Pattern TEST_LIBRARY =
+      Pattern.compile("archunit|assertj|byte-buddy|hamcrest|openjfx-monocle|slf4j|testfx");
+
+  private static final Pattern LINK = Pattern.compile(" (href|src|srcset)=\"([^\"]*)\"");
+
+  @TempDir private Path folder;
+  private final StringWriter output = new StringWriter();
+
+  @Test
+  void aCoursesSiteHasItsZipHandoutsAndLecturesAndNoSolution() throws Exception {
+    Path project = project();
+    Files.writeString(
+        project.resolve("course.json"), "{\"assignment\": \"R&D <4711>\", \"labs\": \"counter\"}");
+    Path own = Files.createDirectory(project.resolve("docs/gallery/yours"));
+    Files.copy(ROOT.resolve("labs/counter/gallery/late-copy.jsonl"), own.resolve("01-own.jsonl"));
+    Path site = folder.resolve("release/site");
+
+    assertThat(lab(project, "release", "--site-only", "release")).as(output::toString).isZero();
+
+    assertThat(site.resolve("index.html"))
+        .content()
+        .contains("<h1>R&amp;D &lt;4711&gt;</h1>", "href=\"labs/counter/handout.html\"")
+        .contains("href=\"lectures/yours/01-own.html\"");
+    assertThat(site.resolve("labs/raft")).doesNotExist();
+    assertThat(files(site.resolve("lectures"), ".html")).hasSize(runs("counter").size() + 1);
+    assertIsCompleteWithoutSolutions(site);
+  }
+
+  @Test
+  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  void withoutACourseFileTheReleaseHasAllLabs() throws Exception {
+    Path site = folder.resolve("release/site");
+
+    assertThat(lab(project(), "release", "release")).as(output::toString).isZero();
+
+    for (LabContents lab : LabContents.all(ROOT)) {
+      assertThat(site.resolve(MarkdownPages.pageOf(lab.handout()))).exists();
+      assertThat(files(site.resolve("lectures/" + lab.name()), ".html"))
+          .hasSameSizeAs(lab.runs(ROOT));
+    }
+    assertThat(site.getParent()).isDirectoryContaining("glob:**/paxos-lab-staff-*.zip");
+    assertIsCompleteWithoutSolutions(site);
+  }
+
+  /** Entities hide the name from the check of the zip, but not from readers of the site. */
+  @Test
+  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  void nothingIsWrittenIfAPageWouldRevealStaffMaterial() throws Exception {
+    Path project = project();
+    Files.writeString(project.resolve("course.json"), "{\"labs\": \"counter\"}");
+    Files.writeString(
+        project.resolve("labs/counter/handout.md"), "Avoid acceptor&#45;accept-ignores-promise.");
+
+    assertThat(lab(project, "release", "release")).isEqualTo(1);
+
+    assertThat(output.toString()).contains("labs/counter/handout.html:");
+    assertThat(folder.resolve("release")).doesNotExist();
+  }
+
+  @Test
+  void theCheckFindsAnExportedPageThatEmbedsTheReference() throws Exception {
+    Path project = project();
+    Path site = Files.createDirectory(folder.resolve("site"));
+    lab(project, "test", "--solution", "reference", "--only", "A01", "--seeds", "1", "--trace-all");
+    Path file = project.resolve("target/lab/A01-1.jsonl");
+    Trace trace = TraceFile.open(file).trace();
+    RunSources asStudents = new RunSources(RunSources.find(trace.header()).files(), false, false);
+    RunExporter exporter =
+        new RunExporter(new Timeline(trace, Notes.of(file)), SnapshotOptions.DEFAULT);
+    exporter.write(asStudents, ExportKind.HTML, site.resolve("with-code.html"), percent -> {});
+
+    assertThat(StaffMaterial.in(site, ROOT))
+        .anyMatch(problem -> problem.what().contains("is from reference-solution/src"));
+  }
+
+  private static void assertIsCompleteWithoutSolutions(Path site) throws IOException {
+    for (Path page : files(site, ".html")) {
+      LINK.matcher(Files.readString(page))
+          .results()
+          .forEach(link -> assertWorksOffline(site, page, link.group(1), link.group(2)));
+    }
+    for (Path lecture : files(site.resolve("lectures"), ".html")) {
+      assertThat(TraceFile.open(lecture).trace().header().solution()).isNull();
+    }
+    List<Path> zips = files(site, ".zip");
+    assertThat(zips).hasSize(1);
+    assertThat(site.resolve("index.html"))
+        .content()
+        .contains("href=\"" + zips.get(0).getFileName());
+    try (ZipFile zip = new ZipFile(zips.get(0).toFile())) {
+      assertThat(zip.stream().map(ZipEntry::getName))
+          .anyMatch(name -> name.endsWith("/lab"))
+          .noneMatch(name -> name.matches(".*/(reference|faults|hidden|commonmark).*"));
+    }
+    // The check rejects archives.
+    Files.delete(zips.get(0));
+    assertThat(StaffMaterial.in(site, ROOT)).isEmpty();
+  }
+
+  /** A page may link to the web, but loads nothing from there. */
+  private static void assertWorksOffline(Path site, Path page, String attribute, String link) {
+    URI uri = URI.create(link);
+    if (uri.isAbsolute()) {
+      assertThat(attribute).as(page + ": " + link).isEqualTo("href");
+      assertThat(link).doesNotEndWith(".css");
+      return;
+    }
+    Path target = uri.getPath().isEmpty() ? page : page.resolveSibling(uri.getPath()).normalize();
+    assertThat(target).as(page + ": " + link).startsWithRaw(site).isRegularFile();
+    if (uri.getFragment() != null) {
+      assertThat(target)
+          .as(page + ": " + link)
+          .content()
+          .contains("id=\"" + uri.getFragment() + '"');
+    }
+  }
+
+  private static List<Path> runs(String lab) {
+    return LabContents.all(ROOT).stream()
+        .filter(one -> one.name().equals(lab))
+        .flatMap(one -> one.runs(ROOT).stream())
+        .toList();
+  }
+
+  private static List<Path> files(Path top, String ending) throws IOException {
+    return Folders.files(top, Integer.MAX_VALUE, false).stream()
+        .filter(file -> file.toString().endsWith(ending))
+        .toList();
+  }
+
+  private Path project() throws IOException, InterruptedException {
+    Path project = folder.resolve("project");
+    ProjectCopy.write(ROOT, new Build(ROOT, System.getenv(), System.err).toolkit(), project);
+    Files.deleteIfExists(project.resolve("course.json"));
+    return project;
+  }
+
+  private int lab(Path project, String... arguments) {
+    Path tests = ROOT.resolve("visualizer/target/test-classes");
+    List<Path> classPath =
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .map(Path::of)
+            .filter(entry -> !entry.equals(tests))
+            .filter(entry -> !TEST_LIBRARY.matcher(String.valueOf(entry.getFileName())).lookingAt())
+            .toList();
+    PrintWriter writer = new PrintWriter(output, true);
+    return new Main(
+            new Surroundings(project, folder, writer, writer, false, false, Map.of(), classPath))
+        .run(arguments);
+  }
+}
