@@ -66,7 +66,9 @@ public final class MultipaxosLab implements Lab {
         Map.entry(Command.class, "{text} | read"),
         Map.entry(Proposal.class, "{command} in slot {slot} at {ballot}"),
         Map.entry(PrepareArgs.class, "prepare {ballot} from slot {fromSlot}"),
-        Map.entry(PrepareReply.class, "promise: {accepted}, {snapshot} | rejected"),
+        Map.entry(
+            PrepareReply.class,
+            "promise: {accepted}, {snapshot} | rejected | promise: no proposals, {snapshot}"),
         Map.entry(AcceptArgs.class, "accept {ballot}, slot {entries.slot} ({entries.command})"),
         Map.entry(AcceptReply.class, "accepted | rejected"),
         Map.entry(HeartbeatArgs.class, "chosen: slot {chosen.slot} | heartbeat"),

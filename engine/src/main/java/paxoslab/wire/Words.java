@@ -32,7 +32,7 @@ public final class Words {
    * @param sentence such as {@code g{from} hands shard {shards.number} to g{to}}; a word before
    *     several numbers gets an s. The text after {@code " | "} applies if the record's only
    *     boolean is false or, without one, if a list or string in the template is empty, or a number
-   *     is 0.
+   *     is 0. A third form applies if the boolean is true and the lists in the first are empty.
    */
   public static void add(String type, String sentence) {
     SENTENCES.put(type, sentence);
@@ -94,11 +94,16 @@ public final class Words {
     return template(record).map(template -> fill(template, record));
   }
 
-  /** The lab's template for a record: of two, the one that applies. */
+  /** The lab's template for a record: of several, the one that applies. */
   public static Optional<String> template(Value.Struct record) {
-    return find(SENTENCES, record)
-        .map(sentence -> sentence.split(" \\| ", 2))
-        .map(forms -> forms.length > 1 && isOther(forms[0], record) ? forms[1] : forms[0]);
+    return find(SENTENCES, record).map(sentence -> form(sentence.split(" \\| ", 3), record));
+  }
+
+  private static String form(String[] forms, Value.Struct record) {
+    if (forms.length > 1 && isOther(forms[0], record)) {
+      return forms[1];
+    }
+    return forms.length > 2 && hasNoItems(forms[0], record) ? forms[2] : forms[0];
   }
 
   /** True if the lab has a label for a reply whose field {@code ok} is false: {@code yes | no}. */

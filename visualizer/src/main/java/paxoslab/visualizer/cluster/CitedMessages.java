@@ -20,8 +20,8 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * @param events the indexes of the events that the slide points to
  */
 record CitedMessages(Timeline run, Moment now, List<Integer> events) {
-  /** How far the first, second and any further cited message on a link have got. */
-  private static final double[] SHARES = {0.9, 0.45, 0.1};
+  /** How far the last cited message on a link has got, the one before it, and any earlier one. */
+  private static final double[] SHARES = {0.9, 0.45, 0.05};
 
   /** Any duration will do for a message that stands still. */
   private static final double CROSSING = 1_000;
@@ -42,15 +42,18 @@ record CitedMessages(Timeline run, Moment now, List<Integer> events) {
   List<Flight> before(List<Flight> inFlight) {
     List<Flight> flights = new ArrayList<>();
     List<Flight> others = new ArrayList<>(inFlight);
-    Map<List<Integer>, Integer> onLink = new HashMap<>();
-    for (Arrow arrow : messages()) {
+    List<Arrow> later = new ArrayList<>(messages());
+    while (!later.isEmpty()) {
+      Arrow arrow = later.remove(0);
       Flight moving = others.stream().filter(it -> it.arrow().equals(arrow)).findAny().orElse(null);
       if (moving != null) {
         others.remove(moving);
         flights.add(moving.withRoutine(false));
       } else if (!arrow.loopback()) {
-        int earlier = onLink.merge(List.of(arrow.from(), arrow.to()), 1, Integer::sum) - 1;
-        double share = SHARES[Math.min(earlier, SHARES.length - 1)] * (arrow.isLost() ? 0.55 : 1);
+        long ahead =
+            later.stream().filter(it -> it.from() == arrow.from() && it.to() == arrow.to()).count();
+        double share =
+            SHARES[(int) Math.min(ahead, SHARES.length - 1)] * (arrow.isLost() ? 0.55 : 1);
         double start = now.micros() - share * CROSSING;
         flights.add(new Flight(arrow, start, now.micros(), CROSSING, false));
       }

@@ -27,7 +27,6 @@ import paxoslab.visualizer.playback.state.ValueLabel;
  *     the reply of an acceptor
  * @param place the position of the chosen value in the log, from 0; -1 for promises
  * @param value the text of the chosen cell
- * @param ballot -1 in a protocol without ballots
  */
 record Majority(int index, List<Integer> members, int place, String value, int ballot) {
   boolean chooses() {

@@ -78,6 +78,7 @@ final class MajorityMarks {
       if (corners.size() == 1) {
         pen.disc(corners.get(0), radius, tint(colour(majority)));
       } else {
+        corners.add(corners.get(0));
         pen.path(corners, 2 * radius, tint(colour(majority)));
       }
     }
@@ -111,8 +112,6 @@ final class MajorityMarks {
     if (!majority.chooses()) {
       return names + ": ballot " + majority.ballot();
     }
-    return names
-        + " accepted it"
-        + (majority.ballot() < 0 ? "" : " at ballot " + majority.ballot());
+    return names + " accepted it" + (run.hasBallots() ? " at ballot " + majority.ballot() : "");
   }
 }

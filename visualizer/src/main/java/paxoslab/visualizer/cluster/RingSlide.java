@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -32,6 +33,9 @@ public final class RingSlide {
 
   /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
   private static final double LONGEST = 12;
+
+  /** The fraction of its path that a new message covers, past any that comes the other way. */
+  private static final double AFTER_SENDING = 0.75;
 
   /** An arriving message stops short by this fraction of its path, so that it stays visible. */
   private static final double BEFORE_ARRIVAL = 0.1;
@@ -80,7 +84,7 @@ public final class RingSlide {
   public Drawing draw(DrawingOptions frame, TextMeasure measure) {
     Moment now = rest(shown);
     List<Integer> cited = new ArrayList<>(marks);
-    if (cited.isEmpty() && run.size() > 0) {
+    if (cited.isEmpty() && run.size() > 0 && run.event(index) instanceof TraceEvent.Deliver) {
       cited.add(index);
     }
     // Messages that happen to be in flight would distract from the numbered ones.
@@ -109,8 +113,8 @@ public final class RingSlide {
 
   /**
    * The moment at which a slide rests: the state right after an event, with the messages of that
-   * step halfway, where their labels and their losses can be seen. If it sends none, the message
-   * that it receives is just arriving.
+   * step past the middle, where their labels and their losses can be seen. If it sends none, the
+   * message that it receives is just arriving.
    */
   private Moment rest(int event) {
     Motion motion = Motion.of(run);
@@ -118,7 +122,7 @@ public final class RingSlide {
     double micros = exact.micros();
     for (Flight flight : motion.flights(exact)) {
       if (flight.start() == exact.micros()) {
-        micros = Math.max(micros, flight.start() + flight.crossing() / 2);
+        micros = Math.max(micros, flight.start() + flight.crossing() * AFTER_SENDING);
       }
     }
     if (micros == exact.micros()) {
@@ -151,8 +155,8 @@ public final class RingSlide {
     List<NodeState> nodes = nodes(now.index());
     MajorityMarks majorities = new MajorityMarks(run, majorities(now, nodes), nodes, pen);
 
-    LogTerms log = Protocol.of(run).log().orElse(null);
-    Box area = new Box(MARGIN, 0, width - 2 * MARGIN, height);
+    LogTerms log = Protocol.of(run).log().filter(any -> longestLog() > 0).orElse(null);
+    Box area = tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
     if (log != null && tall) {
       area = new Box(0, 0, width, 0.53 * height);
       logs(
@@ -199,6 +203,10 @@ public final class RingSlide {
         .toList();
   }
 
+  private int longestLog() {
+    return nodes(run.size() - 1).stream().mapToInt(it -> it.log().size()).max().orElse(0);
+  }
+
   /** Draws the logs, with as many columns as the run needs, below the majorities' captions. */
   private void logs(
       Box area, List<NodeState> nodes, LogTerms log, MajorityMarks majorities, Pen pen) {
@@ -206,8 +214,7 @@ public final class RingSlide {
     double spare = area.height() - captions - ROW * run.peerLanes().size() - 60;
     double top = area.y() + Math.max(4, spare / 2) + captions;
     majorities.drawCaptions(new Box(area.x(), top - captions, area.width(), captions - 8));
-    int columns = nodes(run.size() - 1).stream().mapToInt(it -> it.log().size()).max().orElse(0);
     Box table = new Box(area.x(), top, area.width(), area.bottom() - top);
-    new LogTable(run, nodes, log, pen).draw(table, ROW, columns, majorities::isChosen);
+    new LogTable(run, nodes, log, pen).draw(table, ROW, longestLog(), majorities::isChosen);
   }
 }

@@ -15,7 +15,8 @@ import paxoslab.solution.SolutionFinder;
  * @param duel the scope of a search in which proposers compete until two peers disagree; null if a
  *     scene scripts the run
  * @param violatedRule the id of the rule that a seeded bug violates; empty for none
- * @param peers the correct solution that runs it, or that the bug is seeded into
+ * @param peers the correct solution that runs it, or that the bug is seeded into; else the folder
+ *     of a protocol that leads up to Paxos
  */
 record Exhibit(String name, String title, @Nullable Scope duel, String violatedRule, String peers) {
   /** The gallery's folder, relative to the project root. */
@@ -37,6 +38,20 @@ record Exhibit(String name, String title, @Nullable Scope duel, String violatedR
     return new Exhibit(name, title, duel, Rules.AGREEMENT.id(), REFERENCE);
   }
 
+  private static Exhibit beforePaxos(String name, String title, String peers) {
+    return new Exhibit(name, title, null, "", peers);
+  }
+
+  /** The first part of its name, such as {@code 03}, which is the scenario of its trace. */
+  String number() {
+    return name.substring(0, name.indexOf('-'));
+  }
+
+  /** False for the simpler protocols that lead up to Paxos, to which its rules don't apply. */
+  boolean isPaxos() {
+    return peers.equals(REFERENCE) || peers.equals(DURABLE);
+  }
+
   /** True if the run uses a solution with a seeded bug. */
   boolean buggy() {
     return !violatedRule.isEmpty();
@@ -45,6 +60,9 @@ record Exhibit(String name, String title, @Nullable Scope duel, String violatedR
   /** All exhibits, in lecture order. */
   static final List<Exhibit> ALL =
       List.of(
+          beforePaxos("00a-one-server", "One server decides", "one-acceptor"),
+          beforePaxos("00b-majority", "A majority decides", "all-accept"),
+          beforePaxos("00c-split-vote", "Why ballots", "all-accept"),
           correct("01-one-proposer", "One proposer"),
           correct("02-adoption", "Two proposers: the second adopts the first one's value"),
           duel("03-why-promises", "Why promises", 3, 2),

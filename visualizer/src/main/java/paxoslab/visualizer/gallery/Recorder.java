@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import paxoslab.check.Checks;
 import paxoslab.explore.Schedules;
@@ -20,6 +21,7 @@ import paxoslab.rules.Rules;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.Sources;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -32,6 +34,7 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceReader;
+import paxoslab.visualizer.playback.Timeline;
 
 /** Records the exhibits. Needs the staff's tree, for the reference solution and the seeded bugs. */
 record Recorder(Path root) {
@@ -42,6 +45,11 @@ record Recorder(Path root) {
   private static final String CHOSEN = "gallery.txt";
 
   static final String FAULTS = "reference-solution/src/faults";
+
+  /** The folder of the protocols that lead up to Paxos, and the file that they share. */
+  private static final String SIMPLER = "reference-solution/src/gallery/";
+
+  private static final String FIRST_VALUE = "FirstValuePeer.java";
   private static final Set<String> AGREEMENT = Set.of(Rules.AGREEMENT.id(), Rules.STABLE.id());
   private static final long SEED = 1;
 
@@ -68,7 +76,13 @@ record Recorder(Path root) {
 
   /** The solution that runs an exhibit. */
   Solution solution(Exhibit exhibit) throws IOException {
-    if (!exhibit.buggy()) {
+    if (!exhibit.isPaxos()) {
+      Sources own =
+          SolutionFinder.sources(root.resolve(SIMPLER + exhibit.peers()).toString(), root);
+      Map<String, String> files = new TreeMap<>(own.files());
+      files.put(FIRST_VALUE, Files.readString(root.resolve(SIMPLER + FIRST_VALUE)));
+      return SolutionFinder.compile(own.with(exhibit.peers(), files), root);
+    } else if (!exhibit.buggy()) {
       return SolutionFinder.find(exhibit.peers(), root);
     }
     Map<String, String> sources = SolutionFinder.sources(exhibit.peers(), root).files();
@@ -110,12 +124,16 @@ record Recorder(Path root) {
   /** An exhibit's trace for publication, without any reference to the code that produced it. */
   static Trace anonymized(Exhibit exhibit, Trace trace) {
     // A bug may violate more rules than the one that the exhibit is about.
-    Predicate<Finding> meant = f -> !exhibit.buggy() || f.rule().equals(exhibit.violatedRule());
+    Predicate<Finding> meant =
+        f -> exhibit.buggy() ? f.rule().equals(exhibit.violatedRule()) : exhibit.isPaxos();
     List<Finding> findings = trace.findings().stream().filter(meant).toList();
     Header original = trace.header();
     // Another lab's parameters hold its name and its groups.
     Map<String, String> params = original.lab().isEmpty() ? Map.of() : original.params();
-    Header header = header(original, exhibit.name().substring(0, 2), exhibit.title(), params);
+    if (!exhibit.isPaxos()) {
+      params = Timeline.NO_BALLOTS;
+    }
+    Header header = header(original, exhibit.number(), exhibit.title(), params);
     // A scene regenerates its choices, but a search's run can only be replayed from them.
     List<Choice> choices = exhibit.duel() == null ? List.of() : trace.choices();
     return anonymized(new Trace(header, choices, trace.events(), findings), "");

@@ -19,10 +19,53 @@ import paxoslab.runner.LessonMethod;
 
 /** The scripts of all exhibits except the duels. Each test's id is its exhibit's name. */
 final class Scenes {
+  // The rules of Paxos that the protocols before it violate.
+  private static final String NO_PHASE_1 = "quorum-before-accept";
+  private static final String SAME_BALLOT = "one-value-per-ballot";
+  private static final String NO_MAJORITY = "choose-earned";
+  private static final String REJECTS = "refuses-fresh-ballot";
 
   static LessonMethod of(Exhibit exhibit) {
     List<LessonMethod> all = LessonMethod.in(List.of(Scenes.class));
     return all.stream().filter(one -> one.id().equals(exhibit.name())).findFirst().orElseThrow();
+  }
+
+  @Lesson(
+      id = "00a-one-server",
+      noted = {NO_PHASE_1, SAME_BALLOT, NO_MAJORITY, REJECTS})
+  void oneServer(@Peers(3) Cluster cluster) {
+    cluster.peer(1).start(0, "x");
+    cluster.run(Duration.ofNanos(1_200_000));
+    cluster.peer(2).start(0, "y");
+    cluster.run(Duration.ofMillis(5));
+    cluster.peer(0).kill();
+    cluster.run(Duration.ofMillis(5));
+    cluster.peer(1).start(1, "z");
+    cluster.run(Duration.ofMillis(600));
+  }
+
+  @Lesson(
+      id = "00b-majority",
+      noted = {NO_PHASE_1, SAME_BALLOT, NO_MAJORITY, REJECTS})
+  void majority(@Peers(5) Cluster cluster) {
+    cluster.partition("0 1 2 | 3 4");
+    cluster.peer(0).start(0, "x");
+    cluster.run(Duration.ofMillis(5));
+    cluster.peer(0).kill();
+    cluster.heal();
+    cluster.run(Duration.ofMillis(5));
+    cluster.peer(4).start(0, "y");
+    cluster.run(Duration.ofMillis(5));
+  }
+
+  @Lesson(
+      id = "00c-split-vote",
+      noted = {NO_PHASE_1, SAME_BALLOT, NO_MAJORITY, REJECTS})
+  void splitVote(@Peers(3) Cluster cluster) {
+    cluster.peer(0).start(0, "x");
+    cluster.peer(1).start(0, "y");
+    cluster.peer(2).start(0, "z");
+    cluster.run(Duration.ofMillis(5));
   }
 
   @Lesson(id = "01-one-proposer")

@@ -28,6 +28,9 @@ import paxoslab.visualizer.playback.file.Notes;
  * once.
  */
 public final class Timeline {
+  /** The parameters in the header of a run whose ballots mean nothing. */
+  public static final Map<String, String> NO_BALLOTS = Map.of("ballots", "none");
+
   private final Trace trace;
   private final TraceIndex lookUp;
   private final int[] lanes;
@@ -202,6 +205,11 @@ public final class Timeline {
   /** True for a run of Paxos or its store; false for one of another lab. */
   public boolean isPaxos() {
     return trace.header().lab().isEmpty();
+  }
+
+  /** False for the protocols that lead up to Paxos, whose messages all have the same ballot. */
+  public boolean hasBallots() {
+    return !trace.header().params().equals(NO_BALLOTS);
   }
 
   /** True for a run of Paxos without a store. */

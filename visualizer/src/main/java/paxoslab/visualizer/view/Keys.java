@@ -60,7 +60,7 @@ final class Keys {
       return () -> window.bar.changeSpeed(1);
     }
     int digit = KeyEvents.digit(key);
-    return digit > 0 ? () -> window.lecture.choose(digit) : inRun(key, window);
+    return digit > 0 ? () -> window.screens.slide.choose(digit) : inRun(key, window);
   }
 
   private static @Nullable Runnable inRun(KeyEvent key, LabPane window) {

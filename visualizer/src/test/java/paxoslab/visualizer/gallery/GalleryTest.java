@@ -59,7 +59,7 @@ class GalleryTest {
   void pageTellsOfEachExhibit() throws IOException {
     String page = Files.readString(FOLDER.resolve("README.md"));
     for (Exhibit exhibit : Exhibit.ALL) {
-      String number = exhibit.name().substring(0, 2).replaceFirst("^0", "");
+      String number = exhibit.number().replaceFirst("^0", "");
       assertThat(page)
           .contains("\n## %s. %s\n".formatted(number, exhibit.title()))
           .contains("(%s.png)".formatted(exhibit.name()))

@@ -19,6 +19,7 @@ import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.text.Text;
+import javafx.stage.Stage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,7 +92,7 @@ class LectureTest {
         Toolkit.GALLERY.resolve("05-duel.jsonl"),
         pane -> {
           press(pane, KeyCode.PAGE_DOWN, "");
-          assertThat(event(pane)).isEqualTo(41);
+          assertThat(event(pane)).isEqualTo(44);
           press(pane, KeyCode.PAGE_DOWN, "");
           assertThat(event(pane)).isEqualTo(49);
           assertThat(told(pane)).contains("What does it reply?", "It rejects, as the ballot");
@@ -128,13 +129,12 @@ class LectureTest {
 
   @Test
   void theWayToAStopLabelsEveryMessageInBothViews() throws Exception {
-    Path multipaxos = Toolkit.GALLERY.resolve("../../labs/multipaxos/gallery").normalize();
-    for (String name : List.of("01-steady-state", "02-hole")) {
+    for (String name : List.of("11-out-of-order", "02-adoption")) {
       inWindow(
-          multipaxos.resolve(name + ".jsonl"),
+          Toolkit.GALLERY.resolve(name + ".jsonl"),
           pane -> {
             int from = pane.index();
-            pane.lecture.nextNote(true);
+            pane.player.goTo(pane.lecture.stops.notes().lastKey());
             Timeline run = pane.run().timeline();
             Transition way = pane.screens.slide.transitionFrom(from);
             Set<String> seen = new HashSet<>();
@@ -144,7 +144,7 @@ class LectureTest {
                   .forEach(words -> seen.add(words.text()));
             }
 
-            assertThat(way instanceof Transition.OfCluster).isEqualTo(name.equals("02-hole"));
+            assertThat(way instanceof Transition.OfCluster).isEqualTo(name.equals("02-adoption"));
             assertThat(
                     run.arrows().stream()
                         .filter(
@@ -160,6 +160,27 @@ class LectureTest {
                 .isSubsetOf(seen);
           });
     }
+  }
+
+  @Test
+  void aQuestionAppearsOnlyWithItsPictureAndAChosenAnswerPlaysOn() throws Exception {
+    inWindow(
+        Toolkit.GALLERY.resolve("00a-one-server.jsonl"),
+        pane -> {
+          Stage stage = new Stage();
+          stage.setScene(Toolkit.ownScene(pane));
+          stage.show();
+          String first = told(pane);
+          press(pane, KeyCode.PAGE_DOWN, "");
+          assertThat(told(pane)).as("while the messages move").isEqualTo(first);
+          press(pane, KeyCode.PAGE_DOWN, "");
+          assertThat(told(pane)).contains("What should p0 reply?");
+
+          press(pane, KeyCode.DIGIT2, "2");
+          assertThat(told(pane)).contains("must never change");
+          assertThat(pane.screens.slide.finish()).as("the rejection is on its way").isTrue();
+          stage.hide();
+        });
   }
 
   @Test
@@ -239,7 +260,7 @@ class LectureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"01-one-proposer", "03-why-promises", "05-duel", "08-late-accept"})
+  @ValueSource(strings = {"11-out-of-order", "17-all-crash", "18-early-reply"})
   void noWordMovesOrGoesFromOneStopToTheNext(String run) throws Exception {
     inWindow(
         Toolkit.GALLERY.resolve(run + ".jsonl"),
@@ -256,7 +277,7 @@ class LectureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"07-partition", "17-all-crash", "18-early-reply"})
+  @ValueSource(strings = {"17-all-crash", "18-early-reply"})
   void aClassReadsAtEachCutWhoIsCutOff(String run) throws Exception {
     inWindow(
         Toolkit.GALLERY.resolve(run + ".jsonl"),

@@ -99,6 +99,9 @@ public record MessageLabel(
 
   private static MessageLabel inRun(Record message, Timeline run) {
     MessageLabel label = label(message, value -> ValueLabel.of(value, Wording.LABEL_VALUE, run));
+    if (message instanceof AcceptArgs accept && !run.hasBallots()) {
+      return paxos(Kind.ACCEPT, "accept", label.value, accept.n());
+    }
     boolean empty = label.kind == Kind.REQUEST && ServerTable.of(run).isHeartbeat(message);
     return empty ? label.as(Kind.HEARTBEAT, label.text) : label;
   }

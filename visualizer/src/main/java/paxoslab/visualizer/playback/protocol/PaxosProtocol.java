@@ -63,7 +63,8 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     for (int instance = 0; instance < instances; instance++) {
       log.add(cell(acceptors.at(index, instance, lane)));
     }
-    int promised = acceptors.at(index, acceptors.lastInstance(index), lane).np();
+    int promised =
+        run.hasBallots() ? acceptors.at(index, acceptors.lastInstance(index), lane).np() : -1;
     String state = promised < 0 ? "" : "promised " + promised;
     return new NodeState(state, proposal(index, lane), Math.max(-1, promised), false, down, log);
   }
@@ -77,7 +78,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     if (held == null) {
       return new NodeState.Cell(acceptor.isVoteUnknown() ? StateTable.UNKNOWN : "", -1, false);
     }
-    int ballot = held.equals(acceptor.va()) ? acceptor.na() : -1;
+    int ballot = held.equals(acceptor.va()) && run.hasBallots() ? acceptor.na() : -1;
     return new NodeState.Cell(value(held).replace("\"", ""), ballot, chosen);
   }
 
@@ -115,7 +116,8 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   @Override
   public final Optional<LogTerms> log() {
-    return Optional.of(new LogTerms("instance", 0, "accepted", "known as chosen", "ballot"));
+    String number = run.hasBallots() ? "ballot" : "";
+    return Optional.of(new LogTerms("instance", 0, "accepted", "known as chosen", number));
   }
 
   @Override

@@ -22,6 +22,8 @@ public final class HeadlinePane extends VBox {
   /** At a desk, a longer sentence would take a second line. */
   private static final int WIDE = 85;
 
+  private static final double DIMMED = 0.3;
+
   private final Text words = Styles.styled(new Text(), "words", "sentence");
   private final Text condition = Styles.styled(new Text(), "words", "condition");
   private final TextFlow sentence = new TextFlow(condition, words);
@@ -68,6 +70,13 @@ public final class HeadlinePane extends VBox {
     words.setText(words.getText().substring(first.length()));
     Styles.toggle(sentence, "well", good);
     sentence.getParent().toBack();
+  }
+
+  /** Fades the sentence and the boxes, which then take no clicks; or restores them. */
+  public void dim(boolean dimmed) {
+    sentence.getParent().setOpacity(dimmed ? DIMMED : 1);
+    boxes.setOpacity(dimmed ? DIMMED : 1);
+    boxes.setMouseTransparent(dimmed);
   }
 
   /** Shows a slide's sentence, in red for a violation, and a detail line. */

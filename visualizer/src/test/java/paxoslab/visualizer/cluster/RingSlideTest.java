@@ -1,0 +1,135 @@
+package paxoslab.visualizer.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.cli.common.LabContents;
+import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.file.Notes.Note;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/** Each slide on the ring shows what it says. {@code DiagramsMatchTracesTest} checks the others. */
+@Tag("slow")
+class RingSlideTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+  private static final DrawingOptions FRAME = new DrawingOptions(1280, 450, Theme.DARK, 1);
+  private static final TextMeasure MEASURE = (text, font) -> text.length() * font.size() * 0.48;
+
+  static Stream<Path> lectures() {
+    return LabContents.all(ROOT).stream().flatMap(lab -> lab.runs(ROOT).stream());
+  }
+
+  private static Timeline open(Path file) throws IOException {
+    Labs.use(TraceFile.header(file).lab(), ROOT);
+    return new Timeline(TraceFile.open(file).trace(), Notes.of(file));
+  }
+
+  private static List<String> words(Drawing drawing) {
+    return drawing.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
+  }
+
+  private static List<String> words(String lecture, int event, boolean waits) throws IOException {
+    Timeline run = open(ROOT.resolve(lecture + ".jsonl"));
+    RingSlide slide = new RingSlide(run, LectureStops.of(run), run.indexOf(event), waits);
+    return words(slide.draw(FRAME, MEASURE));
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void eachStopShowsTheStateOfItsEventAndLabelsItsMessages(Path file) throws IOException {
+    Timeline run = open(file);
+    LectureStops stops = LectureStops.of(run);
+    int before = -1;
+    for (Map.Entry<Integer, Note> stop : stops.notes().entrySet()) {
+      Note note = stop.getValue();
+      if (stops.view(stop.getKey()) != Notes.View.CLUSTER) {
+        continue;
+      }
+      for (boolean waits : note.ask().isEmpty() ? List.of(false) : List.of(true, false)) {
+        String name = "%s, event %d".formatted(file, run.event(stop.getKey()).id());
+        int shown = LectureStops.shown(note, stop.getKey(), waits, run);
+        RingSlide slide = new RingSlide(run, stops, stop.getKey(), waits);
+        List<String> drawn = words(slide.draw(FRAME, MEASURE));
+
+        assertThat(shown).as("%s: the run goes back", name).isGreaterThanOrEqualTo(before);
+        assertShowsState(drawn, run, shown, name);
+        assertThat(drawn).as(name).noneMatch(text -> text.endsWith("…"));
+        for (int mark : waits ? List.<Integer>of() : LectureStops.marks(note, run)) {
+          assertLabels(drawn, run, mark, name);
+        }
+        before = shown;
+      }
+    }
+  }
+
+  /** Counts the texts, so that the picture of another event doesn't pass. */
+  private static void assertShowsState(List<String> drawn, Timeline run, int index, String name) {
+    List<String> expected = state(run, index);
+    for (int other : List.of(0, index, run.size() - 1)) {
+      for (String text : state(run, other)) {
+        assertThat(Collections.frequency(drawn, text))
+            .as("%s: %s", name, text)
+            .isEqualTo(Collections.frequency(expected, text));
+      }
+    }
+  }
+
+  private static List<String> state(Timeline run, int index) {
+    List<String> texts = new ArrayList<>();
+    for (int lane : run.peerLanes()) {
+      NodeState node = Protocol.of(run).node(index, lane);
+      texts.add(node.down() ? "crashed" : node.state());
+      node.log().forEach(cell -> texts.add(cell.text()));
+    }
+    texts.removeIf(String::isEmpty);
+    return texts;
+  }
+
+  private static void assertLabels(List<String> drawn, Timeline run, int mark, String name) {
+    for (Arrow arrow :
+        Stream.concat(run.arrows().leaving(mark), run.arrows().ending(mark)).toList()) {
+      MessageLabel label = Protocol.of(run).label(arrow);
+      assertThat(drawn)
+          .as("%s: the message of event %d", name, run.event(mark).id())
+          .anyMatch(text -> text.contains(label.text()) || text.contains(label.brief()));
+    }
+  }
+
+  @Test
+  void theQuestionWhetherAValueIsChosenHidesTheMajority() throws IOException {
+    assertThat(words("docs/gallery/01-one-proposer", 32, true))
+        .noneMatch(it -> it.contains("is chosen"));
+    assertThat(words("docs/gallery/01-one-proposer", 32, false))
+        .contains("\"x\" is chosen", "p0, p1 accepted it at ballot 3");
+  }
+
+  @Test
+  void theRunsBeforePaxosShowNoBallot() throws IOException {
+    assertThat(words("docs/gallery/00b-majority", 61, true))
+        .contains("accept \"y\"", "p0, p1, p2 accepted it")
+        .noneMatch(text -> text.contains("ballot") || text.contains("promised"));
+  }
+}
