@@ -20,10 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.image.EventRange.Excerpt;
@@ -31,6 +33,7 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.file.SavedPage;
 import paxoslab.visualizer.playback.narration.Captions;
@@ -41,7 +44,7 @@ import paxoslab.visualizer.playback.source.RunSources;
 
 /**
  * Writes a self-contained page that replays a run in a browser, with the visualizer's drawing for
- * each event.
+ * each event. A lecture on the ring also gets the animation that leads to each stop.
  *
  * <p>Most {@link Mark}s (drawn shapes and texts) stay the same from one event to the next, so each
  * mark is written once, and each drawing is a list of mark numbers.
@@ -66,6 +69,9 @@ final class HtmlExporter {
 
   private static final double MOST = 1.2;
 
+  /** Frames a second. Each frame adds about two kilobytes to the page. */
+  private static final int FRAME_RATE = 12;
+
   private final Timeline timeline;
   private final RunSources code;
   private final Excerpt shown;
@@ -89,6 +95,7 @@ final class HtmlExporter {
   private final Map<Mark, Integer> numbers = new HashMap<>();
 
   private final PageColours inks = new PageColours();
+  private final TextMeasure measure = SvgPainter.measure();
 
   /**
    * Prepares a page.
@@ -122,13 +129,15 @@ final class HtmlExporter {
     List<Integer> heads = new ArrayList<>();
     List<Integer> sides = new ArrayList<>();
     boolean lecture = !stops.notes().isEmpty();
-    Diagram diagram = new Diagram(timeline, SvgPainter.measure());
+    Diagram diagram = new Diagram(timeline, measure);
     // The size of the diagram beside the text. A narrow page uses a separate diagram.
     double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
     double width = (lecture ? LECTURE : WIDE) * more;
     double height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
     // A lecture shows nothing that comes later, as that would answer its questions.
     ViewFilter usual = lecture ? ViewFilter.ALL.lecture(stops, null, timeline) : ViewFilter.ALL;
+    Map<Integer, List<List<List<Integer>>>> films = new LinkedHashMap<>();
+    int lastStop = -1;
     for (int step = 0; step < indexes.size(); step++) {
       int index = indexes.get(step);
       Note note = stops.notes().get(index);
@@ -137,7 +146,16 @@ final class HtmlExporter {
       ViewFilter look =
           note == null ? usual : ViewFilter.ALL.asking(waits).lecture(stops, note, timeline);
       boolean between = step > 0 && note == null && !stops.notes().containsKey(index - 1);
-      if (between
+      if (stops.view(index) == Notes.View.CLUSTER) {
+        RingSlide ring = new RingSlide(timeline, stops, index, waits);
+        lanes.add(numbers(width, height, frame -> ring.draw(frame, measure)));
+        columns.add(numbers(NARROW, TALL, frame -> ring.draw(frame, measure)));
+        if (note != null && lastStop >= 0 && ring.secondsFrom(lastStop) > 0) {
+          films.put(
+              step,
+              List.of(film(ring, lastStop, width, height), film(ring, lastStop, NARROW, TALL)));
+        }
+      } else if (between
           && diagram.isUnchanged(new DrawingOptions(width, height, Theme.DARK, 1), index, look)) {
         lanes.add(lanes.get(step - 1));
         columns.add(columns.get(step - 1));
@@ -145,6 +163,7 @@ final class HtmlExporter {
         lanes.add(numbers(width, height, frame -> diagram.drawLanes(frame, present, look)));
         columns.add(numbers(NARROW, TALL, frame -> diagram.drawColumns(frame, present, look)));
       }
+      lastStop = note == null ? lastStop : present;
       Slide slide = Slide.at(timeline, index, note, waits);
       String head = PageText.head(slide);
       boolean isStatement = slide.kind() == Slide.Kind.STATEMENT;
@@ -162,6 +181,8 @@ final class HtmlExporter {
     Map<String, Object> page = new LinkedHashMap<>();
     page.put("marks", marks.keySet());
     page.put("steps", List.of(lanes, columns));
+    page.put("films", films);
+    page.put("rate", FRAME_RATE);
     page.put("ids", ids);
     page.put("captions", indexes.stream().map(new Captions(timeline)::at).toList());
     page.put("ticks", indexes.stream().map(this::tick).toList());
@@ -223,6 +244,16 @@ final class HtmlExporter {
     numbers.forEach((index, number) -> proof.put(indexes.indexOf(index), number));
     proof.entrySet().removeIf(step -> step.getKey() < 0 || step.getValue() == 0);
     return proof;
+  }
+
+  /** The frames of the animation to a slide from the one that showed an earlier event. */
+  private List<List<Integer>> film(RingSlide ring, int from, double wide, double high) {
+    List<List<Integer>> frames = new ArrayList<>();
+    for (int i = 0; i < ring.secondsFrom(from) * FRAME_RATE; i++) {
+      double second = (double) i / FRAME_RATE;
+      frames.add(numbers(wide, high, frame -> ring.drawOnTheWay(frame, measure, from, second)));
+    }
+    return frames;
   }
 
   /** Draws a diagram and returns its mark numbers. Each distinct mark is stored once. */

@@ -168,11 +168,28 @@ class ReplayPageTest {
 
     assertThat(doms.get(0))
         .contains("What should p0 reply?</h1>", "event 41 of 62")
-        .doesNotContain("accepts 3<");
+        .contains(">to itself: accept 3 \"v0\"</text>")
+        .doesNotContain(">to itself: accepted</text>");
     assertThat(doms.get(1))
-        .contains("It should reject", "✓ Reject", "accepts 3<", ">\"v0\" at 3<")
+        .contains("It should reject", "✓ Reject", ">to itself: accepted</text>")
         .contains("✗ Accept: p0 proposed it itself (your choice)");
     assertThat(doms.get(2)).contains("because p0 broke its promise<small>", "event 62 of 62");
+  }
+
+  @Test
+  void aLectureOnTheRingPlaysUpToItsNextStop() throws Exception {
+    Path file = ProjectRoot.ofProcess().resolve("docs/gallery/00a-one-server.jsonl");
+    lecture = Notes.of(file);
+    String byHand = "window.requestAnimationFrame = next => { window.next = next; return 1; };";
+    Trace run = TraceFile.open(file).trace();
+    List<String> doms =
+        domsAfter(run, "", byHand + press("PageDown") + "next(0); next(100);", "next(60000);");
+
+    assertThat(doms.get(0))
+        .contains("class=\"lecture moving\"", ">accept \"x\"</text>")
+        .doesNotContain(">accept \"y\"</text>");
+    assertThat(doms.get(1))
+        .contains("class=\"lecture\"", "What should p0 reply?</h1>", ">accept \"y\"</text>");
   }
 
   @Tag("ci")
