@@ -127,12 +127,15 @@ final class Replay {
     if (heard.event() != NONE) {
       own.add(recordedIds[heard.event()]);
     }
+    // After a note, the user has redirected the request, so its receiver proves nothing.
+    boolean redirected = false;
     for (TraceEvent event : events.subList(first, until)) {
       if (event.peer() == heard.node()
           && !triggers.contains(event.id())
           && !TraceEvent.PLAYED.equals(event.at())) {
         answers |= event instanceof TraceEvent.Result;
-        if (event instanceof TraceEvent.Send send) {
+        redirected |= event instanceof TraceEvent.Note;
+        if (event instanceof TraceEvent.Send send && !redirected) {
           receivers.add(send.to());
         }
         if (event.id() < end && recordedIds[event.id()] != NONE) {

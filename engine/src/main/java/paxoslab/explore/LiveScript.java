@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import paxoslab.sim.Choices;
 import paxoslab.trace.Choice;
 
@@ -111,18 +109,13 @@ public record LiveScript(List<Planned> steps) {
     return down;
   }
 
-  /** The servers that are isolated after the last step; the caller may change the set. */
-  public SortedSet<Integer> isolated() {
-    SortedSet<Integer> isolated = new TreeSet<>();
+  /** The network after the last step. */
+  public LiveNetwork network(int servers) {
+    LiveNetwork network = LiveNetwork.whole(servers);
     for (Planned planned : steps) {
-      LiveStep.Kind kind = planned.step().kind();
-      if (kind == LiveStep.Kind.CUTOFF) {
-        isolated = planned.step().isolated();
-      } else if (kind == LiveStep.Kind.HEAL) {
-        isolated.clear();
-      }
+      network = network.after(planned.step());
     }
-    return isolated;
+    return network;
   }
 
   /** Takes each step at its time, and records it in the run's choices. */

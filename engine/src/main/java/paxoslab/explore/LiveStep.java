@@ -1,5 +1,7 @@
 package paxoslab.explore;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.SortedSet;
@@ -14,9 +16,10 @@ import paxoslab.wire.Value;
  * A step that the user chooses in a live run: a call of the application, a crash or restart, or a
  * change of the network.
  *
- * @param peer the node that takes the step; the highest one if several servers are isolated
- * @param number the instance, or the peer at the other end of a cut link
- * @param value the proposed value, a client's call, or the isolated servers, as in {@code 1,3}
+ * @param peer the node that takes the step; the highest one if it names several
+ * @param number the instance, or the peer at the other end of a link
+ * @param value the proposed value, a client's call, the isolated servers as in {@code 1,3}, or the
+ *     sides of a partition as in {@code 0,1|2,3,4}
  */
 public record LiveStep(Kind kind, int peer, int number, String value) {
   /** The kinds of steps, each with the formats of its choice key and its description. */
@@ -26,6 +29,9 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     KILL("kill/%d", "kill p%d"),
     CUT("cut/%d/%d", "cut the link from p%d to p%d"),
     CUTOFF("cutoff/%3$s", "cut off p%3$s"),
+    PARTITION("partition/%3$s", "partition the nodes into %3$s"),
+    TIMEOUT("timeout/%d", "p%d times out"),
+    REDIRECT("redirect/%d/%d", "the next request of node %d goes to p%d"),
     CRASH("crash/%d", "crash p%d"),
     RESTART("restart/%d", "restart p%d"),
     REQUEST("request/%d/%3$s", "node %d calls %3$s"),
@@ -66,8 +72,25 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
   }
 
   /** Isolates each of one or more servers from the other servers, and ends earlier cuts. */
-  public static LiveStep cutOff(SortedSet<Integer> servers) {
+  private static LiveStep cutOff(SortedSet<Integer> servers) {
     return new LiveStep(Kind.CUTOFF, servers.last(), 0, joined(servers.stream(), ","));
+  }
+
+  /** Separates nonempty sides, and ends earlier cuts. A client on no side reaches all servers. */
+  public static LiveStep partition(List<SortedSet<Integer>> sides) {
+    int highest = sides.stream().mapToInt(SortedSet::last).max().orElseThrow();
+    List<String> lists = sides.stream().map(side -> joined(side.stream(), ",")).toList();
+    return new LiveStep(Kind.PARTITION, highest, 0, String.join("|", lists));
+  }
+
+  /** See {@link World#timeOut}. */
+  public static LiveStep timeOut(int server) {
+    return new LiveStep(Kind.TIMEOUT, server, 0, "");
+  }
+
+  /** See {@link World#redirect}. */
+  public static LiveStep redirect(int client, int server) {
+    return new LiveStep(Kind.REDIRECT, client, server, "");
   }
 
   /** The server loses its memory and the writes that its disk has not synced. */
@@ -111,7 +134,9 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     Kind kind = Kind.valueOf(key.split("/", 2)[0].toUpperCase(Locale.ROOT));
     String[] parts = key.split("/", kind == Kind.REQUEST ? 3 : 4);
     if (kind == Kind.CUTOFF && parts.length > 1) {
-      return cutOff(servers(parts[1]));
+      return cutOff(nodes(parts[1]));
+    } else if (kind == Kind.PARTITION && parts.length > 1) {
+      return partition(sides(parts[1]));
     }
     int peer = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
     if (kind == Kind.REQUEST && parts.length > 2) {
@@ -121,22 +146,36 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     return new LiveStep(kind, peer, number, parts.length > 3 ? parts[3] : "");
   }
 
-  private static SortedSet<Integer> servers(String list) {
+  private static SortedSet<Integer> nodes(String list) {
     return Stream.of(list.split(",", -1))
         .map(Integer::parseUnsignedInt)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** The servers that a step of kind {@link Kind#CUTOFF} isolates. */
-  SortedSet<Integer> isolated() {
-    return servers(value);
+  private static List<SortedSet<Integer>> sides(String lists) {
+    return Stream.of(lists.split("\\|", -1)).map(LiveStep::nodes).toList();
+  }
+
+  /** The sides that a step of kind {@link Kind#CUTOFF} or {@link Kind#PARTITION} leaves. */
+  List<SortedSet<Integer>> sides(int servers) {
+    if (kind == Kind.PARTITION) {
+      return sides(value);
+    }
+    SortedSet<Integer> others = new TreeSet<>(IntStream.range(0, servers).boxed().toList());
+    List<SortedSet<Integer>> sides = new ArrayList<>(List.of(others));
+    for (int isolated : nodes(value)) {
+      others.remove(isolated);
+      sides.add(new TreeSet<>(Set.of(isolated)));
+    }
+    return sides;
   }
 
   private static String malformed(String key) {
     return "the choice \""
         + key
         + "\" is no step of a live run: start/PEER/INSTANCE/VALUE, done/PEER/INSTANCE, kill/PEER,"
-        + " crash/PEER, restart/PEER, request/CLIENT/CALL, cut/FROM/TO, cutoff/PEER or heal";
+        + " crash/PEER, restart/PEER, timeout/PEER, request/CLIENT/CALL, redirect/CLIENT/PEER,"
+        + " cut/FROM/TO, cutoff/PEER, partition/NODES|NODES or heal";
   }
 
   /**
@@ -154,7 +193,7 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
 
   /** The highest index of a peer that it names. */
   int highestPeer() {
-    return kind == Kind.CUT ? Math.max(peer, number) : peer;
+    return kind == Kind.CUT || kind == Kind.REDIRECT ? Math.max(peer, number) : peer;
   }
 
   /** Takes the step. A request needs the clients of a test, which queue their operations. */
@@ -166,18 +205,19 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
       case CRASH -> world.crash(peer, 0);
       case RESTART -> world.restart(peer);
       case CUT -> world.cut(peer, number);
-      case CUTOFF -> world.partition(groups(world));
+      case CUTOFF, PARTITION -> world.partition(groups(world.peers()));
+      case TIMEOUT -> world.timeOut(peer);
+      case REDIRECT -> world.redirect(peer, number);
       case HEAL -> world.heal();
       case REQUEST ->
           throw new IllegalArgumentException("the step \"" + key() + "\" names no client");
     }
   }
 
-  private String groups(World world) {
-    SortedSet<Integer> isolated = isolated();
-    Stream<Integer> others =
-        IntStream.range(0, world.peers()).boxed().filter(other -> !isolated.contains(other));
-    return joined(others, " ") + " | " + joined(isolated.stream(), " | ");
+  private String groups(int servers) {
+    return sides(servers).stream()
+        .map(side -> joined(side.stream(), " "))
+        .collect(Collectors.joining(" | "));
   }
 
   private static String joined(Stream<Integer> nodes, String separator) {

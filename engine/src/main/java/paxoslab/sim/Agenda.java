@@ -1,6 +1,7 @@
 package paxoslab.sim;
 
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -131,6 +132,22 @@ final class Agenda {
   /** Takes back items that were {@linkplain #add added}. */
   void removeIf(Predicate<Item> unwanted) {
     queue.removeIf(due -> unwanted.test(due.item()));
+  }
+
+  /** A node's pending timers, the earliest first. */
+  List<Due> timersOf(int node) {
+    return queue.stream()
+        .filter(due -> due.item() instanceof TimerRings ring && ring.peer() == node)
+        .sorted()
+        .toList();
+  }
+
+  /** Makes items due earlier. */
+  void advance(List<Due> items, long micros) {
+    for (Due due : items) {
+      queue.remove(due);
+      queue.add(new Due(due.time() - micros, due.order(), due.chain(), due.item()));
+    }
   }
 
   /** Removes the item that {@link #peek} returned. */

@@ -192,13 +192,14 @@ final class RunLoop implements Conductor {
     peer = pending.peer();
     cause = pending.cause();
     stimulus = pending.stimulus();
-    listener.accept(new RecordedStimulus(peer, world.journal.now(), pending.stimulus(), cause));
+    long clock = world.clocks.now(peer);
+    listener.accept(new RecordedStimulus(peer, clock, pending.stimulus(), cause));
     TurnBreakpoint breakpoint = world.stage.breakpoint();
     if (breakpoint != null) {
       int position = cause == TraceEvent.NONE ? cause : world.journal.withoutOutput(cause);
       breakpoint.turnBegins(peer, position, world.journal.now());
     }
-    return new Cue(world.hosts.get(peer), world.journal.now(), pending.stimulus());
+    return new Cue(world.hosts.get(peer), clock, pending.stimulus());
   }
 
   @Override
@@ -221,6 +222,7 @@ final class RunLoop implements Conductor {
     int who = peer;
     int why = cause;
     if (effect instanceof Effect.SendRequest s) {
+      world.clocks.acted(who);
       world.traffic.send(who, s, why);
     } else if (effect instanceof Effect.SendReply r) {
       world.traffic.reply(who, r);
@@ -228,6 +230,7 @@ final class RunLoop implements Conductor {
       world.traffic.schedule(
           t.micros(), new Agenda.TimerRings(who, t.timer(), why, world.lifetimes.born(who)));
     } else if (effect instanceof Effect.DiskWrite w) {
+      world.clocks.acted(who);
       world.disks.write(who, w, why);
     } else if (effect instanceof Effect.DiskSync s) {
       world.disks.sync(who, s, why);

@@ -29,6 +29,10 @@ final class Traffic {
   private final long heldFrom;
   private final List<Agenda.Item> held = new ArrayList<>();
   private final List<Map<Integer, Delivery>> deliveries = new ArrayList<>();
+
+  /** By client: the server that gets its next request. */
+  private final Map<Integer, Integer> redirects = new HashMap<>();
+
   private int nextRpc;
   private int nextDelivery;
   private long remoteCalls;
@@ -77,19 +81,34 @@ final class Traffic {
     waiting.forEach(item -> schedule(0, item));
   }
 
+  /** See {@link World#redirect}. */
+  void redirect(int client, int server) {
+    redirects.put(client, server);
+  }
+
+  private int receiver(int from, Effect.SendRequest s) {
+    Integer chosen = redirects.isEmpty() ? null : redirects.remove(from);
+    if (chosen == null || chosen == s.to()) {
+      return s.to();
+    }
+    world.note(from, "is redirected to the chosen server");
+    return chosen;
+  }
+
   void send(int from, Effect.SendRequest s, int cause) {
+    int to = receiver(from, s);
     int rpc = nextRpc++;
     TraceEvent.Send sent =
         journal.add(
             new TraceEvent.Send(
-                journal.next(), journal.now(), rpc, from, s.to(), s.request(), cause, s.at()));
+                journal.next(), journal.now(), rpc, from, to, s.request(), cause, s.at()));
     Agenda.Rpc call = new Agenda.Rpc(sent, s.call());
     world.loops.sent(call);
     if (isRemoteCall(sent)) {
       remoteCalls++;
     }
     world.agenda.addExpiry(journal.now() + Header.RPC_TIMEOUT_MICROS, call);
-    travel(new Agenda.Arrival(call, message(false, from, s.to(), s.request()), sent));
+    travel(new Agenda.Arrival(call, message(false, from, to, s.request()), sent));
   }
 
   void reply(int from, Effect.SendReply r) {

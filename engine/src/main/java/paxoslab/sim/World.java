@@ -42,6 +42,7 @@ public final class World implements AutoCloseable {
   final IdleTasks idle;
   final Lifetimes lifetimes;
   final Pauses pauses;
+  final Clocks clocks;
   final RunLoop loop;
   public final RequestLoops loops = new RequestLoops(this);
 
@@ -85,6 +86,7 @@ public final class World implements AutoCloseable {
     this.disks = new Disks(this);
     this.lifetimes = new Lifetimes(this);
     this.pauses = new Pauses(this);
+    this.clocks = new Clocks(this);
     this.idle = new IdleTasks(this);
     this.loop = new RunLoop(this);
   }
@@ -172,7 +174,7 @@ public final class World implements AutoCloseable {
 
   /** A node's answer to a question that is no part of the run, even after the run has stopped. */
   public List<Effect> ask(int node, Stimulus question) {
-    IsolatedPeer.Turn turn = new IsolatedPeer.Turn(now(), question);
+    IsolatedPeer.Turn turn = new IsolatedPeer.Turn(clocks.now(node), question);
     return IsolatedPeer.play(stage, hosts.get(node), List.of(turn)).get(0);
   }
 
@@ -228,6 +230,16 @@ public final class World implements AutoCloseable {
   /** Pauses a live node: its messages, timers and syncs wait for this long, or until it crashes. */
   public void pause(int node, long micros) {
     pauses.pause(node, micros);
+  }
+
+  /** Moves a node's clock forward from timer to timer, until the node acts. Time doesn't pass. */
+  public void timeOut(int node) {
+    clocks.timeOut(node);
+  }
+
+  /** The client's next request goes to this server, as if a load balancer had chosen it. */
+  public void redirect(int client, int server) {
+    traffic.redirect(client, server);
   }
 
   /** Cuts the links between groups, such as {@code "0 2 | 1 3 | 4"}, in place of earlier cuts. */

@@ -156,6 +156,28 @@ public record LiveCluster(Assignment assignment, int servers) {
         || lab.durable().contains(lab.kit().role(server, servers).simpleName());
   }
 
+  /**
+   * True if a server may time out early, which moves its clock. Consensus tolerates that, but a
+   * failure detector such as a view service must be able to trust its clock.
+   */
+  public boolean mayTimeOut() {
+    InstalledLab lab = assignment.lab();
+    return lab == null || lab.declaration().needsOnlyMajority() || lab.kit().needsPeers();
+  }
+
+  /**
+   * True if a client's request may go to a server that the client didn't choose. That needs equal
+   * servers which replicate among themselves; other clients may count who replies.
+   */
+  public boolean mayRedirect() {
+    InstalledLab lab = assignment.lab();
+    if (lab == null) {
+      return true;
+    }
+    boolean replicated = lab.kit().needsPeers() || !lab.declaration().leaders().isEmpty();
+    return replicated && lab.declaration().servers().size() == 1;
+  }
+
   /** The test that runs the user's steps. */
   public LessonMethod test() {
     InstalledLab lab = assignment.lab();

@@ -1,0 +1,125 @@
+package paxoslab.explore;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * The partition and the cut links of a live run. Each change returns a new network, and {@link
+ * #stepsTo} gives the steps that lead there.
+ *
+ * @param sides the nodes that reach each other; a client on no side reaches all servers
+ * @param cuts the steps that have cut one direction of a link
+ */
+public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<LiveStep> cuts) {
+  /** A network without faults. */
+  public static LiveNetwork whole(int servers) {
+    SortedSet<Integer> all = new TreeSet<>(IntStream.range(0, servers).boxed().toList());
+    return new LiveNetwork(servers, List.of(all), List.of());
+  }
+
+  LiveNetwork after(LiveStep step) {
+    return switch (step.kind()) {
+      case HEAL -> whole(servers);
+      case CUTOFF, PARTITION -> new LiveNetwork(servers, step.sides(servers), List.of());
+      case CUT -> withCuts(List.of(step));
+      default -> this;
+    };
+  }
+
+  private LiveNetwork withCuts(List<LiveStep> more) {
+    List<LiveStep> all = new ArrayList<>(cuts);
+    all.addAll(more);
+    return new LiveNetwork(servers, sides, all);
+  }
+
+  public boolean isPartitioned() {
+    return sides.size() > 1;
+  }
+
+  public boolean isWhole() {
+    return !isPartitioned() && cuts.isEmpty();
+  }
+
+  /** The position of a node's side, or -1 if it is on none. */
+  private int sideOf(int node) {
+    for (int side = 0; side < sides.size(); side++) {
+      if (sides.get(side).contains(node)) {
+        return side;
+      }
+    }
+    return -1;
+  }
+
+  /** True if the partition lies between two nodes. */
+  public boolean separates(int one, int other) {
+    return sideOf(one) >= 0 && sideOf(other) >= 0 && sideOf(one) != sideOf(other);
+  }
+
+  /** True if the partition separates a server from all others. */
+  public boolean isolates(int server) {
+    return isPartitioned()
+        && IntStream.range(0, servers)
+            .allMatch(other -> other == server || separates(server, other));
+  }
+
+  /** Separates some nodes from the others of the first {@code nodes}, in place of a partition. */
+  public LiveNetwork split(Collection<Integer> side, int nodes) {
+    SortedSet<Integer> rest = new TreeSet<>(IntStream.range(0, nodes).boxed().toList());
+    side.forEach(rest::remove);
+    return withSides(List.of(new TreeSet<>(side), rest));
+  }
+
+  /** Gives a node its own side. */
+  public LiveNetwork isolating(int node) {
+    return moving(node, sides.size());
+  }
+
+  /** Moves a node to the largest side that it isn't on, or to its own if there is none. */
+  public LiveNetwork switching(int node) {
+    int largest =
+        IntStream.range(0, sides.size())
+            .filter(side -> side != sideOf(node) && isPartitioned())
+            .boxed()
+            .max(Comparator.comparingInt(side -> sides.get(side).headSet(servers).size()))
+            .orElse(sides.size());
+    return moving(node, largest);
+  }
+
+  private LiveNetwork moving(int node, int to) {
+    List<SortedSet<Integer>> next = new ArrayList<>();
+    sides.forEach(side -> next.add(new TreeSet<>(side)));
+    next.add(new TreeSet<>());
+    next.forEach(side -> side.remove(node));
+    next.get(to).add(node);
+    return withSides(next);
+  }
+
+  private LiveNetwork withSides(List<SortedSet<Integer>> next) {
+    List<SortedSet<Integer>> kept = next.stream().filter(side -> !side.isEmpty()).toList();
+    return new LiveNetwork(servers, kept.size() > 1 ? kept : whole(servers).sides, cuts);
+  }
+
+  /** Cuts both directions of a link, or restores them if one is cut. */
+  public LiveNetwork toggling(int one, int other) {
+    List<LiveStep> link = List.of(LiveStep.cut(one, other), LiveStep.cut(other, one));
+    List<LiveStep> rest = cuts.stream().filter(cut -> !link.contains(cut)).toList();
+    return rest.equals(cuts) ? withCuts(link) : new LiveNetwork(servers, sides, rest);
+  }
+
+  /** The steps that turn this network into another. */
+  public List<LiveStep> stepsTo(LiveNetwork next) {
+    if (Set.copyOf(sides).equals(Set.copyOf(next.sides)) && next.cuts.containsAll(cuts)) {
+      return next.cuts.stream().filter(cut -> !cuts.contains(cut)).toList();
+    }
+    // A partition or a heal ends all earlier cuts.
+    List<LiveStep> steps = new ArrayList<>(next.cuts);
+    steps.add(0, next.isPartitioned() ? LiveStep.partition(next.sides) : LiveStep.heal());
+    return steps;
+  }
+}
