@@ -68,6 +68,11 @@ public final class BackupLab implements Lab {
     return Map.of(View.class, "{primary} is primary of view {number}");
   }
 
+  @Override
+  public List<String> fields() {
+    return List.of("primary {view.primary}", "backup {view.backup}", "balances {balances}");
+  }
+
   /** The sequential model of the bank, for the linearizability check. */
   record Balances(Map<String, Integer> all) {
     After deposit(String account, int amount) {

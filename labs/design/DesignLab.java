@@ -35,6 +35,11 @@ public final class DesignLab implements Lab {
     return true;
   }
 
+  @Override
+  public List<String> fields() {
+    return List.of("term {term}", "leader {leader}", "values {values.value}");
+  }
+
   record Values(Map<String, String> all) {
     After get(String key) {
       return After.of(this, all.getOrDefault(key, ""));

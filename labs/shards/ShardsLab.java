@@ -65,6 +65,15 @@ public final class ShardsLab implements Lab {
   }
 
   @Override
+  public List<String> fields() {
+    return List.of(
+        "shards {shards}",
+        "configuration {config.number}",
+        "configuration {configs.number}",
+        "values {shards.values}");
+  }
+
+  @Override
   public String object(String operation, List<Object> arguments) {
     return arguments.get(0) instanceof String key ? key : "configuration";
   }

@@ -17,6 +17,10 @@ final class Turn {
   final int event;
   final List<Integer> events;
   final boolean constructs;
+
+  /** The time on the node's clock. */
+  final long clockMicros;
+
   final List<RecordedLine> earlier = new ArrayList<>(0);
   final List<RecordedLine> lines = new ArrayList<>(0);
   final List<Write> writes = new ArrayList<>(0);
@@ -36,5 +40,6 @@ final class Turn {
     this.event = received.event();
     this.events = received.events();
     this.constructs = received.constructs();
+    this.clockMicros = received.turn().nowMicros();
   }
 }

@@ -43,6 +43,10 @@ public final class Variable {
     return value.text();
   }
 
+  HeapValue value() {
+    return value;
+  }
+
   /** True if the step changed it, or a part of it. */
   public boolean changed() {
     return turn.writes.stream().anyMatch(write -> write.of(path) != null);

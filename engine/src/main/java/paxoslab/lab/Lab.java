@@ -101,6 +101,16 @@ public interface Lab {
   }
 
   /**
+   * The fields that the cluster view shows for every server without a click. Each is a heading and
+   * a field of the server or of one of its objects, such as {@code view {view.number}}. After a
+   * collection, a name selects that field of each item. Fields that a student's server doesn't have
+   * are left out, and of equal headings the first that it has is used.
+   */
+  default List<String> fields() {
+    return List.of();
+  }
+
+  /**
    * The object that an operation accesses, such as an account or a key. Diagrams show its values
    * over time. By default it is the first argument, if that is a string and there are further
    * arguments. Otherwise it is "", which means that the service has only one object.

@@ -5,15 +5,20 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import paxoslab.bench.Figure;
 import paxoslab.bench.Stopwatch;
 import paxoslab.bench.Workload;
+import paxoslab.cli.run.Debuggers;
 import paxoslab.config.ProjectRoot;
+import paxoslab.debug.DebugException;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
 import paxoslab.trace.Choice;
+import paxoslab.visualizer.cluster.Card;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.Moment;
+import paxoslab.visualizer.cluster.RunFields;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.cluster.live.PreparedRun;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -23,7 +28,7 @@ import paxoslab.visualizer.image.ImagePainter;
 
 /**
  * Measures the cluster view with five Raft servers, in the first minute of a class and after ten. A
- * frame is built and then painted in software, without a screen.
+ * frame has three open cards. It is built and then painted in software, without a screen.
  */
 public final class ClusterBench implements Workload {
   private static final int SERVERS = 5;
@@ -61,7 +66,10 @@ public final class ClusterBench implements Workload {
       double recomputing = command.cpuSeconds();
       String when = " in minute " + minutes;
       figures.add(command.figure("a cluster command" + when, recomputing, "CPU-s", "2"));
-      figures.add(frames(run, 60.0 * minutes, quick ? 60 : 300, "a cluster frame" + when));
+      Stopwatch reading = new Stopwatch();
+      RunFields fields = fields(run, root);
+      figures.add(reading.figure("the cards' fields" + when, reading.cpuSeconds(), "CPU-s", "4"));
+      figures.add(frames(run, fields, 60.0 * minutes, quick ? 60 : 300, "a cluster frame" + when));
     }
     return figures;
   }
@@ -86,16 +94,32 @@ public final class ClusterBench implements Workload {
     return new LiveSession(start.cluster(), start.solution(), choices);
   }
 
+  private static RunFields fields(PreparedRun run, Path root) {
+    try {
+      return RunFields.read(run.timeline(), Debuggers.open(run.timeline().trace(), null, root));
+    } catch (DebugException e) {
+      throw new IllegalStateException("the reference's fields can't be read", e);
+    }
+  }
+
+  private static Card card(int lane) {
+    List<Card.Button> buttons = List.of(new Card.Button("Crash", () -> {}));
+    return new Card(lane, buttons, buttons, 0, Set.of(), row -> {}, path -> {});
+  }
+
   /** Times the second round only, because a real window is warmed up. */
-  private static Figure frames(PreparedRun run, double lastSecond, int count, String what) {
+  private static Figure frames(
+      PreparedRun run, RunFields fields, double lastSecond, int count, String what) {
     TextMeasure measure = ImagePainter.measure().remembering();
+    List<Card> cards = List.of(card(0), card(1), card(2));
     Stopwatch watch = new Stopwatch();
     for (int round = 0; round < 2; round++) {
       watch = new Stopwatch();
       for (int i = 0; i < count; i++) {
         Moment moment = run.motion().atSecond(lastSecond - MEASURED_SECONDS * i / count);
         ClusterDrawing frame = new ClusterDrawing(run.timeline(), moment, FRAME, measure);
-        ImagePainter.paint(frame.draw(ClusterDrawing.Overlay.of(null)));
+        ImagePainter.paint(
+            frame.inspect(fields, cards, null).draw(ClusterDrawing.Overlay.of(null)));
       }
     }
     return watch.figure(what, watch.cpuSeconds() * 1e3 / count, "CPU-ms", "16");

@@ -3,11 +3,11 @@
  *
  * <p>Adds a workload to {@code ./lab bench}.
  *
- * <p>Imports {@code bench}, {@code config}, {@code explore}, {@code solution}, {@code store},
- * {@code trace}, {@code visualizer.cluster}, {@code visualizer.cluster.live}, {@code
- * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
- * visualizer.image}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
- * visualizer.playback.source}.
+ * <p>Imports {@code bench}, {@code cli.run}, {@code config}, {@code debug}, {@code explore}, {@code
+ * solution}, {@code store}, {@code trace}, {@code visualizer.cluster}, {@code
+ * visualizer.cluster.live}, {@code visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code
+ * visualizer.drawing.layout}, {@code visualizer.image}, {@code visualizer.playback}, {@code
+ * visualizer.playback.file}, {@code visualizer.playback.source}.
  *
  * <pre>{@code
  * List<Figure> figures = new WindowBench().measure(true);

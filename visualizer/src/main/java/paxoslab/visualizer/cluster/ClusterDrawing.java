@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -16,13 +16,12 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * One frame of the cluster view: the ring with its messages, and beside it the logs and the latest
- * events. It scales with the frame. Draw it once, and then use it for hit testing.
+ * One frame of the cluster view: the ring with its messages, and beside it the servers' state and
+ * the latest events. It scales with the frame. Draw it once, and then use it for hit testing.
  */
 public final class ClusterDrawing {
   /** The frame size, in pixels, that needs no scaling. */
@@ -41,12 +40,12 @@ public final class ClusterDrawing {
   private final DrawingOptions frame;
   private final TextMeasure measure;
   private final List<NodeState> nodes;
-  private final @Nullable LogTerms log;
   private final @Nullable Finding violation;
   private final Map<Box, ClusterHeadlines.Item> headlineRows = new HashMap<>();
-  private @Nullable Drawn drawn;
-
-  private record Drawn(double scale, Ring ring, MessageMarks messages) {}
+  private RunFields fields = RunFields.missing("");
+  private List<Card> cards = List.of();
+  private @Nullable Stroke stroke;
+  private @Nullable ClusterTargets targets;
 
   /**
    * What the user has selected, and the texts around the ring.
@@ -73,13 +72,20 @@ public final class ClusterDrawing {
         IntStream.range(0, run.laneNames().size())
             .mapToObj(lane -> protocol.node(now.index(), lane))
             .toList();
-    this.log = protocol.log().orElse(null);
     this.violation = violationAt(run, now).orElse(null);
   }
 
   /** The violation that ends the run, if it has happened by now. */
   public static Optional<Finding> violationAt(Timeline run, Moment now) {
     return run.trace().failure().filter(it -> run.size() == 0 || run.indexOf(it) <= now.index());
+  }
+
+  /** Adds the nodes' real fields, the open cards, and the line that the user is drawing. */
+  public ClusterDrawing inspect(RunFields known, List<Card> open, @Nullable Stroke line) {
+    fields = known;
+    cards = open;
+    stroke = line;
+    return this;
   }
 
   /** The whole view. */
@@ -89,15 +95,19 @@ public final class ClusterDrawing {
     double width = frame.width() / scale;
     double height = frame.height() / scale;
     double split = 0.61 * width;
-    cluster(pen, scale, new Box(MARGIN, HEADLINE, split - MARGIN, height - HEADLINE), overlay);
+    StatePanel state = new StatePanel(run, now, nodes, fields, pen);
+    Ring ring = new Ring(run, new Box(MARGIN, HEADLINE, split - MARGIN, height - HEADLINE));
+    MessageMarks messages = cluster(pen, ring, state, overlay);
+    targets = new ClusterTargets(run, scale, ring, messages, state.cards, headlineRows);
+    if (stroke != null) {
+      Point origin = new Point(0, 0);
+      Point from = origin.toward(stroke.from(), 1 / scale);
+      pen.line(from, origin.toward(stroke.to(), 1 / scale), 4, 10, pen.theme.text());
+    }
 
     ViolationText text = violation == null ? null : overlay.violation();
     Box side = new Box(split + 12, HEADLINE, width - split - 12 - MARGIN, height - HEADLINE - 6);
-    double top = side.y();
-    if (log != null) {
-      Box table = new Box(side.x(), top, side.width(), (text == null ? 0.66 : 0.5) * side.height());
-      top = new LogTable(run, nodes, log, pen).draw(table, 42);
-    }
+    double top = state.draw(side, text == null ? 0.66 : 0.5, cards);
     Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
     if (text == null) {
       List<ClusterHeadlines.Item> past =
@@ -111,16 +121,20 @@ public final class ClusterDrawing {
     return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
   }
 
-  private void cluster(Pen pen, double scale, Box area, Overlay overlay) {
-    Ring ring = new Ring(run, area);
-    int blamed = violation == null ? -1 : violation.peer();
-    NodeMarks servers = new NodeMarks(run, now, nodes, ring, pen);
+  private boolean isBug() {
+    return violation != null && !ViolationText.isUnwritten(violation);
+  }
+
+  private MessageMarks cluster(Pen pen, Ring ring, StatePanel state, Overlay overlay) {
+    int blamed = violation != null && isBug() ? violation.peer() : -1;
+    NodeMarks servers = new NodeMarks(run, now, state.nodesWithFields(), ring, pen);
     MessageMarks messages = new MessageMarks(run, now, ring, pen);
     servers.drawLinks();
+    state.drawGroupCaptions(ring);
     messages.drawArrows(overlay.message());
-    servers.drawNodes(overlay.server(), blamed);
+    servers.drawNodes(overlay.server(), blamed, state.waits());
     messages.drawLabels(overlay.message());
-    drawn = new Drawn(scale, ring, messages);
+    return messages;
   }
 
   private static void headline(Pen pen, String text, String advice, double width) {
@@ -143,8 +157,7 @@ public final class ClusterDrawing {
     }
   }
 
-  private static void violation(
-      Pen pen, ViolationText text, String advice, double width, Box area) {
+  private void violation(Pen pen, ViolationText text, String advice, double width, Box area) {
     Font font = pen.width(text.headline(), LARGE) <= width ? LARGE : MEDIUM;
     Point at = new Point(MARGIN, 25);
     List<String> lines = pen.wrap(text.headline(), font, width, 2);
@@ -152,7 +165,7 @@ public final class ClusterDrawing {
       headline(pen, "", advice, width);
     }
     for (String line : lines) {
-      pen.text(line, at, font, pen.theme.violation(), Pen.LEFT);
+      pen.text(line, at, font, isBug() ? pen.theme.violation() : pen.theme.text(), Pen.LEFT);
       at = at.plus(0, 28);
     }
     Font body = new Font(16, false);
@@ -179,27 +192,8 @@ public final class ClusterDrawing {
     return y;
   }
 
-  /** The server at a point of the frame. */
-  public OptionalInt serverAt(double x, double y) {
-    return drawn == null
-        ? OptionalInt.empty()
-        : drawn.ring().serverAt(new Point(x / drawn.scale(), y / drawn.scale()));
-  }
-
-  /** The line of the event list at a point of the frame. */
-  public Optional<ClusterHeadlines.Item> newsAt(double x, double y) {
-    double scale = drawn == null ? 1 : drawn.scale();
-    Box point = Box.around(new Point(x / scale, y / scale), 0.1, 0.1);
-    return headlineRows.keySet().stream()
-        .filter(point::overlaps)
-        .findFirst()
-        .map(headlineRows::get);
-  }
-
-  /** The message at a point of the frame, if it is still in flight. */
-  public Optional<Flight> messageAt(double x, double y) {
-    return drawn == null
-        ? Optional.empty()
-        : drawn.messages().at(new Point(x / drawn.scale(), y / drawn.scale()));
+  /** The targets of the mouse in the frame that was drawn. */
+  public ClusterTargets targets() {
+    return Objects.requireNonNull(targets, "draw comes first");
   }
 }

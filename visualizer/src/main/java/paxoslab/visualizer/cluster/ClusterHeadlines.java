@@ -46,8 +46,10 @@ public final class ClusterHeadlines {
     this.run = run;
     this.protocol = Protocol.of(run);
     RetryHeadlines retries = new RetryHeadlines(run);
+    Map<Integer, String> splitVotes = SplitVotes.in(run);
     for (int i = 0; i < run.size(); i++) {
       add(i, protocol.progress(i), false);
+      add(i, splitVotes.getOrDefault(i, ""), false);
       add(i, retries.next(i), false);
       add(i, fault(i), true);
       Optional<Arrow> sent = run.arrows().leaving(i).findFirst();
@@ -55,7 +57,7 @@ public final class ClusterHeadlines {
         followRecovery(sent.get());
       }
     }
-    if (run.isPaxosAlone()) {
+    if (!run.hasClients()) {
       // Below a service, each operation already has three headlines.
       Majority.of(run).stream().filter(Majority::chooses).forEach(this::addChosen);
       items.sort(Comparator.comparingInt(Item::index));
@@ -81,6 +83,8 @@ public final class ClusterHeadlines {
           + (loses ? " crashes, and loses what it had not synced" : " crashes");
     } else if (event instanceof TraceEvent.Restart) {
       return run.laneName(run.lane(index)) + " restarts";
+    } else if (event instanceof TraceEvent.Note note && note.peer() != TraceEvent.NONE) {
+      return run.laneName(run.lane(index)) + " " + note.text();
     } else if (event instanceof TraceEvent.Heal) {
       return "The network heals";
     } else if (event instanceof TraceEvent.Partition) {

@@ -10,6 +10,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
 
 /** Draws the latest entries of each server's log. Each group has its own positions. */
 record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
@@ -138,14 +139,15 @@ record LogTable(Timeline run, List<NodeState> nodes, LogTerms terms, Pen pen) {
   private void legend(Point left) {
     int ink = pen.theme.muted();
     Palette palette = new Palette(run, pen.theme);
-    int newest = nodes.stream().mapToInt(NodeState::number).max().orElse(-1);
-    int held = palette.cell(new NodeState.Cell("", newest, false));
+    // Where colour means term, only the fill tells the two kinds apart.
+    boolean neutral = !Protocol.of(run).hasPhases();
+    int held = neutral ? ink : palette.cell(new NodeState.Cell("", -1, false));
+    int decided = neutral ? ink : palette.cell(new NodeState.Cell("", -1, true));
     pen.outline(Box.around(left.plus(8, 0), 16, 14), 3, 2, held);
     Point next =
         left.plus(
             36 + pen.text(terms.tentativeLabel(), left.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
-    pen.fill(
-        Box.around(next.plus(8, 0), 16, 14), 3, palette.cell(new NodeState.Cell("", newest, true)));
+    pen.fill(Box.around(next.plus(8, 0), 16, 14), 3, decided);
     next =
         next.plus(36 + pen.text(terms.finalLabel(), next.plus(22, 0), Pen.SMALL, ink, Pen.LEFT), 0);
     if (!terms.number().isEmpty()) {

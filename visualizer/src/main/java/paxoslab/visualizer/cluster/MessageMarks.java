@@ -42,7 +42,8 @@ final class MessageMarks {
 
   private record Label(String text, Box box) {}
 
-  private record Placed(Flight flight, Point from, Point tip, @Nullable Label label) {}
+  /** An arrow that turns at {@code from} on a detour, and otherwise begins there. */
+  private record Placed(Flight flight, Point start, Point from, Point tip, @Nullable Label label) {}
 
   MessageMarks(Timeline run, Moment now, Ring ring, Pen pen) {
     this.run = run;
@@ -146,30 +147,50 @@ final class MessageMarks {
     Arrow arrow = flight.arrow();
     Point sender = ring.place(arrow.from());
     Point receiver = ring.place(arrow.to());
-    double angle = sender.angleTo(receiver);
-    Point from = Pen.beside(Pen.ahead(sender, angle, ring.radius(arrow.from()) + 2), angle, LANE);
-    double length =
-        sender.distance(receiver) - ring.radius(arrow.from()) - ring.radius(arrow.to()) - 4;
+    Point turn = ring.detour(arrow.from(), arrow.to()).orElse(receiver);
+    double angle = sender.angleTo(turn);
+    double margin = ring.radius(arrow.from()) + 2;
+    Point start = Pen.beside(Pen.ahead(sender, angle, margin), angle, LANE);
+    double firstLeg = sender.distance(turn) - margin;
+    double length = firstLeg + turn.distance(receiver) - ring.radius(arrow.to()) - 2;
     // The head starts a little ahead, so that a message is visible from the moment it is sent.
-    double start = 0.3 * length;
-    Point tip = Pen.ahead(from, angle, start + flight.share(now.micros()) * (length - start));
-
+    double covered = (0.3 + 0.7 * flight.share(now.micros())) * length;
+    Point from = start;
+    Point tip = Pen.ahead(start, angle, covered);
+    if (covered > firstLeg && !turn.equals(receiver)) {
+      from = Pen.ahead(start, angle, firstLeg);
+      angle = turn.angleTo(receiver);
+      tip = Pen.ahead(from, angle, covered - firstLeg);
+    }
     MessageLabel words = Protocol.of(run).label(arrow);
     List<String> texts = List.of(words.text(), words.brief(), words.name());
+    if (isFollowersRejection(arrow, words)) {
+      texts = List.of("not the leader");
+    }
     if (flight.routine() && !selected) {
       texts = arrow.kind() == Arrow.Kind.REPLY ? List.of() : List.of(words.brief());
     }
     String suffix = flight.isWaiting(now.micros()) ? " (delayed)" : "";
     Label label = null;
     for (String text : texts) {
-      label = labelBehind(flight, text + suffix, from, tip);
+      label = labelBehind(flight, text + suffix, Pen.ahead(tip, angle, -covered), tip);
       Optional<Label> moved = findRoom(label, tip, flight.routine() ? NO_SHIFT : SHIFTS);
       if (moved.isPresent()) {
-        return new Placed(flight, from, tip, moved.get());
+        return new Placed(flight, start, from, tip, moved.get());
       }
     }
     // An overlap is better than an important message without a name.
-    return new Placed(flight, from, tip, needsLabel ? label : null);
+    return new Placed(flight, start, from, tip, needsLabel ? label : null);
+  }
+
+  /** A bare "rejected" near the leader would seem to reject the leader instead of the client. */
+  private boolean isFollowersRejection(Arrow arrow, MessageLabel words) {
+    Protocol protocol = Protocol.of(run);
+    return words.kind() == MessageLabel.Kind.REJECTION
+        && run.isClient(arrow.to())
+        && run.lab().filter(lab -> !lab.leaders().isEmpty()).isPresent()
+        && protocol.log().isPresent()
+        && !protocol.node(arrow.start(), arrow.from()).leads();
   }
 
   /** Places a label behind the arrowhead, or beside the sender while the arrow is too short. */
@@ -216,7 +237,11 @@ final class MessageMarks {
     double angle = message.from().angleTo(message.tip());
     Point neck = Pen.ahead(message.tip(), angle, -size);
     boolean stopped = isCrossedOut(flight) || flight.isWaiting(now.micros());
-    pen.line(message.from(), neck, flight.routine() ? 1.5 : 3, stopped ? 5 : 0, ink(flight));
+    double width = flight.routine() ? 1.5 : 3;
+    if (!message.start().equals(message.from())) {
+      pen.line(message.start(), message.from(), width, stopped ? 5 : 0, ink(flight));
+    }
+    pen.line(message.from(), neck, width, stopped ? 5 : 0, ink(flight));
     if (!isCrossedOut(flight)) {
       Point right = Pen.beside(neck, angle, size / 2);
       pen.triangle(right, message.tip(), Pen.beside(neck, angle, -size / 2), ink(flight));

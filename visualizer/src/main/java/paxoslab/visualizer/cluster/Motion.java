@@ -1,6 +1,7 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -26,7 +27,7 @@ public final class Motion {
   private final NavigableSet<Double> stops = new TreeSet<>();
   private final Pace pace;
 
-  /** A node waits for its disk, or for a timer after which it sends something. */
+  /** A node waits for its disk, or for a timer after which it sends something new. */
   record Wait(int lane, long start, long end, boolean disk) {}
 
   public static Motion of(Timeline run) {
@@ -37,6 +38,7 @@ public final class Motion {
     this.run = run;
     double usual = usualLatency();
     RoutineMessages routine = new RoutineMessages(run);
+    BitSet routineSends = new BitSet();
     List<Pace.Limit> limits = new ArrayList<>();
     for (Arrow arrow : run.arrows()) {
       if (!arrow.loopback()) {
@@ -45,10 +47,12 @@ public final class Motion {
         addLimits(flight, limits);
         if (!flight.routine()) {
           stops.add(flight.middle());
+        } else {
+          routineSends.set(arrow.start());
         }
       }
     }
-    findWaits();
+    findWaits(routineSends);
     for (Wait wait : waits) {
       if (wait.disk() && wait.end() > wait.start()) {
         limits.add(new Pace.Limit(wait.start(), wait.end(), (wait.end() - wait.start()) / SYNC));
@@ -79,7 +83,7 @@ public final class Motion {
     }
   }
 
-  private void findWaits() {
+  private void findWaits(BitSet routineSends) {
     long[] lastActive = new long[run.laneNames().size()];
     for (int i = 0; i < run.size(); i++) {
       TraceEvent event = run.event(i);
@@ -93,6 +97,7 @@ public final class Motion {
           && run.cause(i) >= 0) {
         waits.add(new Wait(lane, run.time(run.cause(i)), event.t(), true));
       } else if (trigger >= 0
+          && !routineSends.get(i)
           && Origins.endsWait(run.event(trigger))
           && lastActive[lane] < run.time(trigger)) {
         waits.add(new Wait(lane, lastActive[lane], run.time(trigger), false));

@@ -21,7 +21,11 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
    * @param blamed the node that has violated an invariant, or -1
    */
   void drawNodes(int selected, int blamed) {
-    List<Motion.Wait> waits = Motion.of(run).waits(now);
+    drawNodes(selected, blamed, Motion.of(run).waits(now));
+  }
+
+  /** The same with given waits. Of several waits of a server, the last is drawn. */
+  void drawNodes(int selected, int blamed, List<Motion.Wait> waits) {
     for (int lane = 0; lane < nodes.size(); lane++) {
       Point at = ring.place(lane);
       if (lane == selected) {
@@ -75,6 +79,12 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     boolean left = at.x() < ring.area.x() + ring.area.width() / 2;
     Point caption = ring.caption(lane).plus(left ? -radius : radius, 0);
     double align = left ? Pen.LEFT : Pen.RIGHT;
+    List<String> reached = reached(lane);
+    if (reached.size() < run.peerLanes().size()) {
+      String side = reached.isEmpty() ? "cut off" : "with " + String.join(" ", reached);
+      Point below = new Point(caption.x(), box.bottom() + 13);
+      pen.text(pen.fit(side, Pen.SMALL, WIDEST_CAPTION), below, Pen.SMALL, theme.second(), align);
+    }
     if (operation.isEmpty()) {
       pen.fill(box, 6, theme.now());
       pen.text(run.laneName(lane), at, Pen.LABEL, theme.second(), Pen.CENTRE);
@@ -85,6 +95,15 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
       pen.text(
           pen.fit(operation, Pen.TEXT, WIDEST_CAPTION), caption, Pen.TEXT, theme.second(), align);
     }
+  }
+
+  /** The servers on a client's side; all of them, unless a partition names the client. */
+  private List<String> reached(int client) {
+    List<Integer> side = run.peerLanes();
+    for (Cut cut : Cut.after(now.index(), run)) {
+      side = cut.groups().stream().filter(it -> it.contains(client)).findFirst().orElse(side);
+    }
+    return side.stream().filter(run.peerLanes()::contains).map(run::laneName).toList();
   }
 
   private void server(int lane) {
@@ -122,15 +141,15 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
       return;
     }
     String caption = node.role();
-    for (Motion.Wait wait : waits) {
-      if (wait.lane() == lane) {
-        double left = wait.end() - now.micros();
-        int ink = wait.disk() ? theme.text() : theme.muted();
-        double share = left / (wait.end() - wait.start());
-        pen.arc(ring.place(lane), ring.radius(lane) + 7, share, 3.5, 0, ink);
-        if (caption.isEmpty()) {
-          caption = wait.disk() ? "disk sync" : "timer in " + Math.round(left / 1e3) + " ms";
-        }
+    Motion.Wait wait =
+        waits.stream().filter(it -> it.lane() == lane).reduce((first, last) -> last).orElse(null);
+    if (wait != null) {
+      double left = wait.end() - now.micros();
+      int ink = wait.disk() ? theme.text() : theme.muted();
+      double share = left / (wait.end() - wait.start());
+      pen.arc(ring.place(lane), ring.radius(lane) + 7, share, 3.5, 0, ink);
+      if (caption.isEmpty()) {
+        caption = wait.disk() ? "disk sync" : "timer in " + Math.round(left / 1e3) + " ms";
       }
     }
     Font font = node.leads() ? Pen.LABEL : Pen.TEXT;

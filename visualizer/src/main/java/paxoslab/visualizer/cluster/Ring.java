@@ -1,9 +1,10 @@
 package paxoslab.visualizer.cluster;
 
+import java.awt.geom.Line2D;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.OptionalInt;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -21,6 +22,11 @@ final class Ring {
    * The radius of a group's ring, as a fraction of the radius of the ring on which the groups lie.
    */
   private static final double GROUP = 0.6;
+
+  /** The sideways offsets that a detour tries, and the distance that it keeps from a node. */
+  private static final double[] DETOURS = {40, -40, 70, -70, 100, -100, 140, -140, 180, -180};
+
+  private static final double CLEARANCE = 12;
 
   final Box area;
   private final Timeline run;
@@ -125,6 +131,35 @@ final class Ring {
     return (places[lane].y() <= middle + 1 ? -1 : 1) * (radius + 24);
   }
 
+  /** The point at which a message turns to avoid other nodes; empty if it can go straight. */
+  Optional<Point> detour(int one, int other) {
+    Point from = places[Math.min(one, other)];
+    Point to = places[Math.max(one, other)];
+    if (isClear(from, to, one, other)) {
+      return Optional.empty();
+    }
+    for (double offset : DETOURS) {
+      Point turn = Pen.beside(from.toward(to, 0.5), from.angleTo(to), offset);
+      if (area.overlaps(Box.around(turn, 1, 1))
+          && isClear(from, turn, one, other)
+          && isClear(turn, to, one, other)) {
+        return Optional.of(turn);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private boolean isClear(Point from, Point to, int one, int other) {
+    for (int lane = 0; lane < places.length; lane++) {
+      Point at = places[lane];
+      double distance = Line2D.ptSegDist(from.x(), from.y(), to.x(), to.y(), at.x(), at.y());
+      if (lane != one && lane != other && distance < radius(lane) + CLEARANCE) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   /** True if a box covers the name of a node, or the middle of its caption. */
   boolean hidesNode(Box box) {
     for (int lane = 0; lane < places.length; lane++) {
@@ -134,12 +169,5 @@ final class Ring {
       }
     }
     return false;
-  }
-
-  OptionalInt serverAt(Point point) {
-    return run.peerLanes().stream()
-        .mapToInt(Integer::intValue)
-        .filter(lane -> places[lane].distance(point) <= radius)
-        .findFirst();
   }
 }

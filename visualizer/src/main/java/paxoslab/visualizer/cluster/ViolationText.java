@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.diagnose.Hints;
+import paxoslab.lab.Labs;
+import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.Blame;
@@ -25,6 +27,9 @@ public record ViolationText(String headline, List<Section> sections) {
 
   private static ViolationText of(Finding failure, Timeline run, RunSources code, Hints hints) {
     FindingText text = new FindingText(failure, run);
+    if (isUnwritten(failure)) {
+      return new ViolationText(text.verdict(), List.of(firstStep(run)));
+    }
     List<Section> sections = new ArrayList<>();
     if (hints != Hints.NONE) {
       failure
@@ -37,6 +42,23 @@ public record ViolationText(String headline, List<Section> sections) {
       sections.add(new Section("What happened", details));
     }
     return new ViolationText(hints.permitted(failure.rule(), text.verdict()), sections);
+  }
+
+  /** True if the run has only reached a method of the stub, which is no bug. */
+  public static boolean isUnwritten(Finding failure) {
+    return failure.rule().equals(HostRules.NOT_IMPLEMENTED.id());
+  }
+
+  private static Section firstStep(Timeline run) {
+    String lab = run.trace().header().lab();
+    boolean onlyQueried = lab.isEmpty() && run.size() == 0;
+    String step =
+        onlyQueried
+            ? "Make status return PENDING, max return -1, and min return 0. The simulator calls all"
+                + " three whenever your peer has run."
+            : "The run needs this method to continue, so implement it next.";
+    String handout = lab.isEmpty() ? "handout.md" : Labs.FOLDER + "/" + lab + "/handout.md";
+    return new Section("What to write first", step + " " + handout + " lists the further steps.");
   }
 
   private static Section line(Blame blame, RunSources code) {

@@ -4,15 +4,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import javafx.application.Platform;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
+import paxoslab.cli.common.LabContents;
+import paxoslab.cli.run.Debuggers;
 import paxoslab.config.ProjectRoot;
+import paxoslab.debug.DebugException;
+import paxoslab.debug.Debugger;
 import paxoslab.explore.LiveScript;
 import paxoslab.report.Shell;
+import paxoslab.solution.Solution;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
@@ -47,6 +53,9 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   /** The live run as the diagram shows it. */
   private @Nullable RunScreen liveDiagram;
+
+  /** The event at which that diagram opened. If it is still there, the live run stays put. */
+  private int diagramOpenedAt;
 
   /** The commands of the live run when it was last saved or resumed. */
   private Map<String, Long> saved = Map.of();
@@ -177,6 +186,43 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
         });
   }
 
+  @Override
+  public void rerun() {
+    LiveSession old = player().session().orElseThrow();
+    Trace trace = player().run().timeline().trace();
+    long micros = player().micros();
+    work.submit(
+        "Compiling the code again …",
+        () -> {
+          Solution code = LiveSession.resume(trace, trace.header().solution(), root).solution();
+          return started(new LiveSession(old.cluster(), code, old.choices()), micros);
+        },
+        started -> {
+          Map<String, Long> before = saved;
+          saved = old.choices(); // The new run keeps these commands, so nothing needs saving yet.
+          showLive(started).goTo(micros);
+          saved = before;
+        });
+  }
+
+  private Optional<Path> lecture(ClusterPlayer player) {
+    String lab = player.session().orElseThrow().cluster().assignment().name();
+    return LabContents.all(root).stream()
+        .filter(contents -> contents.name().equals(lab))
+        .flatMap(contents -> contents.runs(root).stream())
+        .findFirst();
+  }
+
+  @Override
+  public boolean hasLecture(ClusterPlayer player) {
+    return lecture(player).isPresent();
+  }
+
+  @Override
+  public void showLecture() {
+    lecture(player()).ifPresent(window::open);
+  }
+
   private static long lastTime(Trace trace) {
     return trace.events().isEmpty() ? 0 : trace.events().get(trace.events().size() - 1).t();
   }
@@ -230,7 +276,9 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     RunScreen open = window.run();
     int index = open.index();
     if (live != null && showsLiveDiagram()) {
-      live.player().goToEvent(index);
+      if (index != diagramOpenedAt) {
+        live.player().goToEvent(index);
+      }
       show(live);
       return;
     }
@@ -247,9 +295,16 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   }
 
   @Override
-  public void showDiagram(boolean debugger) {
+  public Debugger debugger(Trace run, ClusterPlayer player) throws DebugException {
+    // The code of a live run is trusted, because it is already running in this process.
+    boolean isLive = player.session().isPresent();
+    return Debuggers.open(run, isLive ? run.header().solution() : solution, root);
+  }
+
+  @Override
+  public void showDiagram(int event, boolean debugger) {
     ClusterPlayer player = player();
-    int index = Math.max(0, player.now().index());
+    int index = Math.max(0, event);
     LiveSession session = player.session().orElse(null);
     if (session == null) {
       window.showDiagram(index, debugger);
@@ -263,6 +318,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
         run -> {
           window.show(run);
           liveDiagram = window.run();
+          diagramOpenedAt = index;
           window.showDiagram(index, debugger);
           say("K returns to the live cluster, and S saves it.");
         });
@@ -300,6 +356,11 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   @Override
   public void showKeys() {
     window.screens.toggleHelp();
+  }
+
+  @Override
+  public boolean showsKeys() {
+    return window.screens.help.isVisible();
   }
 
   @Override

@@ -76,7 +76,7 @@ final class HelpPane extends StackPane {
       ← →               previous or next message or event
       PageUp PageDown   previous headline; play up to the next
       Home End          the start; the latest moment
-      +  -              faster or slower
+      [  ]  V           slower or faster; to the violation
       K                 the space-time diagram, and back
       D                 the debugger: lines and variables
 
@@ -90,11 +90,15 @@ final class HelpPane extends StackPane {
       In a live run
       R  E              send a request; type one
       0 to 9  ↑ ↓       select a server (or click it)
-      C  I              crash or restart it; isolate or heal it
+      Enter  Esc        open its card, or keep it open; close all cards
+      C  I              crash or restart it; isolate or reconnect it
+      J  Shift+R        make it time out; send a request to it
+      Y  H              cut off a minority; heal the network
+      drag  click       partition along a line; cut or restore a link
       M                 select the next message (or click one)
       X  L              drop it; delay it by a second
       Z  S              undo the last command; save the run
-      O                 take control of a saved run
+      O  Ctrl+R         take control of a saved run; recompile the code
 
       Window
       G                 the start screen

@@ -6,8 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +84,40 @@ class ClusterScreenTest {
     assertThat(pane.cluster.player().takesCommands()).isTrue();
     assertThat(pane.cluster.player().now().micros()).isEqualTo(micros);
     Toolkit.await(pane, () -> pane.cluster.player().run().end() > micros);
+  }
+
+  @Test
+  void aLineAcrossTheRingPartitionsItAndAClickCutsALink() throws Exception {
+    open(Map.of("cluster", "true", "lab", "A", "solution", "reference"));
+    Toolkit.await(pane, pane.cluster::isShown);
+    press(KeyCode.SPACE);
+    drag(330, 120, 420, 560);
+    Toolkit.await(pane, () -> !pane.cluster.player().isBehind());
+    drag(640, 400, 640, 400);
+    Toolkit.await(pane, () -> !pane.cluster.player().isBehind());
+    assertThat(pane.cluster.player().session().orElseThrow().script(Long.MAX_VALUE).steps())
+        .extracting(planned -> planned.step().key())
+        .containsExactly("partition/0,1,2|3,4", "cut/1/2", "cut/2/1");
+  }
+
+  private void drag(double x, double y, double toX, double toY) throws Exception {
+    Toolkit.onScreen(
+        () -> {
+          Toolkit.layout(pane);
+          Node ring = pane.lookup(".cluster > .picture");
+          Toolkit.mouse(ring, MouseEvent.MOUSE_PRESSED, x, y);
+          Toolkit.mouse(ring, MouseEvent.MOUSE_DRAGGED, toX, toY);
+          Toolkit.mouse(ring, MouseEvent.MOUSE_RELEASED, toX, toY);
+        });
+  }
+
+  @Test
+  void theUntouchedStubOffersARecordedRun() throws Exception {
+    open(Map.of("cluster", "true", "lab", "A", "solution", "skeleton"));
+    Toolkit.await(pane, pane.cluster::isShown);
+    press(KeyCode.ENTER);
+    Toolkit.await(pane, pane::watches);
+    assertThat(pane.file).hasParent(Toolkit.GALLERY);
   }
 
   @Test

@@ -15,6 +15,7 @@ import javafx.scene.control.ChoiceBox;
 import javafx.scene.control.Labeled;
 import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
+import javafx.scene.control.ToggleButton;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,12 +48,17 @@ class FirstMinuteTest {
   }
 
   @Test
-  void theStartPageBeginsAtTheFirstLessonAndOffersTheReferenceFirst() throws Exception {
+  void theStartPageBeginsAtALectureOfPaxosAndOffersTheReferenceFirst() throws Exception {
     Toolkit.inWindow(
         directory,
         pane -> {
           pane.toggleStart();
-          assertThat(focused(pane).getAccessibleText()).isEqualTo("Open One client adds");
+          assertThat(focused(pane).getAccessibleText()).startsWith("Open ");
+          assertThat(pane.lookupAll(".labs .toggle-button"))
+              .map(ToggleButton.class::cast)
+              .filteredOn(ToggleButton::isSelected)
+              .extracting(ToggleButton::getText)
+              .containsExactly("Paxos");
           Toolkit.select(pane, "Play by hand");
           ChoiceBox<?> solution = (ChoiceBox<?>) pane.lookup("#live-solution");
           assertThat(solution.getValue())

@@ -60,13 +60,13 @@ class StartViewTest {
 
   @Test
   void withoutACourseAllLabsAreThereByTheirNames() throws Exception {
-    assertThat(titles()).containsExactly("Paxos", "Raft", "Run a live cluster", "Play by hand");
+    assertThat(titles()).containsExactly("Run a live cluster", "Play by hand", "Paxos", "Raft");
   }
 
   @Test
   void aRaftCourseSeesNoPaxosAndNoPeersToPlayByHand() throws Exception {
     Files.writeString(root.resolve("course.json"), "{\"labs\": \"raft\"}");
-    assertThat(titles()).containsExactly("Raft", "Run a live cluster");
+    assertThat(titles()).containsExactly("Run a live cluster", "Raft");
   }
 
   @Test
@@ -77,7 +77,7 @@ class StartViewTest {
           pane.toggleStart();
           Toolkit.layout(pane);
           List<Node> labs = List.copyOf(pane.lookupAll(".labs .toggle-button"));
-          ((ToggleButton) labs.get(1)).fire();
+          ((ToggleButton) labs.get(3)).fire();
           assertThat(pane.getScene().getFocusOwner().getAccessibleText()).contains("voter");
         });
   }
@@ -86,6 +86,21 @@ class StartViewTest {
   private static List<String> cards(LabPane pane) {
     Toolkit.layout(pane);
     return pane.lookupAll(".page .card").stream().map(Node::getAccessibleText).toList();
+  }
+
+  @Test
+  void itOpensOnPaxosAlthoughAnotherLabComesFirst() throws Exception {
+    Path counter = Files.createDirectories(root.resolve("labs/counter/gallery"));
+    Files.createDirectories(root.resolve("labs/counter/api"));
+    Files.writeString(root.resolve("labs/counter/handout.md"), "# Exactly once\n");
+    Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), counter.resolve("a.jsonl"));
+    assertThat(titles()).containsSubsequence("Exactly once", "Paxos");
+    Toolkit.onScreen(
+        () -> {
+          LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+          pane.toggleStart();
+          assertThat(cards(pane)).containsExactly("Open One proposer");
+        });
   }
 
   @Test

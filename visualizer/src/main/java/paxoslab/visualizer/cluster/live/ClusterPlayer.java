@@ -15,6 +15,7 @@ import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.ClusterHeadlines;
 import paxoslab.visualizer.cluster.Moment;
 import paxoslab.visualizer.cluster.Motion;
+import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
@@ -124,9 +125,26 @@ public final class ClusterPlayer {
     return session != computed;
   }
 
+  /** True unless a new run is about to replace this one. */
+  boolean isSettled() {
+    return !computing;
+  }
+
+  Host host() {
+    return host;
+  }
+
   /** True at the violation that ends the run. */
   public boolean isAtViolation() {
     return ClusterDrawing.violationAt(run.timeline(), now).isPresent();
+  }
+
+  /** True where a live run has stopped at a method that the student hasn't written yet. */
+  public boolean isAtStub() {
+    return session != null
+        && ClusterDrawing.violationAt(run.timeline(), now)
+            .filter(ViolationText::isUnwritten)
+            .isPresent();
   }
 
   /** True if the user can give a command now. */

@@ -159,42 +159,29 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
   }
 
   /**
-   * The step for a request. The client with the fewest open calls makes it. Without clients, a peer
-   * proposes it in the first instance that the peer has neither started nor seen decided.
+   * The step with which a client makes a request. Without clients, a peer proposes it in the first
+   * instance that the peer has neither started nor seen decided.
    *
    * @throws IllegalArgumentException if the lab's client has no such call
    */
-  LiveStep request(String text, int peer, Timeline run, int index, long now) {
+  LiveStep request(String text, int node, Timeline run, int index, long now) {
     LiveScript script = script(now);
     ClientCalls calls = cluster.calls().orElse(null);
     if (calls == null) {
-      List<NodeState.Cell> log = Protocol.of(run).node(index, peer).log();
+      List<NodeState.Cell> log = Protocol.of(run).node(index, node).log();
       int instance = 0;
       for (LiveStep start : script.all(LiveStep.Kind.START)) {
-        if (start.peer() == peer) {
+        if (start.peer() == node) {
           instance = start.number() + 1;
         }
       }
       while (instance < log.size() && log.get(instance).decided()) {
         instance++;
       }
-      return LiveStep.start(peer, instance, text);
+      return LiveStep.start(node, instance, text);
     }
     calls.check(text);
-    int[] open = new int[cluster.nodes()];
-    script.all(LiveStep.Kind.REQUEST).forEach(request -> open[request.peer()]++);
-    for (int i = 0; i <= index; i++) {
-      if (run.event(i) instanceof TraceEvent.Result && run.isClient(run.lane(i))) {
-        open[run.lane(i)]--;
-      }
-    }
-    int client = cluster.servers();
-    for (int other = client; other < open.length; other++) {
-      if (open[other] < open[client]) {
-        client = other;
-      }
-    }
-    return LiveStep.request(client, text.strip());
+    return LiveStep.request(node, text.strip());
   }
 
   /** Runs from time zero up to a time, or up to a violation. Too slow for the UI thread. */

@@ -2,10 +2,10 @@
  * The state of the cluster view, which needs no screen: the playhead, and the user's commands in a
  * live run.
  *
- * <p>Imports {@code bundle}, {@code cli.common}, {@code course}, {@code diagnose}, {@code explore},
- * {@code lab}, {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code
- * visualizer.branch}, {@code visualizer.cluster}, {@code visualizer.playback}, {@code
- * visualizer.playback.protocol}, {@code visualizer.playback.source}.
+ * <p>Imports {@code bundle}, {@code cli.common}, {@code course}, {@code debug}, {@code diagnose},
+ * {@code explore}, {@code lab}, {@code runner}, {@code sim}, {@code solution}, {@code store},
+ * {@code trace}, {@code visualizer.branch}, {@code visualizer.cluster}, {@code
+ * visualizer.playback}, {@code visualizer.playback.protocol}, {@code visualizer.playback.source}.
  *
  * <pre>{@code
  * LiveSession session = LiveSession.start(new LiveSession.Setup("raft", 5, null, null), root);

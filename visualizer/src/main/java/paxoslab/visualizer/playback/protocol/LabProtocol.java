@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -89,7 +90,12 @@ final class LabProtocol extends Protocol {
    * strings.
    */
   private String command(String entry) {
-    return run.cached(LabProtocol.class, this::commands).getOrDefault(entry, entry);
+    Map<String, String> commands = run.cached(LabProtocol.class, this::commands);
+    // A batch has one command on each line.
+    return entry
+        .lines()
+        .map(line -> commands.getOrDefault(line, ValueText.withoutEnumTypes(line)))
+        .collect(Collectors.joining(", "));
   }
 
   private Map<String, String> commands() {
@@ -99,7 +105,9 @@ final class LabProtocol extends Protocol {
         Operations.of(run)
             .at(i)
             .ifPresent(
-                one -> commands.put(ValueText.of(request.body(), ""), one.text(SUMMARY_VALUE)));
+                one ->
+                    commands.put(
+                        ValueText.of(request.body().unqualified(), ""), one.text(SUMMARY_VALUE)));
       }
     }
     return commands;

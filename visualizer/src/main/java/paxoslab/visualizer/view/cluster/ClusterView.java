@@ -1,27 +1,27 @@
 package paxoslab.visualizer.view.cluster;
 
 import java.util.Locale;
-import java.util.Optional;
-import java.util.OptionalInt;
 import javafx.animation.AnimationTimer;
-import javafx.scene.Cursor;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
+import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
-import javafx.scene.input.MouseEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.cluster.ClusterDrawing;
-import paxoslab.visualizer.cluster.Flight;
 import paxoslab.visualizer.cluster.TrackDrawing;
+import paxoslab.visualizer.cluster.live.ClusterAdvice;
 import paxoslab.visualizer.cluster.live.ClusterCommands;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
+import paxoslab.visualizer.cluster.live.FieldReader;
+import paxoslab.visualizer.cluster.live.OpenCards;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
@@ -39,8 +39,14 @@ public final class ClusterView extends BorderPane {
   private static final String AT_VIOLATION =
       "Press D for the code and its variables, K for the events that led here, or ← to go back.";
 
+  private static final String AT_STUB =
+      "The servers run your code. Until it is written, a recorded run shows what it should do.";
+
   private final ClusterPlayer player;
   private final ClusterCommands commands;
+  private final OpenCards cards;
+  private final FieldReader fields;
+  private final RingPointer pointer;
   private final ClusterWindow window;
   private final TextMeasure measure = CanvasPainter.measure();
   private final CanvasView ring = new CanvasView("The servers and their messages");
@@ -51,7 +57,6 @@ public final class ClusterView extends BorderPane {
   private final Button play;
   private final Button debug;
   private final @Nullable CommandBar commandBar;
-  private @Nullable ClusterDrawing drawn;
 
   private final AnimationTimer frames =
       new AnimationTimer() {
@@ -77,17 +82,19 @@ public final class ClusterView extends BorderPane {
     this.player = player;
     this.window = window;
     this.commands = new ClusterCommands(player);
+    this.cards = new OpenCards(player, commands);
+    this.fields = new FieldReader(player, run -> window.debugger(run, player));
+    this.pointer = new RingPointer(player, commands, cards, this::update);
     this.play = keys.button("Play", "Space", "Play or pause", this::playOrPause);
     this.debug = keys.button("Debug", "D", "The code and variables now", () -> diagram(true));
     this.commandBar =
-        player.session().isEmpty() ? null : new CommandBar(player, commands, keys, window);
+        player.session().isEmpty() ? null : new CommandBar(player, commands, cards, keys, window);
     getStyleClass().add("cluster");
     setTop(topBar());
     setCenter(ring);
     setBottom(commandBar == null ? playerBar() : new VBox(commandBar, playerBar()));
     ring.setFocusTraversable(true);
-    ring.setOnMousePressed(this::click);
-    ring.setOnMouseMoved(e -> ring.setCursor(isTarget(e) ? Cursor.HAND : Cursor.DEFAULT));
+    pointer.listenTo(ring);
     ring.paint(this::draw);
     track.paint(frame -> track().draw(frame, player.now().micros()));
     track.setOnMousePressed(
@@ -137,9 +144,9 @@ public final class ClusterView extends BorderPane {
             keys.button("Step", "→", "The next message or event", () -> player.step(true)),
             track,
             clock,
-            keys.button("Slower", "−", "Half the speed", () -> player.changeSpeed(false)),
+            keys.button("Slower", "[", "Half the speed", () -> player.changeSpeed(false)),
             speed,
-            keys.button("Faster", "+", "Double the speed", () -> player.changeSpeed(true)));
+            keys.button("Faster", "]", "Double the speed", () -> player.changeSpeed(true)));
     return Styles.styled(bar, "bar", "cluster-bar");
   }
 
@@ -159,7 +166,7 @@ public final class ClusterView extends BorderPane {
     }
     play.setText(player.isPlaying() ? "Pause" : "Play");
     play.setDisable(player.isAtViolation() && player.session().isPresent());
-    Styles.toggle(debug, "urgent", player.isAtViolation());
+    Styles.toggle(debug, "urgent", player.isAtViolation() && !player.isAtStub());
     clock.setText(String.format(Locale.ROOT, "%,.1f ms", player.now().micros() / 1e3));
     double factor = player.speed();
     speed.setText(factor < 1 ? "1/" + Math.round(1 / factor) : Math.round(factor) + "×");
@@ -173,14 +180,26 @@ public final class ClusterView extends BorderPane {
   private Drawing draw(DrawingOptions frame) {
     ClusterDrawing drawing =
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
-    drawn = drawing;
+    // A recorded run may name anybody's code, which runs only once the user asks for a card.
+    if (player.session().isPresent() || !cards.isEmpty()) {
+      drawing.inspect(fields.fields(), cards.cards(), pointer.line());
+    }
+    Drawing drawn = drawing.draw(overlay());
+    pointer.targets = drawing.targets();
+    return drawn;
+  }
+
+  private ClusterDrawing.Overlay overlay() {
     if (!player.takesCommands()) {
-      String next = player.isAtViolation() ? AT_VIOLATION : "";
-      return drawing.draw(new ClusterDrawing.Overlay(-1, -1, next, player.run().violation()));
+      String next = "Click a server to see its state.";
+      if (player.isAtViolation()) {
+        next = player.isAtStub() ? AT_STUB : AT_VIOLATION;
+      }
+      return new ClusterDrawing.Overlay(-1, -1, next, player.run().violation());
     }
     int message = commands.message().map(flight -> flight.arrow().start()).orElse(-1);
-    return drawing.draw(
-        new ClusterDrawing.Overlay(commands.server(), message, commands.advice(), null));
+    String advice = new ClusterAdvice(player, commands).line();
+    return new ClusterDrawing.Overlay(commands.server(), message, advice, null);
   }
 
   private void playOrPause() {
@@ -193,45 +212,29 @@ public final class ClusterView extends BorderPane {
 
   private void diagram(boolean debugger) {
     player.pause();
-    player.whenComputed(() -> window.showDiagram(debugger));
+    player.whenComputed(
+        () -> window.showDiagram(debugger ? debugged() : player.now().index(), debugger));
   }
 
-  private boolean isTarget(MouseEvent mouse) {
-    if (drawn == null) {
-      return false;
+  /** The selected server's latest event, or the present one if none is selected. */
+  private int debugged() {
+    int now = player.now().index();
+    int lane = player.takesCommands() ? commands.server() : -1;
+    Timeline run = player.run().timeline();
+    for (int index = now; index >= 0 && lane >= 0; index--) {
+      if (run.lane(index) == lane) {
+        return index;
+      }
     }
-    double x = mouse.getX();
-    double y = mouse.getY();
-    boolean selects = drawn.serverAt(x, y).isPresent() || drawn.messageAt(x, y).isPresent();
-    return (selects && player.takesCommands()) || drawn.newsAt(x, y).isPresent();
-  }
-
-  private void rewindTo(int index) {
-    player.pause();
-    player.whenComputed(() -> player.goTo(player.run().motion().atEvent(index).micros()));
-  }
-
-  private void click(MouseEvent mouse) {
-    requestFocus();
-    if (drawn != null) {
-      drawn.newsAt(mouse.getX(), mouse.getY()).ifPresent(item -> rewindTo(item.index()));
-    }
-    if (drawn == null || !player.takesCommands()) {
-      return;
-    }
-    OptionalInt server = drawn.serverAt(mouse.getX(), mouse.getY());
-    Optional<Flight> message = drawn.messageAt(mouse.getX(), mouse.getY());
-    if (server.isPresent()) {
-      commands.selectServer(server.getAsInt());
-    } else {
-      message.ifPresent(commands::selectMessage);
-    }
-    update();
+    return now;
   }
 
   /** Runs a key's action; false if it has none on this screen. */
   public boolean press(KeyEvent key) {
     if (commandBar != null && commandBar.press(key)) {
+      update();
+      return true;
+    } else if (pressOnCards(key)) {
       update();
       return true;
     } else if (key.isShortcutDown() || key.isAltDown()) {
@@ -247,6 +250,7 @@ public final class ClusterView extends BorderPane {
       case END -> player.goTo(player.seen());
       case PLUS, ADD, EQUALS, CLOSE_BRACKET -> player.changeSpeed(true);
       case MINUS, SUBTRACT, OPEN_BRACKET -> player.changeSpeed(false);
+      case V -> player.goTo(player.run().violation() == null ? player.micros() : player.seen());
       case K -> diagram(false);
       case D -> diagram(true);
       case O -> window.resume();
@@ -256,6 +260,17 @@ public final class ClusterView extends BorderPane {
       }
     }
     return true;
+  }
+
+  private boolean pressOnCards(KeyEvent key) {
+    if (key.getCode() == KeyCode.ENTER && key.getTarget() == ring) {
+      cards.openOrKeep(player.takesCommands() ? commands.server() : 0);
+      return true;
+    } else if (key.getCode() == KeyCode.ESCAPE && !cards.isEmpty() && !window.showsKeys()) {
+      cards.closeAll();
+      return true;
+    }
+    return false;
   }
 
   @Override

@@ -1,11 +1,17 @@
 package paxoslab.visualizer.view.cluster;
 
+import paxoslab.debug.DebugException;
+import paxoslab.debug.Debugger;
+import paxoslab.trace.Trace;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 
 /** The services that a {@link ClusterView} needs from its window. */
 public interface ClusterWindow {
-  /** Shows the same moment as a space-time diagram, with the debugger or without. */
-  void showDiagram(boolean debugger);
+  /** Shows an event in the space-time diagram, with the debugger or without. */
+  void showDiagram(int index, boolean debugger);
+
+  /** Opens the debugger for a player's run. It is called in the background. */
+  Debugger debugger(Trace run, ClusterPlayer player) throws DebugException;
 
   /** True for a saved live run that the user is only watching. */
   boolean canResume(ClusterPlayer player);
@@ -13,12 +19,23 @@ public interface ClusterWindow {
   /** Lets the user give commands in a saved live run. */
   void resume();
 
+  /** Compiles the live run's code again, and gives it the same commands. */
+  void rerun();
+
+  /** True if the lab of a live run has a recorded lecture. */
+  boolean hasLecture(ClusterPlayer player);
+
+  /** Opens the first of them. */
+  void showLecture();
+
   /** Writes the live run to a new file. */
   void save();
 
   void showStart();
 
   void showKeys();
+
+  boolean showsKeys();
 
   void toggleFullScreen();
 

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view.cluster;
 
 import java.util.List;
-import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.scene.control.Button;
 import javafx.scene.control.Label;
@@ -14,6 +13,7 @@ import paxoslab.store.ClientCalls;
 import paxoslab.visualizer.cluster.live.ClusterCommands;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.LiveSession;
+import paxoslab.visualizer.cluster.live.OpenCards;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -23,12 +23,16 @@ import paxoslab.visualizer.view.widgets.Styles;
 final class CommandBar extends StackPane {
   private final ClusterPlayer player;
   private final ClusterCommands commands;
+  private final OpenCards cards;
   private final KeyButtons keys;
   private final ClusterWindow window;
   private final Button request;
   private final Button other;
   private final Button crash;
   private final Button isolate;
+  private final Button timeOut;
+  private final Button partition;
+  private final Button heal;
   private final Button pick;
   private final Button drop;
   private final Button delay;
@@ -36,11 +40,17 @@ final class CommandBar extends StackPane {
   private final HBox buttons;
   private final TextField typed = new TextField();
   private final HBox form;
+  private final HBox forStub;
 
   CommandBar(
-      ClusterPlayer player, ClusterCommands commands, KeyButtons keys, ClusterWindow window) {
+      ClusterPlayer player,
+      ClusterCommands commands,
+      OpenCards cards,
+      KeyButtons keys,
+      ClusterWindow window) {
     this.player = player;
     this.commands = commands;
+    this.cards = cards;
     this.keys = keys;
     this.window = window;
     request = keys.button("Request", "R", "Send the next request", this::request);
@@ -48,7 +58,15 @@ final class CommandBar extends StackPane {
     crash = keys.button("Crash", "C", "Crash or restart the selected server", this::crash);
     isolate =
         keys.button("Isolate", "I", "Cut it off from the other servers, or heal", this::isolate);
-    pick = keys.button("Next message", "M", "Select a message", this::pick);
+    timeOut = keys.button("Time out", "J", "Fire the selected server's timer now", this::timeOut);
+    partition =
+        keys.button(
+            "Partition",
+            "Y",
+            "Cut off a minority; or drag a line across the ring",
+            this::partition);
+    heal = keys.button("Heal", "H", "Restore all links", this::heal);
+    pick = keys.button("Message", "M", "Select a message", this::pick);
     drop = keys.button("Drop", "X", "Lose the selected message", () -> interfere(true));
     delay = keys.button("Delay", "L", "Make it a second late", () -> interfere(false));
     undo = keys.button("Undo", "Z", "Take the last command back", player::undo);
@@ -59,7 +77,11 @@ final class CommandBar extends StackPane {
             other,
             Styles.space(),
             crash,
+            timeOut,
             isolate,
+            Styles.space(),
+            partition,
+            heal,
             Styles.space(),
             pick,
             drop,
@@ -68,8 +90,22 @@ final class CommandBar extends StackPane {
             undo,
             save);
     form = form();
-    List.of(buttons, form).forEach(row -> Styles.styled(row, "bar", "cluster-bar"));
-    getChildren().addAll(buttons, form);
+    forStub = new HBox();
+    if (window.hasLecture(player)) {
+      forStub
+          .getChildren()
+          .add(
+              keys.button(
+                  "Watch a recorded run",
+                  "Enter",
+                  "Open this lab's first lecture",
+                  window::showLecture));
+    }
+    forStub
+        .getChildren()
+        .add(keys.button("Run my code again", "Ctrl+R", "Compile it anew", window::rerun));
+    List.of(buttons, form, forStub).forEach(row -> Styles.styled(row, "bar", "cluster-bar"));
+    getChildren().addAll(buttons, form, forStub);
     getStyleClass().add("above");
     showForm(false);
   }
@@ -112,7 +148,7 @@ final class CommandBar extends StackPane {
   }
 
   private void send() {
-    execute(
+    commands.give(
         () -> {
           String problem = commands.request(typed.getText());
           if (problem.isEmpty()) {
@@ -124,67 +160,102 @@ final class CommandBar extends StackPane {
   }
 
   private void request() {
-    execute(() -> commands.request(session().usualRequest(player.micros())));
+    commands.give(() -> commands.request(session().usualRequest(player.micros())));
   }
 
   private void crash() {
-    execute(commands::crashOrRestart);
+    commands.give(commands::crashOrRestart);
   }
 
   private void isolate() {
-    execute(commands::isolateOrHeal);
+    commands.give(commands::isolateOrHeal);
+  }
+
+  private void timeOut() {
+    commands.give(commands::timeOut);
+  }
+
+  private void partition() {
+    commands.give(commands::partition);
+  }
+
+  private void heal() {
+    commands.give(commands::heal);
   }
 
   private void pick() {
-    execute(commands::selectNextMessage);
+    commands.give(commands::selectNextMessage);
   }
 
   private void interfere(boolean drops) {
-    execute(() -> commands.interfere(drops));
+    commands.give(() -> commands.interfere(drops));
   }
 
-  private void execute(Supplier<String> command) {
+  /** An open card follows the selection. */
+  private void select(Runnable selection) {
     player.whenComputed(
-        () ->
-            window.say(
-                player.takesCommands()
-                    ? command.get()
-                    : "The violation ends this run. Go back (←) or undo (Z) to try something else."));
+        () -> {
+          selection.run();
+          if (!cards.isEmpty()) {
+            cards.open(commands.server());
+          }
+        });
   }
 
   void update() {
     boolean over = !player.takesCommands();
+    int server = commands.server();
     String name = commands.name();
-    boolean restarts = commands.isDown() && session().cluster().mayRestart(commands.server());
+    boolean restarts = commands.isDown(server) && session().cluster().mayRestart(server);
     request.setText(commands.proposes() ? "Propose at " + name : "Request");
     crash.setText((restarts ? "Restart " : "Crash ") + name);
-    isolate.setText((commands.isIsolated() ? "Heal " : "Isolate ") + name);
-    List.of(request, other, isolate, pick).forEach(button -> button.setDisable(over));
-    crash.setDisable(over || !commands.crashObstacle().isEmpty());
+    isolate.setText((commands.network().isolates(server) ? "Reconnect " : "Isolate ") + name);
+    timeOut.setText("Time out " + name);
+    timeOut.setDisable(over || !commands.timeOutObstacle(server).isEmpty());
+    heal.setDisable(over || commands.network().isWhole());
+    List.of(request, other, isolate, partition, pick).forEach(button -> button.setDisable(over));
+    crash.setDisable(over || !commands.crashObstacle(server).isEmpty());
     boolean unselected = over || commands.message().isEmpty();
     drop.setDisable(unselected);
     delay.setDisable(unselected);
     undo.setDisable(!player.canUndo());
+    forStub.setVisible(player.isAtStub());
+    buttons.setVisible(!player.isAtStub() && !form.isVisible());
   }
 
   /** Runs a key's command; false if it has none. Ctrl+Z and Ctrl+S work too. */
   boolean press(KeyEvent key) {
     KeyCode code = key.getCode();
-    if (key.isShortcutDown() && code != KeyCode.Z && code != KeyCode.S) {
+    if (key.isShortcutDown() && code == KeyCode.R) {
+      window.rerun();
+      return true;
+    } else if (key.isShortcutDown() && code != KeyCode.Z && code != KeyCode.S) {
       return false;
+    } else if (code == KeyCode.ENTER && player.isAtStub() && !(key.getTarget() instanceof Button)) {
+      window.showLecture();
+      return true;
     }
     String character = key.getText().isEmpty() ? code.getName() : key.getText();
     if (character.matches("\\d")) {
-      player.whenComputed(() -> commands.selectServer(Integer.parseInt(character)));
+      select(() -> commands.selectServer(Integer.parseInt(character)));
       return true;
     }
     switch (code) {
-      case UP -> player.whenComputed(() -> commands.selectNextServer(-1));
-      case DOWN -> player.whenComputed(() -> commands.selectNextServer(1));
-      case R -> request();
+      case UP -> select(() -> commands.selectNextServer(-1));
+      case DOWN -> select(() -> commands.selectNextServer(1));
+      case R -> {
+        if (key.isShiftDown()) {
+          commands.give(() -> commands.requestAt(commands.server()));
+        } else {
+          request();
+        }
+      }
       case E -> openForm();
       case C -> crash();
       case I -> isolate();
+      case J -> timeOut();
+      case Y -> partition();
+      case H -> heal();
       case M -> pick();
       case X, DELETE -> interfere(true);
       case L -> interfere(false);

@@ -2,9 +2,12 @@ package paxoslab.visualizer.view.start;
 
 import java.util.Collections;
 import java.util.List;
+import javafx.geometry.Pos;
 import javafx.scene.Node;
 import javafx.scene.layout.ColumnConstraints;
 import javafx.scene.layout.GridPane;
+import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -28,6 +31,14 @@ final class Cards extends GridPane {
     VBox page = new VBox(new VBox(Styles.label(title, "title"), Styles.text(words, "second")));
     page.getChildren().addAll(content);
     return Styles.styled(page, "page");
+  }
+
+  /** Puts a control to the right of a {@linkplain #page page}'s title. */
+  static void putBesideTitle(VBox page, Region control) {
+    control.setMinWidth(USE_PREF_SIZE);
+    HBox top = new HBox(16, page.getChildren().remove(0), Styles.space(), control);
+    top.setAlignment(Pos.CENTER_LEFT);
+    page.getChildren().add(0, top);
   }
 
   /** Four cards make a square. */

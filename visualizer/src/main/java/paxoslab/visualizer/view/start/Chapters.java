@@ -17,6 +17,9 @@ import paxoslab.visualizer.playback.file.TraceFile;
 
 /** Lists a course's gallery runs by lab, in lecture order. */
 public final class Chapters {
+  private static final String OWN = "Your course";
+  private static final String PAXOS = "Paxos";
+
   private Chapters() {}
 
   /**
@@ -27,7 +30,7 @@ public final class Chapters {
   static Map<String, List<Path>> in(Path gallery) {
     Path root = ProjectRoot.ofProcess();
     Map<String, List<Path>> chapters = new LinkedHashMap<>();
-    chapters.put("Your course", own(gallery.resolve("yours")));
+    chapters.put(OWN, own(gallery.resolve("yours")));
     labs(root).forEach(lab -> chapters.put(lab.title(), lab.runs(root)));
     chapters.values().removeIf(List::isEmpty);
     return chapters;
@@ -35,16 +38,18 @@ public final class Chapters {
 
   /**
    * The title of the user's current lab: the lab of the lecture opened last, else the lab of their
-   * first failed test, else the first lab.
+   * first failed test, else the course's own runs, else Paxos, else the first lab.
    */
   static String current(
       Map<String, List<Path>> labs, List<Path> recent, List<FailedTest> failures) {
     Optional<String> failed = failures.stream().findFirst().map(one -> lab(one.trace()));
     List<Path> last = recent.stream().limit(1).toList();
     Predicate<List<Path>> opened = runs -> runs.stream().anyMatch(r -> last.contains(normal(r)));
-    return Stream.of(opened, runs -> failed.equals(Optional.of(lab(runs.get(0)))), runs -> true)
-        .flatMap(wanted -> labs.entrySet().stream().filter(lab -> wanted.test(lab.getValue())))
-        .map(Map.Entry::getKey)
+    Stream<String> visited =
+        Stream.of(opened, runs -> failed.equals(Optional.of(lab(runs.get(0)))))
+            .flatMap(wanted -> labs.keySet().stream().filter(lab -> wanted.test(labs.get(lab))));
+    Stream<String> usual = Stream.of(OWN, PAXOS).filter(labs::containsKey);
+    return Stream.concat(Stream.concat(visited, usual), labs.keySet().stream())
         .findFirst()
         .orElse("");
   }

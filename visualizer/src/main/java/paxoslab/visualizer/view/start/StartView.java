@@ -36,8 +36,8 @@ import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The start page. The last test run's failures and the recent runs come first, then the course's
- * labs in order, beside the selected lab's runs.
+ * The start page. The last test run's failures and the recent runs come first, then the live
+ * cluster and the course's labs in order, beside the selected lab's runs.
  */
 public final class StartView extends BorderPane {
   private static final int MAX_FAILURES = 2;
@@ -47,6 +47,7 @@ public final class StartView extends BorderPane {
   private static final int LETTERS = 85;
 
   private final RunCards cards;
+  private final ClusterPage clusterPage;
   private final VBox menu = Styles.styled(new VBox(), "labs");
   private final ToggleGroup entries = new ToggleGroup();
   private final ScrollPane page = new ScrollPane(new VBox());
@@ -72,6 +73,7 @@ public final class StartView extends BorderPane {
       Consumer<LiveSession.Setup> cluster,
       Executor background) {
     cards = new RunCards(open, background);
+    clusterPage = new ClusterPage(cluster, background);
     List<FailedTest> failures = FailedTest.in(results);
     addFailures(failures);
     List<Path> failed = failures.stream().map(FailedTest::trace).map(Chapters::normal).toList();
@@ -83,15 +85,13 @@ public final class StartView extends BorderPane {
       putBelow();
     }
 
-    Map<String, List<Path>> labs = Chapters.in(gallery);
-    labs(labs, Chapters.current(labs, recent, failures));
     menu.getChildren().add(Styles.label("Try it yourself", "group"));
-    clusters =
-        entry(
-            Icon.CLUSTER.node(), "Run a live cluster", new ClusterPage(cluster, background)::build);
+    clusters = entry(Icon.CLUSTER.node(), "Run a live cluster", clusterPage::build);
     if (Chapters.teachPaxos()) {
       addManualEntries(live);
     }
+    Map<String, List<Path>> labs = Chapters.in(gallery);
+    labs(labs, Chapters.current(labs, recent, failures));
     ScrollPane side = new ScrollPane(menu);
     side.setFitToHeight(true);
     setLeft(side);
@@ -224,9 +224,10 @@ public final class StartView extends BorderPane {
       return;
     }
     menu.getChildren().add(Styles.label("The labs of the course", "group"));
+    int above = entries.getToggles().size();
     labs.forEach(
         (title, runs) -> {
-          String number = String.valueOf(entries.getToggles().size() + 1);
+          String number = String.valueOf(entries.getToggles().size() - above + 1);
           ToggleButton entry = entry(Styles.label(number, "number"), title, () -> lab(title, runs));
           entry.setSelected(title.equals(current));
         });
@@ -235,7 +236,9 @@ public final class StartView extends BorderPane {
   private Node lab(String title, List<Path> runs) {
     String count = runs.size() == 1 ? "A short lecture" : runs.size() + " short lectures";
     String words = count + ". Click one, or choose with Page Down and start with F5.";
-    return Cards.page(title, words, new Cards(cards.of(runs)));
+    VBox page = Cards.page(title, words, new Cards(cards.of(runs)));
+    clusterPage.button(title, runs).ifPresent(live -> Cards.putBesideTitle(page, live));
+    return page;
   }
 
   private void addManualEntries(Branches live) {

@@ -13,6 +13,8 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.cluster.ClusterHeadlines;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
 
 /** A live cluster without a window. Its background work runs only when a test says so. */
 final class Classroom implements ClusterPlayer.Host {
@@ -68,6 +70,16 @@ final class Classroom implements ClusterPlayer.Host {
     compute();
   }
 
+  NodeState node(int lane) {
+    return Protocol.of(timeline()).node(player.now().index(), lane);
+  }
+
+  /** Waits for a leader, and returns it. */
+  int leader() {
+    stepUntil(() -> node(commands.server()).leads());
+    return commands.server();
+  }
+
   LiveSession session() {
     return player.session().orElseThrow();
   }
@@ -104,6 +116,8 @@ final class Classroom implements ClusterPlayer.Host {
 
   @Override
   public void say(String problem) {
-    problems.add(problem);
+    if (!problem.isEmpty()) {
+      problems.add(problem);
+    }
   }
 }

@@ -70,11 +70,20 @@ class LiveClusterTest {
       room.commands.selectServer(2);
       room.give(room.commands.isolateOrHeal());
       room.commands.selectServer(room.session().cluster().servers() - 1);
-      if (room.commands.crashObstacle().isEmpty()) {
+      if (room.commands.crashObstacle(room.commands.server()).isEmpty()) {
         room.give(room.commands.crashOrRestart());
       }
       room.passMillis(300);
     }
+    room.give(room.commands.toggleLink(0, 2));
+    room.commands.selectServer(1);
+    room.give(room.commands.partition());
+    if (room.commands.timeOutObstacle(1).isEmpty()) {
+      room.give(room.commands.timeOut());
+    }
+    room.passMillis(600);
+    room.give(room.commands.heal());
+    room.passMillis(300);
     assertThat(room.timeline().trace().failure()).isEmpty();
     assertThat(texts(room)).containsAll(room.timeline().laneNames());
 

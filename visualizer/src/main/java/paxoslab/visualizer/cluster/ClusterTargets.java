@@ -1,0 +1,123 @@
+package paxoslab.visualizer.cluster;
+
+import java.awt.geom.Line2D;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntConsumer;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.playback.Timeline;
+
+/** Finds what is at a point of a frame that has been drawn. */
+public final class ClusterTargets {
+  /** A click within this many pixels of a link selects it. */
+  private static final double REACH = 7;
+
+  private final Timeline run;
+  private final double scale;
+  private final Ring ring;
+  private final MessageMarks messages;
+  private final CardMarks cards;
+  private final Map<Box, ClusterHeadlines.Item> headlines;
+
+  ClusterTargets(
+      Timeline run,
+      double scale,
+      Ring ring,
+      MessageMarks messages,
+      CardMarks cards,
+      Map<Box, ClusterHeadlines.Item> headlines) {
+    this.run = run;
+    this.scale = scale;
+    this.ring = ring;
+    this.messages = messages;
+    this.cards = cards;
+    this.headlines = headlines;
+  }
+
+  private Point unscaled(Point point) {
+    return new Point(point.x() / scale, point.y() / scale);
+  }
+
+  private boolean isIn(Box box, Point point) {
+    return box.overlaps(Box.around(unscaled(point), 0.1, 0.1));
+  }
+
+  /** True for a point in the ring's half of the frame. */
+  public boolean isOnRing(Point point) {
+    return unscaled(point).x() < ring.area.right();
+  }
+
+  /** The centre of a node. */
+  public Point place(int lane) {
+    return new Point(ring.place(lane).x() * scale, ring.place(lane).y() * scale);
+  }
+
+  /** The lane of a server or client. */
+  public Optional<Integer> nodeAt(Point point) {
+    for (int lane = 0; lane < run.laneNames().size(); lane++) {
+      if (ring.place(lane).distance(unscaled(point)) <= ring.radius(lane) + 2) {
+        return Optional.of(lane);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The two servers of the nearest link. */
+  public Optional<List<Integer>> linkAt(Point point) {
+    Point at = unscaled(point);
+    List<Integer> nearest = null;
+    double least = REACH;
+    for (int one : run.peerLanes()) {
+      for (int other : run.peerLanes()) {
+        Point a = ring.place(one);
+        Point b = ring.place(other);
+        double distance = Line2D.ptSegDist(a.x(), a.y(), b.x(), b.y(), at.x(), at.y());
+        if (one < other && ring.areLinked(one, other) && distance < least) {
+          nearest = List.of(one, other);
+          least = distance;
+        }
+      }
+    }
+    return Optional.ofNullable(nearest);
+  }
+
+  /** The servers and clients on one side of a line, which continues beyond both its ends. */
+  public List<Integer> leftOf(Stroke line) {
+    Point from = line.from();
+    Point to = line.to();
+    List<Integer> side = new ArrayList<>();
+    for (int lane = 0; lane < run.laneNames().size(); lane++) {
+      Point at = place(lane);
+      if (Line2D.relativeCCW(from.x(), from.y(), to.x(), to.y(), at.x(), at.y()) > 0) {
+        side.add(lane);
+      }
+    }
+    return side;
+  }
+
+  /** A message that is still in flight. */
+  public Optional<Flight> messageAt(Point point) {
+    return messages.at(unscaled(point));
+  }
+
+  /** A line of the event list. */
+  public Optional<ClusterHeadlines.Item> headlineAt(Point point) {
+    return headlines.keySet().stream()
+        .filter(row -> isIn(row, point))
+        .findAny()
+        .map(headlines::get);
+  }
+
+  /** The action of a card's button or row. */
+  public Optional<Runnable> buttonAt(Point point) {
+    return cards.buttonAt(unscaled(point));
+  }
+
+  /** Scrolls the card at a point by a number of rows. */
+  public Optional<IntConsumer> scrollerAt(Point point) {
+    return cards.scrollerAt(unscaled(point));
+  }
+}

@@ -1,0 +1,161 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import paxoslab.debug.Deadlines.Countdown;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.LogTerms;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/** Lays out the servers' state beside the ring: their logs, their fields, and the open cards. */
+final class StatePanel {
+  /** A changed value stays marked for this many screen seconds. */
+  private static final double MARKED = 2;
+
+  /** With more servers, there is room for only one table, or for one card. */
+  private static final int FEW_SERVERS = 5;
+
+  /** A field with a longer text doesn't fit into a server's circle. */
+  private static final int LETTERS_IN_CIRCLE = 8;
+
+  private static final double GROUP_CAPTION = 150;
+
+  private final Timeline run;
+  private final List<List<Integer>> groups;
+  private final List<NodeState> nodes;
+  private final RunFields fields;
+  private final Moment now;
+  private final Pen pen;
+  private final Map<Integer, Map<String, String>> values = new HashMap<>();
+  private final Map<Integer, Map<String, String>> earlierValues = new HashMap<>();
+  final CardMarks cards;
+
+  StatePanel(Timeline run, Moment now, List<NodeState> nodes, RunFields fields, Pen pen) {
+    this.run = run;
+    this.groups =
+        List.copyOf(
+            run.peerLanes().stream()
+                .collect(Collectors.groupingBy(run::group, LinkedHashMap::new, Collectors.toList()))
+                .values());
+    this.nodes = nodes;
+    this.fields = fields;
+    this.now = now;
+    this.pen = pen;
+    Motion motion = Motion.of(run);
+    int earlier = Math.min(now.index(), motion.atSecond(motion.secondsAt(now) - MARKED).index());
+    this.cards = new CardMarks(run, fields, now.index(), earlier, pen);
+    for (int lane : run.peerLanes()) {
+      if (!nodes.get(lane).down()) {
+        values.put(lane, fields.shown(lane, now.index()));
+        earlierValues.put(lane, fields.shown(lane, earlier));
+      }
+    }
+  }
+
+  /** The nodes for the ring. A server's first fields fill what its messages leave blank. */
+  List<NodeState> nodesWithFields() {
+    List<NodeState> filled = new ArrayList<>(nodes);
+    if (groups.size() == 1) {
+      values.forEach((lane, own) -> filled.set(lane, withFields(nodes.get(lane), own)));
+    }
+    return filled;
+  }
+
+  /** Several groups leave no room at each server, so each shows one first field in its middle. */
+  void drawGroupCaptions(Ring ring) {
+    for (List<Integer> group : groups.size() == 1 ? List.<List<Integer>>of() : groups) {
+      double x = group.stream().mapToDouble(lane -> ring.place(lane).x()).average().orElseThrow();
+      double y = group.stream().mapToDouble(lane -> ring.place(lane).y()).average().orElseThrow();
+      String caption =
+          group.stream()
+              .flatMap(lane -> values.getOrDefault(lane, Map.of()).entrySet().stream())
+              .map(StatePanel::words)
+              .findFirst()
+              .orElse("");
+      String fitted = pen.fit(caption, Pen.LABEL, GROUP_CAPTION);
+      pen.text(fitted, new Point(x, y), Pen.LABEL, pen.theme.text(), Pen.CENTRE);
+    }
+  }
+
+  /**
+   * The waits that the trace shows, after the timeouts in the fields of servers that don't lead.
+   */
+  List<Motion.Wait> waits() {
+    List<Motion.Wait> waits = new ArrayList<>();
+    List<Motion.Wait> traced = new ArrayList<>(Motion.of(run).waits(now));
+    for (int lane : run.peerLanes()) {
+      Countdown timeout = fields.countdown(lane, now.index()).orElse(null);
+      if (timeout != null && timeout.end() > now.micros() && !nodes.get(lane).leads()) {
+        waits.add(new Motion.Wait(lane, timeout.start(), timeout.end(), false));
+        traced.removeIf(wait -> wait.lane() == lane && !wait.disk());
+      }
+    }
+    // Groups poll each other all the time.
+    traced.removeIf(wait -> groups.size() > 1 && !wait.disk());
+    waits.addAll(traced);
+    return waits;
+  }
+
+  private static NodeState withFields(NodeState node, Map<String, String> values) {
+    String state = node.state();
+    String role = node.role();
+    for (Map.Entry<String, String> field : values.entrySet()) {
+      String text = words(field);
+      if (state.isEmpty() && role.isEmpty() && text.length() <= LETTERS_IN_CIRCLE) {
+        state = text;
+      } else if (role.isEmpty()) {
+        role = text;
+      }
+    }
+    return new NodeState(state, role, node.number(), node.leads(), node.down(), node.log());
+  }
+
+  private static String words(Map.Entry<String, String> field) {
+    String value = field.getValue();
+    return value.isEmpty() ? "no " + field.getKey() : field.getKey() + " " + value;
+  }
+
+  /**
+   * Draws from the top of an area, and returns the y coordinate of the bottom. Cards take all the
+   * room below the tables, and several cards replace them.
+   *
+   * @param share the fraction of the area that the tables may take
+   */
+  double draw(Box area, double share, List<Card> open) {
+    int servers = run.peerLanes().size();
+    double top = area.y();
+    if (open.isEmpty() || (open.size() == 1 && servers <= FEW_SERVERS)) {
+      top = tables(area, open.isEmpty() ? share : 0.42, !open.isEmpty());
+    }
+    if (open.isEmpty()) {
+      return top;
+    }
+    cards.draw(open, nodes, new Box(area.x(), top, area.width(), area.bottom() - top));
+    return area.bottom();
+  }
+
+  private double tables(Box area, double share, boolean besideCard) {
+    int servers = run.peerLanes().size();
+    LogTerms log = Protocol.of(run).log().orElse(null);
+    boolean hasFields = !fields.headings().isEmpty();
+    double room = share * area.height();
+    double top = area.y();
+    if (log != null && !(hasFields && (besideCard || servers > FEW_SERVERS))) {
+      room /= hasFields ? 2 : 1;
+      top = new LogTable(run, nodes, log, pen).draw(new Box(area.x(), top, area.width(), room), 42);
+    }
+    if (hasFields) {
+      FieldTable table = new FieldTable(run, fields.headings(), values, earlierValues, pen);
+      double row = Math.min(32, (room - 36) / servers);
+      top = table.draw(new Box(area.x(), top, area.width(), room), row);
+    }
+    return top;
+  }
+}

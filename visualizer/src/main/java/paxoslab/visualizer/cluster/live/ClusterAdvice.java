@@ -1,0 +1,98 @@
+package paxoslab.visualizer.cluster.live;
+
+import java.util.List;
+import java.util.Optional;
+import paxoslab.explore.LiveScript;
+import paxoslab.explore.LiveStep.Kind;
+import paxoslab.visualizer.cluster.ClusterHeadlines;
+import paxoslab.visualizer.cluster.Flight;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/** Suggests the next command of a live run, and so guides a new user through the faults. */
+public record ClusterAdvice(ClusterPlayer player, ClusterCommands commands) {
+  /** One line on what the user can do next. */
+  public String line() {
+    if (player.isBehind()) {
+      return "Computing the run…";
+    }
+    Optional<Flight> selected = commands.message();
+    if (selected.isPresent()) {
+      return "Selected: %s. X drops it, L delays it by a second, and Space continues."
+          .formatted(ClusterHeadlines.describe(selected.get().arrow(), run()));
+    }
+    String state = player.isPlaying() ? "No invariant is violated. " : "Paused: Space continues. ";
+    return state + suggestion();
+  }
+
+  private Timeline run() {
+    return player.run().timeline();
+  }
+
+  private String suggestion() {
+    LiveScript script = commands.script();
+    List<Kind> kinds = script.steps().stream().map(it -> it.step().kind()).toList();
+    if (kinds.isEmpty()) {
+      String first = commands.proposes() ? "propose a value" : "send a request";
+      return "Try this: %s (R), or click a server to see its state.".formatted(first);
+    } else if (kinds.equals(List.of(Kind.START))) {
+      return "Now click another peer, and propose there before the first value is chosen.";
+    } else if (kinds.stream().allMatch(kind -> kind == Kind.REQUEST || kind == Kind.REDIRECT)) {
+      return beforeFirstFault();
+    }
+    long timedOut =
+        script.steps().stream()
+            .filter(it -> it.step().kind() == Kind.TIMEOUT && it.at() == player.micros())
+            .map(it -> it.step().peer())
+            .distinct()
+            .filter(lane -> !commands.node(lane).leads())
+            .count();
+    if (timedOut > 0) {
+      return afterTimeouts(timedOut);
+    } else if (commands.network().isPartitioned()) {
+      return "Send a request (R) from each side, then heal (H). Click a node to switch its side.";
+    }
+    for (int lane : run().peerLanes()) {
+      if (commands.isDown(lane) && commands.crashObstacle(lane).isEmpty()) {
+        return "Watch the others, then click %s and restart it with its disk."
+            .formatted(run().laneName(lane));
+      }
+    }
+    return "Try this: drag a line across the ring to partition it, or click a link or a message.";
+  }
+
+  /** All other servers vote for the first candidate, so a split vote needs many candidates. */
+  private String afterTimeouts(long candidates) {
+    Protocol protocol = Protocol.of(run());
+    if (protocol.hasPhases() || protocol.log().isEmpty()) {
+      return "Other servers can time out at the same moment: select one, and press J.";
+    }
+    List<Integer> servers = run().peerLanes();
+    long alive = servers.stream().filter(lane -> !commands.isDown(lane)).count();
+    long missing = alive + 1 - servers.size() / 2 - candidates;
+    if (missing <= 0) {
+      return "No candidate can get a majority now, so the vote will split.";
+    }
+    long followers =
+        servers.stream().map(commands::node).filter(it -> !it.down() && !it.leads()).count();
+    return missing + candidates > followers
+        ? "For a split vote, the leader must not vote: undo (Z), and crash it first."
+        : "For a split vote, time out %d more now: click a follower, and press J."
+            .formatted(missing);
+  }
+
+  private String beforeFirstFault() {
+    NodeState selected = commands.node(commands.server());
+    if (selected.leads() && selected.log().stream().anyMatch(cell -> !cell.decided())) {
+      return "%s has the request. Crash it now (C), and watch its successor."
+          .formatted(commands.name());
+    }
+    for (int lane = 0; lane < run().laneNames().size(); lane++) {
+      if (run().isClient(lane) && !commands.node(lane).role().isEmpty()) {
+        return "Watch the request. If a server rejects it, as followers do, the client tries another.";
+      }
+    }
+    return "Try this: crash a server (C), or drag a line across the ring to partition it.";
+  }
+}

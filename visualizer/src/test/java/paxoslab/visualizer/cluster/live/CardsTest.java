@@ -1,0 +1,129 @@
+package paxoslab.visualizer.cluster.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.visualizer.cluster.live.Classroom.ROOT;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.cli.run.Debuggers;
+import paxoslab.debug.NodeFields.Field;
+import paxoslab.visualizer.cluster.Card;
+import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.RunFields;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.image.ImagePainter;
+
+/** The servers' real fields, on their cards and beside the ring. */
+@Tag("slow")
+class CardsTest {
+  private static RunFields fields(Classroom room, Path root) {
+    FieldReader reader = new FieldReader(room.player, run -> Debuggers.open(run, null, root));
+    reader.fields();
+    room.compute();
+    return reader.fields();
+  }
+
+  private static List<String> texts(Classroom room, RunFields fields, OpenCards cards) {
+    DrawingOptions frame = new DrawingOptions(1280, 720, Theme.DARK, 1);
+    return new ClusterDrawing(room.timeline(), room.player.now(), frame, ImagePainter.measure())
+            .inspect(fields, cards.cards(), null)
+            .draw(ClusterDrawing.Overlay.of(room.player.run().violation()))
+            .marks(Mark.Words.class)
+            .stream()
+            .map(Mark.Words::text)
+            .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "design|0|values|k=\"a\"",
+        "kv|2|values|k=\"a\"",
+        "backup|1|balances|k=1",
+        "shards|3|shards|0–9"
+      })
+  void aLabsFieldsAppearWithoutAClick(String lab, int server, String heading, String value) {
+    Classroom room = new Classroom(lab);
+    room.request();
+    room.passMillis(2_000);
+    RunFields fields = fields(room, ROOT);
+    assertThat(fields.shown(server, room.player.now().index())).containsEntry(heading, value);
+    assertThat(texts(room, fields, new OpenCards(room.player, room.commands)))
+        .contains(heading, value)
+        .noneMatch(text -> text.contains("$") || text.contains("Operation("));
+  }
+
+  @Test
+  void aCardFollowsTheRunAndMarksWhatHasChanged() {
+    Classroom room = new Classroom("raft");
+    int follower = (room.leader() + 1) % 5;
+    room.passMillis(1_000);
+    OpenCards cards = new OpenCards(room.player, room.commands);
+    cards.open(follower);
+    RunFields before = fields(room, ROOT);
+    assertThat(texts(room, before, cards)).containsSequence("role", "FOLLOWER");
+    assertThat(before.of(follower, room.player.now().index(), Set.of()))
+        .extracting(Field::path)
+        .containsSubsequence("currentTerm", "log", "role", "servers")
+        .doesNotContain("env");
+
+    press(cards.cards().get(0).actions(), "Time out");
+    room.compute();
+    RunFields after = fields(room, ROOT);
+    assertThat(texts(room, after, cards)).containsSequence("role", "FOLLOWER → CANDIDATE");
+    // The server's clock has jumped, but its next timeout is still counted in virtual time.
+    long left =
+        after.countdown(follower, room.player.now().index()).orElseThrow().end()
+            - room.player.micros();
+    assertThat(left).isBetween(300_000L, 600_000L);
+
+    press(cards.cards().get(0).controls(), "Keep open");
+    cards.open(5);
+    cards.open(6);
+    assertThat(cards.cards()).extracting(Card::lane).containsExactly(follower, 6);
+  }
+
+  private static void press(List<Card.Button> buttons, String label) {
+    buttons.stream()
+        .filter(it -> it.label().equals(label))
+        .findFirst()
+        .orElseThrow()
+        .action()
+        .run();
+  }
+
+  @Test
+  void aTreeWithoutTheReferencesSourcesShowsNoneOfItsFields(@TempDir Path students)
+      throws Exception {
+    Files.createDirectories(students.resolve("lab-skeleton/src"));
+    Classroom room = new Classroom("A");
+    room.request();
+    room.passMillis(50);
+    int now = room.player.now().index();
+    assertThat(fields(room, ROOT).of(1, now, Set.of()))
+        .extracting(Field::path)
+        .contains("instances[0].acceptor.promised");
+
+    RunFields hidden = fields(room, students);
+    assertThat(hidden.of(1, now, Set.of())).isEmpty();
+    assertThat(hidden.whyNone(1, now)).contains("private");
+  }
+
+  @Test
+  void theUntouchedStubIsToldWhatToWriteFirst() {
+    LiveSession stub = LiveSession.start(new LiveSession.Setup("A", null, "skeleton", null), ROOT);
+    Classroom room = new Classroom(stub);
+    assertThat(room.player.isAtStub()).isTrue();
+    assertThat(room.player.run().violation().toString()).contains("status", "max", "handout.md");
+  }
+}
