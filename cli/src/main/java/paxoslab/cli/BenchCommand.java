@@ -19,6 +19,7 @@ import paxoslab.bench.JobBench;
 import paxoslab.bench.LabBench;
 import paxoslab.bench.RunBench;
 import paxoslab.bench.ScheduleBench;
+import paxoslab.bench.WatchBench;
 import paxoslab.bench.Workload;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Json;
@@ -29,8 +30,10 @@ import paxoslab.cli.run.FaultsCommand;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
+import paxoslab.lab.InstalledLab;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Assignment;
 import paxoslab.trace.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -45,6 +48,7 @@ import picocli.CommandLine.Option;
       "  ./lab bench                  a minute, up to 100,000 instances",
       "  ./lab bench --only grading   what it costs to grade one submission",
       "  ./lab bench --only raft      runs per second in the Raft lab's tests",
+      "  ./lab bench --only watch     from a save to the verdict (needs ps)",
       "  ./lab bench --only run       real processes, and etcd if it is installed",
       "  ./lab bench --only debugger  recording a node's variables, and stepping",
       "  ./lab bench --only window    the visualizer on a run of 200,000 events",
@@ -57,6 +61,9 @@ final class BenchCommand extends LabCommand {
   private static final String CLASSIC = "bench.txt";
 
   private static final String RAFT_REFERENCE = "labs/raft/reference";
+  private static final String WATCH = "watch";
+  private static final int ROUNDS = 200;
+  private static final int FEW_ROUNDS = 10;
   private static final int SEEDS = 8;
   private static final int FEW_SEEDS = 1;
   private static final int LONGEST = 100_000;
@@ -129,6 +136,9 @@ final class BenchCommand extends LabCommand {
     if (Files.isDirectory(root().resolve(RAFT_REFERENCE))) {
       LabBench raft = new LabBench(pool, root(), "raft", quick ? FEW_SEEDS : SEEDS);
       benches.put("the tests of raft", raft::measure);
+      if (!only.isEmpty() && WATCH.contains(only)) {
+        benches.put(WATCH, this::watch); // It takes minutes, so only on request.
+      }
     }
     benches.put("calls", () -> HarnessBench.calls(pool));
     benches.put("histories", new HistoryBench()::measure);
@@ -145,6 +155,19 @@ final class BenchCommand extends LabCommand {
     command.addAll(List.of("grade", submission.toString()));
     command.addAll(List.of("--out", folder.resolve("out").toString()));
     return new JobBench(command).measure();
+  }
+
+  private List<Figure> watch() throws IOException, InterruptedException {
+    List<Figure> figures = new ArrayList<>();
+    for (String name : List.of("A", "raft")) {
+      InstalledLab lab = Assignment.of(name, root()).lab();
+      String bug = lab == null ? "acceptor-accept-ignores-promise" : "answer-before-commit";
+      Path solution = FaultsCommand.written(bug, lab, surroundings());
+      List<String> program = WorkerCommands.lab(surroundings(), "-Xmx1g");
+      figures.addAll(
+          new WatchBench(program, name, solution, quick ? FEW_ROUNDS : ROUNDS).measure());
+    }
+    return figures;
   }
 
   private interface Measuring {

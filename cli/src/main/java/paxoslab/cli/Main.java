@@ -84,7 +84,7 @@ public final class Main implements Runnable, RootCommand {
   private final Surroundings surroundings;
   private final WorkerCommands.Maker workers;
 
-  private ResultListener results = (result, solution, report) -> {};
+  private ResultListener results = new ResultListener() {};
 
   @Spec private CommandSpec spec;
 
@@ -336,7 +336,14 @@ public final class Main implements Runnable, RootCommand {
   private int failed(Exception e, CommandLine at, CommandLine.ParseResult parsed) {
     String name = at.getCommandSpec().qualifiedName(" ");
     String where = debug() ? "" : "; --debug shows where";
-    complain(e, name, isExpected(e) ? reason(e) : "internal error: " + e + where);
+    if (e instanceof SolutionException unusable && !unusable.inFull().equals(e.getMessage())) {
+      // Wrapping would move a caret away from its code.
+      List<String> lines = unusable.inFull().lines().toList();
+      complain(e, name, lines.get(0));
+      lines.stream().skip(1).forEach(surroundings.err()::println);
+    } else {
+      complain(e, name, isExpected(e) ? reason(e) : "internal error: " + e + where);
+    }
     return ExitStatus.CANNOT_RUN;
   }
 

@@ -49,6 +49,7 @@ public final class MavenExitReporter {
   private static final class Printer extends Thread {
     private final Path ownTests;
     private final Path grade;
+    private final Path ownFailures;
     private final String rejection;
     private final String warnings;
     private final Terminal terminal = Terminal.ofProject();
@@ -59,6 +60,7 @@ public final class MavenExitReporter {
           MavenWarnings.editedTests(root) + MavenWarnings.selection(System.getProperty("test", ""));
       ownTests = emptyFile(root, Section.OWN_TESTS);
       grade = emptyFile(root, Section.GRADE);
+      ownFailures = emptyFile(root, Section.OWN_FAILURES);
     }
 
     private static Path emptyFile(Path root, Section section) throws IOException {
@@ -71,7 +73,8 @@ public final class MavenExitReporter {
     public void run() {
       try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
         String graded = take(grade);
-        String text = warnings + take(ownTests) + (graded.isEmpty() ? rejection : graded);
+        String text =
+            warnings + take(ownTests) + (graded.isEmpty() ? rejection : graded) + take(ownFailures);
         out.write(terminal.adapt(text).getBytes(terminal.charset()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);

@@ -17,7 +17,9 @@ final class MavenOutput {
   /** The parts of the report, in the order in which they are printed. */
   enum Section {
     OWN_TESTS,
-    GRADE
+    GRADE,
+    /** A few lines, so that a good grade can't hide them, nor they the grade. */
+    OWN_FAILURES
   }
 
   private MavenOutput() {}

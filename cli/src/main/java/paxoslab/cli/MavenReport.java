@@ -23,6 +23,7 @@ import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.CodeLines;
+import paxoslab.report.FailedTests;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
 import paxoslab.report.LastPoints;
@@ -184,7 +185,8 @@ public final class MavenReport implements LessonListener {
     Path output = TraceFolder.of(root);
     ResultsFile file = new ResultsFile(root, traces::traceOf);
     write(() -> file.write(output.resolve("results.json"), graded));
-    write(() -> WhyFile.in(output).write(report, graded, why, null));
+    write(() -> WhyFile.in(output).write(report, graded, why, 0));
+    write(() -> FailedTests.in(output).update(graded));
     boolean usualSeeds =
         System.getProperty("lab.seeds", System.getProperty("lab.seed", "")).isBlank();
     if (usualSeeds) {

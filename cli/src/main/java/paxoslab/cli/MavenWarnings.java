@@ -9,6 +9,8 @@ import java.util.stream.Collectors;
 import paxoslab.bundle.TestSources;
 import paxoslab.bundle.TreeUpdate;
 import paxoslab.lab.Labs;
+import paxoslab.report.TraceFolder;
+import paxoslab.report.WhyFile;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 
@@ -33,18 +35,24 @@ final class MavenWarnings {
       labs.forEach(lab -> SolutionFinder.compile(Labs.sources(lab, "skeleton", root), root));
       return "";
     } catch (SolutionException e) {
-      return "\nThe grader would reject your code.\n" + e.getMessage() + "\n";
+      // Maven may stop before the tests, and "./lab why" must not explain older code.
+      WhyFile.in(TraceFolder.of(root)).delete();
+      return "\nThe grader would reject your code.\n" + e.inFull() + "\n";
     }
   }
 
   /**
-   * A warning if a selection mixes ids and classes, because Surefire then ignores the ids.
+   * A warning if Surefire takes for classes what the user may mean as ids.
    *
    * @param tests the value of {@code -Dtest}
    */
   static String selection(String tests) {
     List<String> parts = List.of(tests.split(","));
-    List<String> ids = parts.stream().filter(part -> part.matches("[A-Za-z]\\d*")).toList();
+    List<String> ids = parts.stream().filter(part -> part.matches("[A-Za-z](\\d+\\*?)?")).toList();
+    if (tests.matches("[A-Za-z]\\*")) {
+      return "\n-Dtest=%1$s* selects classes; -Dtest=%1$s selects the tests whose ids begin with %1$s.\n"
+          .formatted(tests.charAt(0));
+    }
     if (ids.isEmpty() || ids.size() == parts.size()) {
       return "";
     }

@@ -3,6 +3,7 @@ package paxoslab.cli;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +22,7 @@ import paxoslab.cli.MavenOutput.Section;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Lesson;
 import paxoslab.report.LineWrap;
+import paxoslab.solution.SolutionCompiler;
 
 /**
  * Reports the JUnit results that the grade omits: the student's own tests, and errors that kept a
@@ -29,12 +31,19 @@ import paxoslab.report.LineWrap;
  */
 public final class OwnTestsReport implements TestExecutionListener {
   private static final int MAX_NAMED = 10;
+
+  /** The failures that fit on the last screen, below the grade. */
+  private static final int MAX_LAST = 3;
+
   private static final String FAIL = "  FAIL  ";
+  private static final String MARGIN = " ".repeat(FAIL.length());
+
+  private record Failure(String text, boolean solutionThrew) {}
 
   private final Path root;
   private final PrintStream out;
   private final boolean enabled;
-  private final List<String> failures = new ArrayList<>();
+  private final List<Failure> failures = new ArrayList<>();
   private final Set<String> errors = new LinkedHashSet<>();
   private int passed;
   private @Nullable TestPlan running;
@@ -101,7 +110,7 @@ public final class OwnTestsReport implements TestExecutionListener {
     if (failure == null) {
       passed += isOwn ? 1 : 0;
     } else if (isOwn) {
-      failures.add(FAIL + LineWrap.at(FAIL.length(), firstLine(failure)));
+      failures.add(new Failure(FAIL + LineWrap.at(FAIL.length(), firstLine(failure)), false));
     } else if (!(failure instanceof AssertionFailedError)) {
       errors.add(message(failure));
     }
@@ -114,16 +123,27 @@ public final class OwnTestsReport implements TestExecutionListener {
         : " " + test.getDisplayName();
   }
 
-  /** The test's name and line, and the first line of the message. */
-  private static String entry(Class<?> type, String method, Throwable failure) {
+  /** The test's name and line, the message's first line, and the solution's line if it threw. */
+  private static Failure entry(Class<?> type, String method, Throwable failure) {
     String line =
         Stream.of(failure.getStackTrace())
             .filter(frame -> frame.getClassName().equals(type.getName()))
             .findFirst()
             .map(frame -> " (%s:%d)".formatted(frame.getFileName(), frame.getLineNumber()))
             .orElse("");
-    String message = " ".repeat(FAIL.length()) + LineWrap.at(FAIL.length(), firstLine(failure));
-    return FAIL + type.getSimpleName() + method + line + "\n" + message;
+    String message = MARGIN + LineWrap.at(FAIL.length(), firstLine(failure));
+    String thrownAt =
+        Stream.of(failure.getStackTrace())
+            .takeWhile(frame -> !frame.getClassName().startsWith(type.getName()))
+            .filter(
+                frame -> frame.getClassName().startsWith(SolutionCompiler.STUDENT_PACKAGE + "."))
+            .findFirst()
+            .map(
+                frame ->
+                    "\n%sat %s:%d".formatted(MARGIN, frame.getFileName(), frame.getLineNumber()))
+            .orElse("");
+    String name = FAIL + type.getSimpleName() + method + line;
+    return new Failure(name + "\n" + message + thrownAt, !thrownAt.isEmpty());
   }
 
   private static String firstLine(Throwable failure) {
@@ -137,8 +157,22 @@ public final class OwnTestsReport implements TestExecutionListener {
 
   @Override
   public synchronized void testPlanExecutionFinished(TestPlan plan) {
-    if (passed + failures.size() > 0) {
-      MavenOutput.add(root, Section.OWN_TESTS, text(), out);
+    // As in the grade's report, exceptions come first.
+    failures.sort(Comparator.comparing(failure -> !failure.solutionThrew()));
+    String heading =
+        "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failures.size());
+    if (failures.size() > MAX_LAST) {
+      String more = "\nMore failures of your own tests\n";
+      MavenOutput.add(
+          root,
+          Section.OWN_TESTS,
+          more + listed(MAX_LAST, MAX_NAMED, "in target/surefire-reports"),
+          out);
+    }
+    if (!failures.isEmpty()) {
+      MavenOutput.add(root, Section.OWN_FAILURES, heading + listed(0, MAX_LAST, "above"), out);
+    } else if (passed > 0) {
+      MavenOutput.add(root, Section.OWN_TESTS, heading, out);
     }
     for (String error : errors) {
       MavenOutput.add(root, Section.GRADE, "\nError: " + error + "\n", out);
@@ -148,16 +182,14 @@ public final class OwnTestsReport implements TestExecutionListener {
     passed = 0;
   }
 
-  private String text() {
+  /** A range of the failures, and the place of those after it. */
+  private String listed(int from, int to, String rest) {
     StringBuilder text = new StringBuilder();
-    text.append(
-        "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failures.size()));
-    for (String failure : failures.subList(0, Math.min(MAX_NAMED, failures.size()))) {
-      text.append(failure).append('\n');
+    for (Failure failure : failures.subList(from, Math.min(to, failures.size()))) {
+      text.append(failure.text()).append('\n');
     }
-    if (failures.size() > MAX_NAMED) {
-      int more = failures.size() - MAX_NAMED;
-      text.append("  and %d more in target/surefire-reports\n".formatted(more));
+    if (failures.size() > to) {
+      text.append("  and %d more %s\n".formatted(failures.size() - to, rest));
     }
     return text.toString();
   }

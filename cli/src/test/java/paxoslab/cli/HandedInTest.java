@@ -87,7 +87,7 @@ class HandedInTest {
 
     assertThat(lab.out())
         .isEqualTo("left out  Helper.java: in package util, not paxoslab.student\n");
-    assertThat(lab.err()).contains("does not compile", "User.java:1: cannot find symbol");
+    assertThat(lab.err()).contains("does not compile", "User.java:1: error: cannot find symbol");
   }
 
   @Test

@@ -191,7 +191,7 @@ class OwnLessonsTest {
 
     assertThat(lab.run("test", "--only", "X01", "--solution", peer)).isEqualTo(2);
     assertThat(lab.err())
-        .startsWith("lab test: lessons/src does not compile\n  MyLessons.java:7: cannot find");
+        .startsWith("lab test: lessons/src does not compile\nMyLessons.java:7: error: cannot find");
     assertThat(lab.run("test", "--only", "A01", "--solution", peer)).isZero();
   }
 

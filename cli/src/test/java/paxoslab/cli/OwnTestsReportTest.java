@@ -111,11 +111,11 @@ class OwnTestsReportTest {
 
   @Test
   void tenFailuresAreListedAndTheRestCounted() {
-    assertThat(run(true, TenFailures.class)).doesNotContain(" more ");
+    assertThat(run(true, TenFailures.class)).doesNotContain("surefire-reports");
 
     String twelve = run(true, TenFailures.class, Students.class, BrokenSetup.class);
 
-    assertThat(twelve).contains("12 failed", " 2 more ");
+    assertThat(twelve).contains("12 failed", " 2 more in ");
     assertThat(twelve.lines()).filteredOn(line -> line.contains("FAIL")).hasSize(10);
   }
 

@@ -70,6 +70,15 @@ public final class TestSources {
     return edited;
   }
 
+  /** True for the example of a student's own test, as long as it is as they got it. */
+  public static boolean isExample(Class<?> test, Path tree) throws IOException {
+    String path = "lessons/src/" + test.getName() + ".java";
+    Path file = tree.resolve(path);
+    return test.getName().matches("My\\w*Lessons")
+        && Files.isRegularFile(file)
+        && LabFiles.in(tree).isUntouched(path, Files.readAllBytes(file));
+  }
+
   /** The path that the source of a test class has in a student's tree. */
   public static String pathOf(Class<?> test) {
     return FOLDER + test.getName().replace('.', '/') + ".java";

@@ -66,7 +66,8 @@ class MavenOptionsIT {
       Screen screen = student.run("mvn test -Dsurefire.runOrder=" + order).exitsWith(1);
 
       assertThat(screen.total()).isEqualTo(new Score(0, 760));
-      assertThat(screen.text()).contains("BallotTest.java:6", "the ballot fell", GRADED_TEST);
+      assertThat(screen.text())
+          .containsSubsequence(GRADED_TEST, "Total", "BallotTest.java:6", "the ballot fell");
     }
   }
 
@@ -110,6 +111,7 @@ class MavenOptionsIT {
     }
     assertThat(student.read("target/surefire-reports/TEST-paxoslab.cli.CourseLessons.xml"))
         .containsOnlyOnce("<testcase ")
+        .containsPattern("<testcase name=\"A01 .*One proposer]\".* time=\"(?!0(\\.0+)?\")")
         .contains("A01-1.jsonl", "at paxoslab.student.PaxosPeer.start(PaxosPeer.java:")
         .contains("at paxoslab.graded.OneProposerLessons.oneProposer(OneProposerLessons.java:");
     student.succeed("./lab why oneProposer");
@@ -125,13 +127,21 @@ class MavenOptionsIT {
 
   @Test
   @Order(7)
+  void aWildcardAndFailFastGiveAPartialRun() throws Exception {
+    assertThat(afterMaven("mvn test '-Dtest=A0*' -Dlab.failFast"))
+        .contains("1 failed, 8 not run")
+        .doesNotContain("Total");
+  }
+
+  @Test
+  @Order(8)
   void aWrongOptionEndsOnItsRemedy() throws Exception {
     assertThat(afterMaven("mvn test -Dtest=A99")).contains("no test A99");
     assertThat(afterMaven("mvn test -Dtest=A01 -Dlab.seeds=many")).contains("-Dlab.seeds=many");
   }
 
   @Test
-  @Order(8)
+  @Order(9)
   void codeThatTheGraderRejectsEndsOnTheGradersError() throws Exception {
     // Maven compiles this, because its class path has JUnit.
     student.edit(PEER, "value.toString();", "org.junit.jupiter.api.Assertions.fail();");
@@ -140,11 +150,12 @@ class MavenOptionsIT {
         .doesNotContain("Java 17");
 
     student.edit(PEER, "org.junit.jupiter.api.Assertions.fail();", "List.of(1).getLast();");
-    assertThat(afterMaven("mvn test -Dtest=A01")).contains("PaxosPeer.java:", "Java 17");
+    assertThat(afterMaven("mvn test -Dtest=A01")).contains("PaxosPeer.java:", "^", "Java 17");
+    student.run("./lab why 1").exitsWith(2);
   }
 
   @Test
-  @Order(9)
+  @Order(10)
   void aCheckoutGradesTheReferenceUntilItsStubIsEdited() throws Exception {
     Screen untouched = staff.succeed("mvn test -Dlab.only=A01");
     assertThat(untouched.total()).isEqualTo(new Score(5, 5));

@@ -7,13 +7,7 @@ import org.junit.jupiter.api.Tag;
 @Tag("ci")
 class OnePartCourseIT extends CourseScenario {
   OnePartCourseIT() {
-    super(
-        new Solution(
-            "B",
-            "KvServer.java",
-            "return state.answer(op);",
-            "return Optional.of(state.answer(op).orElse(\"\"));"),
-        65);
+    super(Solution.STORE, 65);
   }
 
   @Override

@@ -15,6 +15,12 @@ import java.util.stream.Stream;
 record Solution(String lab, String file, String correct, String buggy) {
   static final Solution PAXOS =
       new Solution("A", "Acceptor.java", "if (n < promised) {", "if (n < 0) {");
+  static final Solution STORE =
+      new Solution(
+          "B",
+          "KvServer.java",
+          "return state.answer(op);",
+          "return Optional.of(state.answer(op).orElse(\"\"));");
 
   private static final String STUDENT = "lab-skeleton/src/main/java/paxoslab/student/";
   private static final String STORE_FILES = "(Kv\\w+|Op|StateMachine)\\.java";

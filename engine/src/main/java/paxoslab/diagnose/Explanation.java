@@ -35,6 +35,9 @@ public final class Explanation {
   /** With less evidence, the rows would no longer prove much. */
   private static final int LEAST_EVIDENCE = 6;
 
+  /** The lines of the latest ballot and of the majority's size. */
+  private static final int LEAST_QUORUMS = 2;
+
   /** A message's words have room for so many numbers. */
   private static final int TOLD_IN_WORDS = 2;
 
@@ -48,7 +51,7 @@ public final class Explanation {
   private final TraceIndex index;
   private final EventText words;
   private final List<TraceEvent> evidence;
-  private final List<String> quorums;
+  private List<String> quorums;
   private List<Step> story;
   private int mostEvidence = KeyEvents.MOST_EVIDENCE;
   private boolean edited;
@@ -130,7 +133,8 @@ public final class Explanation {
 
   /**
    * Leaves out details until the block fits about one screen: first the remarks and the comparison,
-   * then the rows that are no evidence, then the middle of the evidence. Call this last.
+   * then the rows that are no evidence, then the middle of the evidence, then the oldest ballots.
+   * Call this last.
    */
   public Explanation onOneScreen() {
     if (isTooLong()) {
@@ -141,6 +145,9 @@ public final class Explanation {
       mostEvidence = most;
       story = evidence.isEmpty() ? story : keyRows();
       whole = whole && evidence.isEmpty();
+    }
+    while (quorums.size() > LEAST_QUORUMS && isTooLong()) {
+      quorums = quorums.subList(1, quorums.size());
     }
     return this;
   }

@@ -29,6 +29,7 @@ import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import paxoslab.solution.ClassFiles;
+import paxoslab.solution.CompileErrorText;
 import paxoslab.solution.Javac;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
@@ -110,7 +111,8 @@ public final class HarnessCompiler {
             found.getDiagnostics().stream()
                 .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
                 .map(error -> "\n  " + describe(folder, error))
-                .collect(joining("", name + " does not compile", "")));
+                .collect(joining("", name + " does not compile", "")),
+            name + " does not compile" + CompileErrorText.of(found, file -> nameOf(file, folder)));
       }
       Map<String, byte[]> classes = new LinkedHashMap<>();
       memory.classes.forEach((type, bytes) -> classes.put(type, bytes.toByteArray()));
@@ -118,6 +120,10 @@ public final class HarnessCompiler {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  private static String nameOf(JavaFileObject file, Path folder) {
+    return folder.relativize(Path.of(file.toUri())).toString();
   }
 
   private static String describe(Path folder, Diagnostic<? extends JavaFileObject> error) {
@@ -131,11 +137,7 @@ public final class HarnessCompiler {
             .collect(joining("; "));
     return error.getSource() == null
         ? message
-        : "%s:%d: %s"
-            .formatted(
-                folder.relativize(Path.of(error.getSource().toUri())),
-                error.getLineNumber(),
-                message);
+        : "%s:%d: %s".formatted(nameOf(error.getSource(), folder), error.getLineNumber(), message);
   }
 
   /** Loads the compiled classes, with the engine's class loader as their parent. */

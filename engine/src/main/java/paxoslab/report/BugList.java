@@ -12,6 +12,9 @@ import paxoslab.wire.Brief;
 record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
   private static final int MARGIN = 3;
 
+  /** Leaves room for the command at the end of the line. */
+  private static final int TESTS_WIDTH = 54;
+
   /**
    * Formats the headline and the bugs.
    *
@@ -27,7 +30,7 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
     StringBuilder out = heading(grading);
     int inFull = Math.min(full, mistakes.size());
     for (int i = 0; i < inFull; i++) {
-      entry(out, i + 1, mistakes.get(i), lines);
+      entry(out, i + 1, mistakes.get(i), lines, mistakes.get(i).cost());
     }
     int listed = (int) Math.min((long) inFull + brief, mistakes.size());
     out.append(listed > inFull ? "\n" : "");
@@ -49,10 +52,32 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
     }
     StringBuilder out = heading(grading);
     for (int i = 0; i < mistakes.size(); i++) {
-      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE);
+      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE, mistakes.get(i).cost());
       String tests = "Fails " + String.join(" ", mistakes.get(i).lessonIds());
       out.append(" ".repeat(MARGIN)).append(palette.faint(LineWrap.at(MARGIN, tests))).append('\n');
     }
+    return out.toString();
+  }
+
+  /** The first bugs of an incomplete grading, whose cost in points is unknown. */
+  String withoutPoints(Grading grading, int most, int lines) {
+    List<Mistake> mistakes = grading.mistakes();
+    StringBuilder out = new StringBuilder();
+    for (int i = 0; i < Math.min(most, mistakes.size()); i++) {
+      String tests = "fails " + ScoredBug.named(mistakes.get(i).lessonIds());
+      entry(out, i + 1, mistakes.get(i), lines, Brief.fitWords(tests, TESTS_WIDTH));
+    }
+    if (mistakes.size() > most) {
+      String more = ScoredBug.counted(mistakes.size() - most, "more problem");
+      out.append("\n%s: %s\n".formatted(more, again.why()));
+    }
+    return out.toString();
+  }
+
+  /** A bug that has no number yet, because the grading goes on. */
+  String early(Mistake mistake, int lines) {
+    StringBuilder out = new StringBuilder(palette.bad("First failure")).append('\n');
+    describe(out, "", mistake, lines);
     return out.toString();
   }
 
@@ -146,7 +171,7 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
     return LineWrap.wrap(kept.substring(0, end), Report.WIDTH - MARGIN);
   }
 
-  private void entry(StringBuilder out, int number, Mistake mistake, int lines) {
+  private void describe(StringBuilder out, String number, Mistake mistake, int lines) {
     String indent = " ".repeat(MARGIN);
     String text = hints.permitted(mistake.finding());
     String verdict = verdict(mistake);
@@ -154,7 +179,7 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
     List<String> sentence =
         LineWrap.wrap(alone ? test(mistake) + text : text, Report.WIDTH - MARGIN);
     List<String> shown = mistake.isBrief() ? sentence : cut(sentence, lines);
-    out.append('\n').append(palette.bad(("%-" + MARGIN + "s").formatted(number)));
+    out.append(palette.bad(("%-" + MARGIN + "s").formatted(number)));
     if (alone) {
       out.append(shown.stream().map(palette::strong).collect(Collectors.joining("\n" + indent)));
     } else {
@@ -165,7 +190,11 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
     }
     out.append('\n');
     lines(mistake).forEach(line -> out.append(indent).append(line).append('\n'));
-    String cost = indent + mistake.cost();
+  }
+
+  private void entry(StringBuilder out, int number, Mistake mistake, int lines, String effect) {
+    describe(out.append('\n'), String.valueOf(number), mistake, lines);
+    String cost = " ".repeat(MARGIN) + effect;
     out.append(cost);
     if (!mistake.isUnwritten()) {
       String more = "more: ";

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import paxoslab.host.StuckTaskException;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonResult;
 
@@ -41,6 +42,14 @@ public record Grading(String solution, String sha256, List<LessonResult> results
   /** True if code of the solution is refused, so that nothing was played. */
   public boolean refused() {
     return mistakes().stream().anyMatch(m -> m.finding().rule().equals(HostRules.REFUSED.id()));
+  }
+
+  /** True if a thread is stuck in the solution's code, and will be until the process ends. */
+  public boolean leftTaskRunning() {
+    return results.stream()
+        .flatMap(result -> result.runs().stream())
+        .flatMap(run -> run.failure().stream())
+        .anyMatch(failure -> StuckTaskException.isCause(failure.cause()));
   }
 
   Map<String, List<LessonResult>> byTopic() {

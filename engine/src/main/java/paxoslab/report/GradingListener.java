@@ -14,4 +14,16 @@ public interface GradingListener {
 
   /** A lesson was played; those events of its runs that were kept are still there. */
   default void ended(LessonResult result) {}
+
+  /** True if parallel jobs must report this test before they begin later ones. */
+  default boolean isUrgent(LessonMethod lesson) {
+    return false;
+  }
+
+  /**
+   * True to end the grading with the results so far. Called before each run, also by parallel jobs.
+   */
+  default boolean stops() {
+    return false;
+  }
 }

@@ -1,6 +1,7 @@
 package paxoslab.report;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,11 @@ public record Report(
   /** A longer list of lessons would push the mistakes off the screen. */
   private static final int MOST_ROWS = 12;
 
+  /** In the table of topics: the least width of a name, and that of its tests and points. */
+  private static final int TOPIC_WIDTH = 21;
+
+  private static final int POINTS_WIDTH = 24;
+
   /** The steps of a run that fit a screen. */
   private static final int MOST_STEPS = 40;
 
@@ -71,7 +77,46 @@ public record Report(
     boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
     String file = unwritten ? graded.remark(mistakes.get(0).finding().text()) : "";
     String solution = file.isEmpty() ? graded.solution() : file;
-    return text(grading, mistakes, remark, solution + CostTable.of(grading, palette));
+    return text(
+        grading,
+        mistakes,
+        partialCredit(grading.results()) + remark,
+        solution + CostTable.of(grading, palette));
+  }
+
+  /** Explains why failed tests have points; empty if none has. */
+  private static String partialCredit(List<LessonResult> results) {
+    List<String> shares = new ArrayList<>();
+    for (LessonResult result : results) {
+      if (!result.passed() && result.earned() > 0) {
+        int seeds = result.runs().size();
+        shares.add(
+            "%s %d of %d".formatted(result.lesson().id(), seeds - result.failedRuns(), seeds));
+      }
+    }
+    String line = "Partial credit for the seeds that pass: " + String.join(", ", shares);
+    return shares.isEmpty() ? "" : LineWrap.at(0, line) + "\n";
+  }
+
+  /** The report on an incomplete grading. It has no points, so that nobody takes it for a grade. */
+  public String incomplete(Grading grading, int notRun) {
+    return incomplete(grading, notRun, MOST_MISTAKES, FEWEST_LINES);
+  }
+
+  String incomplete(Grading grading, int notRun, int mistakes, int lines) {
+    if (grading.refused()) {
+      return refusals(grading.mistakes());
+    }
+    String counts =
+        "%d passed, %d failed, %d not run. There is no grade until all tests run."
+            .formatted(grading.passed(), grading.results().size() - grading.passed(), notRun);
+    String text = list().withoutPoints(grading, mistakes, lines) + "\n" + palette.strong(counts);
+    return text.stripLeading() + "\n";
+  }
+
+  /** A failed test's headline and line, to show while the other tests run. */
+  String early(LessonResult result) {
+    return list().early(Mistake.of(result), FEWEST_LINES);
   }
 
   private String text(Grading grading, List<Mistake> mistakes, String remark, String end) {
@@ -194,7 +239,10 @@ public record Report(
       return List.of(refusals(List.of(mistake)) + begin);
     }
     Optional<Path> trace = traces.apply(mistake.first().lesson());
-    return new FailureBlock(again, hints).steps(mistake, trace, edited);
+    List<String> steps =
+        new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace, edited));
+    steps.set(0, steps.get(0) + partialCredit(List.of(mistake.first())));
+    return steps;
   }
 
   /** The table alone: by lesson if there are few or all of one topic, else by topic. */
@@ -207,7 +255,12 @@ public record Report(
   /** The points earned by topic, and those that each of the first mistakes costs there. */
   private String topics(Grading grading) {
     List<Mistake> mistakes = grading.mistakes();
-    StringBuilder head = new StringBuilder("%-21s%10s %13s".formatted("Topic", "tests", "points"));
+    int longest =
+        grading.results().stream().mapToInt(r -> r.lesson().topicTitle().length()).max().orElse(0);
+    int costs = mistakes.isEmpty() ? 0 : 15 + 5 * Math.min(MOST_MISTAKES + 1, mistakes.size());
+    int width = Math.max(TOPIC_WIDTH, Math.min(longest, WIDTH - POINTS_WIDTH - costs));
+    StringBuilder head =
+        new StringBuilder(("%-" + width + "s%10s %13s").formatted("Topic", "tests", "points"));
     for (int i = 1; i <= Math.min(MOST_MISTAKES, mistakes.size()); i++) {
       head.append(i == 1 ? "%20s".formatted("lost to problem 1") : "%5d".formatted(i));
     }
@@ -216,19 +269,25 @@ public record Report(
     out.append(palette.faint(head.toString())).append('\n');
     grading
         .byTopic()
-        .forEach((topic, some) -> out.append(topic(title(some), some, mistakes)).append('\n'));
-    String total = topic("Total", grading.results(), mistakes);
+        .forEach(
+            (topic, some) -> out.append(topic(title(some), width, some, mistakes)).append('\n'));
+    String total = topic("Total", width, grading.results(), mistakes);
     out.append(grading.allPassed() ? palette.good(total) : palette.strong(total)).append('\n');
     return out.toString();
   }
 
-  private static String topic(String topic, List<LessonResult> results, List<Mistake> mistakes) {
+  private static String topic(
+      String topic, int width, List<LessonResult> results, List<Mistake> mistakes) {
     Grading part = new Grading("", "", results);
     StringBuilder line = new StringBuilder();
     line.append(
-        "%-21s%3d of %3d %7d / %3d"
+        ("%-" + width + "s%3d of %3d %7d / %3d")
             .formatted(
-                Brief.fit(topic, 21), part.passed(), results.size(), part.earned(), part.points()));
+                Brief.fit(topic, width),
+                part.passed(),
+                results.size(),
+                part.earned(),
+                part.points()));
     for (int i = 0; i < Math.min(MOST_MISTAKES, mistakes.size()); i++) {
       line.append(lost(mistakes.subList(i, i + 1), results, i == 0 ? 20 : 5));
     }

@@ -105,11 +105,12 @@ public record WhyFile(Path file) {
    * Writes the report.
    *
    * @param lessons the hints for each failed test, by id
-   * @param notice why only some tests ran; null if all did
+   * @param notRun the number of tests that the grading left out
    */
-  public void write(
-      Report report, Grading grading, Map<String, Steps> lessons, @Nullable String notice)
+  public void write(Report report, Grading grading, Map<String, Steps> lessons, int notRun)
       throws IOException {
+    int ran = grading.results().size();
+    String notice = "Only %d of %d tests ran last time.".formatted(ran, ran + notRun);
     Map<String, String> ids = new LinkedHashMap<>();
     List<Mistake> all = new ArrayList<>(grading.mistakes());
     for (LessonResult result : grading.results()) {
@@ -120,10 +121,12 @@ public record WhyFile(Path file) {
     }
     write(
         new Content(
-            report.everything(grading),
+            notRun == 0
+                ? report.everything(grading)
+                : report.incomplete(grading, notRun, Integer.MAX_VALUE, Integer.MAX_VALUE),
             explanations(report.steps(grading)),
             explanations(lessons),
-            notice,
+            notRun == 0 ? null : notice,
             ids,
             traces(all, report::listed),
             traces(all, report::proved)));

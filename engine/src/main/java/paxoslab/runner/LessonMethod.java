@@ -191,9 +191,12 @@ public record LessonMethod(
     return names.stream().map(name -> name.toLowerCase(Locale.ROOT)).toList();
   }
 
-  /** The tests with this among their {@link #names}, or else those whose ids start with it. */
+  /**
+   * The tests with this among their {@link #names}, or else those whose ids start with it. A final
+   * "*" changes nothing.
+   */
   public static List<LessonMethod> named(String typed, List<LessonMethod> all) {
-    String name = typed.strip().toLowerCase(Locale.ROOT);
+    String name = typed.strip().toLowerCase(Locale.ROOT).replaceFirst("\\*$", "");
     List<LessonMethod> exact = all.stream().filter(one -> one.names().contains(name)).toList();
     return exact.isEmpty() && !name.isEmpty()
         ? all.stream().filter(one -> one.id.toLowerCase(Locale.ROOT).startsWith(name)).toList()

@@ -11,8 +11,16 @@ import paxoslab.sim.Choices;
 import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 
-/** Creates the test runs of one solution. */
-record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
+/**
+ * Creates the test runs of one solution.
+ *
+ * @param checkpoint called before each run; it may throw to cancel the work
+ */
+record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory, Runnable checkpoint) {
+  LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
+    this(solution, pool, factory, () -> {});
+  }
+
   /** A complete run with random choices, which may take these shortcuts. */
   LessonRun seeded(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts, ClassCopy copy) {
     return of(lesson, seed, Choices.seeded(seed, shortcuts), Integer.MAX_VALUE, copy);
@@ -24,6 +32,7 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
   }
 
   LessonRun of(LessonMethod lesson, long seed, Choices choices, int mostEvents, ClassCopy copy) {
+    checkpoint.run();
     return new LessonRun(solution, pool, factory, lesson, seed, choices, mostEvents, copy);
   }
 

@@ -2,6 +2,7 @@ package paxoslab.runner;
 
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
@@ -15,7 +16,7 @@ public interface RunPlan {
    */
   record Run(LessonMethod test, long seed, boolean twice) {}
 
-  /** This run and all later ones, in order; empty if it is not in the plan. */
+  /** This run and those that jobs may do with it, in order; empty if it is not in the plan. */
   Stream<Run> from(LessonMethod test, long seed);
 
   /** Called by a job when it begins a run; never by two at the same time. */
@@ -30,8 +31,13 @@ public interface RunPlan {
    * The plan of a grading.
    *
    * @param progress gets the index of the test that the jobs have reached
+   * @param urgent selects the tests whose results must not wait for later tests
    */
-  static RunPlan of(List<LessonMethod> tests, RunOptions options, IntConsumer progress) {
+  static RunPlan of(
+      List<LessonMethod> tests,
+      RunOptions options,
+      IntConsumer progress,
+      Predicate<LessonMethod> urgent) {
     List<String> ids = tests.stream().map(LessonMethod::id).toList();
     return new RunPlan() {
       @Override
@@ -40,7 +46,8 @@ public interface RunPlan {
         if (index < 0 || !options.seedsOf(test).contains(seed)) {
           return Stream.empty();
         }
-        return tests.stream().skip(index).flatMap(this::runs).dropWhile(run -> run.seed != seed);
+        List<LessonMethod> ahead = tests.subList(index, urgent.test(test) ? index + 1 : ids.size());
+        return ahead.stream().flatMap(this::runs).dropWhile(run -> run.seed != seed);
       }
 
       private Stream<Run> runs(LessonMethod test) {

@@ -119,8 +119,12 @@ public final class SolutionCompiler {
       if (compiler.getTask(printed, files, found, OPTIONS, null, files.sources(sources)).call()) {
         return files.classes();
       }
-      throw new SolutionException(
-          shown(sources) + ": " + inWords(found, printed.toString(), sources));
+      String brief = shown(sources) + ": " + inWords(found, printed.toString(), sources);
+      if (found.getDiagnostics().stream().noneMatch(d -> d.getKind() == Diagnostic.Kind.ERROR)) {
+        throw new SolutionException(brief);
+      }
+      String errors = CompileErrorText.of(found, MemoryFiles::fileName) + advice(found, sources);
+      throw new SolutionException(brief, shown(sources) + ": " + NOT_COMPILED + errors);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

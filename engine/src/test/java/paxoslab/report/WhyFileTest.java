@@ -46,7 +46,7 @@ class WhyFileTest {
     for (LessonResult result : results) {
       why.put(result.lesson().id(), report.steps(result));
     }
-    file.write(report, grading(results), why, null);
+    file.write(report, grading(results), why, 0);
   }
 
   @Test

@@ -117,7 +117,7 @@ class JobsTest {
     List<LessonResult> results = new ArrayList<>();
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(PEER, pool);
-      runner.useJobs(jobs, RunPlan.of(tests, RunOptions.defaults(), index -> {}));
+      runner.useJobs(jobs, RunPlan.of(tests, RunOptions.defaults(), index -> {}, test -> false));
       tests.forEach(test -> results.add(runner.run(test, RunOptions.defaults())));
     }
     return results;

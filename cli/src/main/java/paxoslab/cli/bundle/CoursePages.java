@@ -48,6 +48,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
 
       ```sh
       ./lab test                                      # grade the lab that you have begun
+      ./lab test --watch                              # test again after each save
       ./lab why 1                                     # explain the first problem
       ./lab test --only {test} --seeds 100               # one test with 100 seeds
       ./lab view target/lab/{test}-1.jsonl               # watch a failed run

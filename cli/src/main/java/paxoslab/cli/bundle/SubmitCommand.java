@@ -70,7 +70,7 @@ public final class SubmitCommand extends ZipCommand {
       paramLabel = "LAB",
       description =
           "The lab to pack, and to grade with --test. A: Paxos; B: the store on top of it; AB: both; D: crash recovery."
-              + " Default: A, and B too once you have changed KvServer.java or KvStoreClient.java. Or the name of a lab in the folder labs. In a course with several labs, the default is the one that you have begun.")
+              + " Default: the parts that you have begun. Or the name of a lab in the folder labs. In a course with several labs, the default is the one that you have begun.")
   private @Nullable String lab;
 
   private boolean hasOwnBase = true;
@@ -119,8 +119,13 @@ public final class SubmitCommand extends ZipCommand {
     } else if (test) {
       Parts graded =
           part != null ? part : ownPeer && submission.storeUntouched() ? Parts.A : Parts.AB;
+      boolean withD =
+          part == null
+              && course.named().contains(Assignment.of(Part.D))
+              && course.begun(solution, root()).contains(Assignment.of(Part.D));
       for (Part each : Part.values()) {
-        if (graded.name().contains(each.name()) && TaughtLabs.shows(each, root())) {
+        boolean wanted = graded.name().contains(each.name()) || (withD && each == Part.D);
+        if (wanted && TaughtLabs.shows(each, root())) {
           printPoints(submission.solution(), Assignment.of(each), course);
         }
       }
@@ -163,13 +168,19 @@ public final class SubmitCommand extends ZipCommand {
    */
   private Assignment begun(CourseFile course) {
     List<Assignment> begun = course.begun(solution, root());
-    if (begun.size() > 1) {
+    // All parts of Paxos go into one zip.
+    List<Assignment> zips =
+        begun.stream()
+            .map(one -> one.part() == null ? one : Assignment.of(Part.A))
+            .distinct()
+            .toList();
+    if (zips.size() > 1) {
       List<String> names = begun.stream().map(Assignment::name).toList();
       throw new UserError(
           "you have begun several labs: %s; name the one to hand in, such as --lab %s"
               .formatted(String.join(", ", names), names.get(names.size() - 1)));
     }
-    return begun.isEmpty() ? course.labs().get(0) : begun.get(0);
+    return zips.isEmpty() ? course.labs().get(0) : zips.get(0);
   }
 
   /** The first lab of a course has the usual name; those after it have names of their own. */

@@ -153,15 +153,14 @@ public record CourseFile(
     return Assignment.of(lab, root);
   }
 
-  /** The latest lab that a solution has begun, or the course's first. */
+  /** The latest of the {@link #named} labs that a solution has begun, or the course's first. */
   public Assignment latest(String solution, Path root) {
-    List<Assignment> begun = labs.size() > 1 ? begun(solution, root) : List.of();
+    List<Assignment> begun = named().size() > 1 ? begun(solution, root) : List.of();
     return begun.isEmpty() ? labs.get(0) : begun.get(begun.size() - 1);
   }
 
   /**
-   * The labs of which a solution has more than stubs, in the course's order. All parts of Paxos are
-   * one solution, and so count as part A.
+   * The labs of which a solution has more than stubs, in the course's order.
    *
    * @param solution {@code skeleton}, or a directory or archive
    */
@@ -172,8 +171,6 @@ public record CourseFile(
             : Path.of(solution);
     return labs.stream()
         .filter(one -> new AttemptDetector(one.name(), one.lab()).isBegunIn(sources))
-        .map(one -> one.part() == null ? one : Assignment.of(Part.A))
-        .distinct()
         .toList();
   }
 

@@ -1,6 +1,8 @@
 package paxoslab.cli.common;
 
+import java.io.PrintWriter;
 import paxoslab.report.Report;
+import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.solution.Solution;
 
@@ -9,9 +11,18 @@ public interface RootCommand {
   /** The class that starts the command line in another process. */
   String MAIN_CLASS = "paxoslab.cli.Main";
 
-  /** Receives each result of the command {@code test} as soon as its trace is written. */
+  /** Follows the command {@code test}. */
   interface ResultListener {
-    void ended(LessonResult result, Solution solution, Report report);
+    default void begins(LessonMethod test) {}
+
+    /** Shows text while the tests run; it is no part of the report. */
+    default void show(String text, PrintWriter err) {
+      err.print(text);
+      err.flush();
+    }
+
+    /** Receives a result as soon as its trace is written. */
+    default void ended(LessonResult result, Solution solution, Report report) {}
   }
 
   Surroundings surroundings();

@@ -164,7 +164,7 @@ public final class FaultsCommand extends LabCommand {
   }
 
   /** Writes the reference with a known fault in it, to be graded like any solution. */
-  static Path written(String name, @Nullable InstalledLab lab, Surroundings surroundings)
+  public static Path written(String name, @Nullable InstalledLab lab, Surroundings surroundings)
       throws IOException {
     Path root = surroundings.root();
     FaultFile fault = named(name, lab, root);

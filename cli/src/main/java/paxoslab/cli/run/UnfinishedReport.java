@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Interruption;
+import paxoslab.report.FailedTests;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
 import paxoslab.report.Report;
@@ -64,11 +65,9 @@ final class UnfinishedReport implements AutoCloseable {
       return;
     }
     Grading grading = new Grading(solution.name(), solution.sha256(), played);
-    String notice =
-        "The last grading was interrupted after %d of %d tests. This report covers those."
-            .formatted(played.size(), lessons);
     try {
-      file.write(report, grading, steps, notice);
+      file.write(report, grading, steps, lessons - played.size());
+      FailedTests.in(file.file().resolveSibling("")).update(grading);
       err.printf(
           "%ninterrupted after %d of %d tests; ./lab why reports on those%n",
           played.size(), lessons);

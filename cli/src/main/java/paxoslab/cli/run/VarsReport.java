@@ -69,7 +69,7 @@ final class VarsReport {
   }
 
   /**
-   * The addition to {@code ./lab why}: the failing step's lines, and the waits if nothing
+   * The addition of {@code ./lab why --code}: the failing step's lines, and the waits if nothing
    * progresses.
    *
    * @param file the trace as an argument of a command

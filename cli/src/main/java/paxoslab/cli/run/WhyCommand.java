@@ -27,6 +27,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
@@ -35,9 +36,10 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  ./lab why 1      the first problem: the rule, your line, the shortest run",
-      "  ./lab why B05    the failure of test B05; its method name works too",
-      "  ./lab why        all problems and warnings",
+      "  ./lab why 1          the first problem: the rule, your line, a short run",
+      "  ./lab why 1 --code   also your code that ran there, with its variables",
+      "  ./lab why B05        the failure of test B05; its method name works too",
+      "  ./lab why            all problems and warnings",
       "",
       "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })
@@ -50,6 +52,11 @@ public final class WhyCommand extends LabCommand {
       paramLabel = "PROBLEM",
       description = "Its number in the report, or the id or method name of a test that it fails.")
   private String mistake = "";
+
+  @Option(
+      names = "--code",
+      description = "Also list the lines that ran at the failure, with their variables.")
+  private boolean code;
 
   @Override
   public Integer call() throws IOException {
@@ -68,10 +75,17 @@ public final class WhyCommand extends LabCommand {
     String text =
         mistake.isEmpty()
             ? everything
-            : file.next(mistake, this::failingStep, this::isEdited)
+            : file.next(mistake, code ? this::failingStep : this::offer, this::isEdited)
                 .orElseThrow(() -> unknown(failed, notice.isPresent()));
-    print(notice.map(reason -> reason + "\n\n" + text.stripLeading()).orElse(text));
+    print(
+        notice
+            .map(reason -> reason + (mistake.isEmpty() ? "\n\n" : " ") + text.stripLeading())
+            .orElse(text));
     return ExitStatus.PASSED;
+  }
+
+  private String offer(Path trace) {
+    return "  Your code       ./lab why %s --code\n".formatted(Shell.ofProcess().path(mistake));
   }
 
   /** The trace names the code, so a submission runs in the sandbox, as it may have in the test. */
@@ -82,8 +96,10 @@ public final class WhyCommand extends LabCommand {
         return "\nThe failing step is not shown, because the run takes long to replay.\n";
       }
       Debuggers.Options asRecorded = new Debuggers.Options(null, null, false, Hints.FULL);
-      return new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false)
-          .failingStep(Shell.ofProcess().path(surroundings().named(file)));
+      String step =
+          new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false)
+              .failingStep(Shell.ofProcess().path(surroundings().named(file)));
+      return step.isEmpty() ? "\nNo single step of your code shows this failure.\n" : step;
     } catch (DebugException e) {
       return "\n" + StepText.wrap("The failing step is not shown. ", "", e.notice().text());
     } catch (IOException e) {
@@ -143,6 +159,6 @@ public final class WhyCommand extends LabCommand {
     LessonChoice.of(root(), List.of(mistake)); // rejects an unknown test id
     return new UserError(
         "%s didn't fail in the last grading%s; ./lab test --only %1$s runs it"
-            .formatted(mistake, interrupted ? ", which was interrupted" : ""));
+            .formatted(mistake, interrupted ? ", which was incomplete" : ""));
   }
 }

@@ -66,12 +66,13 @@ class UnfinishedReportTest {
     assertThat(err.toString()).contains("interrupted after 1 of 104 tests; ./lab why reports");
     assertThat(lab.run("why")).isZero();
     assertThat(lab.out())
-        .startsWith("The last grading was interrupted after 1 of 104 tests.")
-        .contains("1 problem costs", "Fails " + failed.lesson().id());
+        .startsWith("Only 1 of 104 tests ran")
+        .contains("103 not run", "fails " + failed.lesson().id())
+        .doesNotContain("Total", "points");
     assertThat(lab.run("why", "1")).isZero();
-    assertThat(lab.out()).contains("interrupted", "What broke");
+    assertThat(lab.out()).contains("1 of 104", "What broke");
     assertThat(lab.run("why", "G01")).isEqualTo(ExitStatus.CANNOT_RUN);
-    assertThat(lab.err()).contains("in the last grading, which was interrupted");
+    assertThat(lab.err()).contains("in the last grading, which was incomplete");
   }
 
   @Test

@@ -71,16 +71,17 @@ class VarsCommandTest {
   }
 
   @Test
-  void theFieldsThatTheFailingLineReadAreOfferedAsCommands() throws IOException {
+  void theFieldsThatTheFailingLineReadAreOfferedIfTheyChange() throws IOException {
     write(
         SolutionFinder.SKELETON_SOURCES,
         """
         unread++;
+        boxes[0].count--;
         max = limit / boxes[0].count(); }
-        final int limit = 3;
+        int limit = 3;
         int unread;
         Box[] boxes = {new Box()};
-        static class Box { int count; int count() { return count; } } {
+        static class Box { int count = 1; int count() { return count; } } {
         """);
     lab.run("test", "--only", "A01");
 
@@ -89,8 +90,8 @@ class VarsCommandTest {
         .containsExactly(
             "  ./lab vars " + TRACE + " boxes", "  ./lab vars " + TRACE + " \"boxes[0].count\"");
     assertThat(lab.run("vars", TRACE, "boxes[0].count")).isZero();
-    assertThat(lab.out()).contains("boxes[0].count = 0");
-    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains("boxes[0].count 1 → 0");
+    assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).contains(TRACE + " \"boxes[0].count\"\n");
     assertThat(lab.run("vars", TRACE, "--hints", "none")).isZero();
     assertThat(lab.out()).doesNotContain("./lab vars " + TRACE);
@@ -191,12 +192,14 @@ class VarsCommandTest {
     String before = Files.readString(results) + Files.readString(root.resolve(TRACE));
 
     assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.out()).contains("./lab why 1 --code").doesNotContain("max -1 → 1");
+    assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).contains(BUG, "max -1 → 1");
     assertThat(lab.run("vars", TRACE)).isZero();
     assertThat(Files.readString(results) + Files.readString(root.resolve(TRACE))).isEqualTo(before);
 
     Files.delete(root.resolve(TRACE));
-    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).contains("What broke", "is not shown");
   }
 
@@ -220,7 +223,7 @@ class VarsCommandTest {
         .as(lab.err())
         .isEqualTo(1);
 
-    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).contains("return reply.get().text();").doesNotContain("hasDone");
   }
 
@@ -237,7 +240,7 @@ class VarsCommandTest {
         .as(lab.err())
         .isEqualTo(1);
 
-    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).containsSubsequence("saved = State(", "latest=[Done(", "latest=[])");
   }
 
@@ -247,7 +250,7 @@ class VarsCommandTest {
     writeWithEnv("env.call(\"p0\", new PrepareArgs(seq, 0));");
     assertThat(lab.run("test", "--only", "A04")).isEqualTo(1);
 
-    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).contains("seq = 3, value");
     assertThat(lab.run("vars", "target/lab/A04-1.jsonl")).isZero();
     assertThat(lab.out()).contains("seq = 3, value");
@@ -259,7 +262,7 @@ class VarsCommandTest {
     write(SolutionFinder.SKELETON_SOURCES, "");
     assertThat(lab.run("test", "--only", "A06")).isEqualTo(1);
 
-    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.run("why", "1", "--code")).isZero();
     assertThat(lab.out()).contains("at p1").doesNotContain("Lines that", "is not shown");
   }
 
@@ -298,23 +301,23 @@ class VarsCommandTest {
     records.removeIf(record -> record.contains("\"kind\":\"finding\""));
     records.add(finding);
     Files.write(file, records);
-    assertThat(lab.run("why", "1")).isZero();
+    assertThat(lab.run("why", "1", "--code")).isZero();
     return lab.out();
   }
 
   @Test
   void whyShowsTheStepLastOrNeverAsTheHintsSay() throws IOException {
     fail("--hints", "rule");
-    lab.run("why", "1");
+    lab.run("why", "1", "--code");
     assertThat(lab.out()).contains("What broke").doesNotContain("max -1 → 1");
 
     fail("--hints", "steps");
-    lab.run("why", "1");
+    lab.run("why", "1", "--code");
     assertThat(lab.out()).doesNotContain("max -1 → 1");
     String shown;
     do {
       shown = lab.out();
-      lab.run("why", "1");
+      lab.run("why", "1", "--code");
     } while (!lab.out().equals(shown));
     assertThat(lab.out()).contains("max -1 → 1");
   }

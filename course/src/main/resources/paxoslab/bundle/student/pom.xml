@@ -181,7 +181,7 @@
         </property>
       </activation>
       <properties>
-        <lab.ids>[A-Za-z]\d*(?:,[A-Za-z]\d*)*</lab.ids>
+        <lab.ids>[A-Za-z](?:\d+\*?)?(?:,[A-Za-z](?:\d+\*?)?)*</lab.ids>
         <failIfNoTests>true</failIfNoTests>
       </properties>
       <build>

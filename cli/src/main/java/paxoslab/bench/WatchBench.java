@@ -1,0 +1,85 @@
+package paxoslab.bench;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The time from a save to the verdict of {@code ./lab test --watch} on the previous first failure,
+ * and the memory of that process.
+ *
+ * @param program the command that starts the command line in another process
+ * @param solution a folder with a buggy solution of the lab; one of its files is edited
+ */
+public record WatchBench(List<String> program, String lab, Path solution, int rounds) {
+  /** The command prints a report at once, so this much silence means that it has ended. */
+  private static final long QUIET_MILLIS = 300;
+
+  public List<Figure> measure() throws IOException, InterruptedException {
+    Path file;
+    try (Stream<Path> files = Files.list(solution)) {
+      file = files.filter(Files::isRegularFile).sorted().findFirst().orElseThrow();
+    }
+    String source = Files.readString(file);
+    List<String> command = new ArrayList<>(program);
+    command.addAll(List.of("test", "--watch", "--fail-fast", "--lab", lab));
+    command.addAll(List.of("--solution", solution.toString()));
+    Process watcher = new ProcessBuilder(command).redirectErrorStream(true).start();
+    try {
+      awaitVerdict(watcher);
+      double cpuBefore = cpuSeconds(watcher);
+      List<Double> seconds = new ArrayList<>();
+      long early = 0;
+      for (int round = 1; round <= rounds; round++) {
+        Files.writeString(file, source + "// edit " + round + "\n");
+        seconds.add(awaitVerdict(watcher));
+        early = round == rounds / 2 ? kilobytes(watcher) : early;
+      }
+      Collections.sort(seconds);
+      double median = seconds.get(rounds / 2);
+      double cpu = (cpuSeconds(watcher) - cpuBefore) / rounds;
+      String what = "--watch in lab %s, %d rounds: ".formatted(lab, rounds);
+      return List.of(
+          new Figure(what + "from a save to the verdict", median, "s, the median", cpu, median, ""),
+          new Figure(what + "memory after half of them", early / 1024.0, "MB", cpu, median, ""),
+          new Figure(what + "and after all", kilobytes(watcher) / 1024.0, "MB", cpu, median, ""));
+    } finally {
+      watcher.destroy();
+      watcher.waitFor();
+    }
+  }
+
+  /** The seconds until the command prints something; returns once it has printed the rest. */
+  private static double awaitVerdict(Process watcher) throws IOException, InterruptedException {
+    Stopwatch watch = new Stopwatch();
+    InputStream output = watcher.getInputStream();
+    if (output.read() < 0) {
+      throw new IOException("./lab test --watch ended with status " + watcher.waitFor());
+    }
+    double seconds = watch.wallSeconds();
+    do {
+      output.skipNBytes(output.available());
+      Thread.sleep(QUIET_MILLIS);
+    } while (output.available() > 0);
+    return seconds;
+  }
+
+  private static double cpuSeconds(Process process) {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO).toMillis() / 1000.0;
+  }
+
+  /** The resident memory, from {@code ps}; Java has no API for another process's. */
+  private static long kilobytes(Process process) throws IOException {
+    Process ps = new ProcessBuilder("ps", "-o", "rss=", "-p", "" + process.pid()).start();
+    try (InputStream output = ps.getInputStream()) {
+      return Long.parseLong(new String(output.readAllBytes(), StandardCharsets.UTF_8).strip());
+    }
+  }
+}

@@ -1,0 +1,158 @@
+package paxoslab.cli;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicNode;
+import org.junit.jupiter.api.DynamicTest;
+import org.opentest4j.TestAbortedException;
+import paxoslab.cli.common.RootCommand;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.common.Terminal;
+import paxoslab.report.LineWrap;
+import paxoslab.report.Report;
+import paxoslab.report.TestFailures;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonResult;
+import paxoslab.solution.Solution;
+
+/**
+ * Runs {@code ./lab test} on another thread, and presents its tests to JUnit while they run, so
+ * that JUnit measures their real durations.
+ */
+final class CourseRun implements RootCommand.ResultListener {
+  private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+  /** Without its own source, Surefire would name and sort a test as "lessons()[100]". */
+  private static final URI SOURCE = URI.create("lab:test");
+
+  /** A test that has begun; its outcome is the failure, if there is one. */
+  private record Running(LessonMethod test, CompletableFuture<Optional<Throwable>> outcome) {}
+
+  /** How the command ended, and what it printed. */
+  record Outcome(int status, String report) {}
+
+  /** Ends with an empty element. */
+  private final BlockingQueue<Optional<Running>> begun = new LinkedBlockingQueue<>();
+
+  private final CompletableFuture<Outcome> outcome = new CompletableFuture<>();
+  private final TestFailures failures =
+      new TestFailures(MavenOutput.isUsed(), Terminal.ofProject()::adapt);
+
+  // Only the command's thread uses these.
+  private CompletableFuture<Optional<Throwable>> current = new CompletableFuture<>();
+  private long lastProgress = System.nanoTime();
+  private int done;
+
+  private CourseRun() {}
+
+  static CourseRun start(Path root, List<String> command) {
+    CourseRun run = new CourseRun();
+    Thread thread =
+        new Thread(
+            () -> run.outcome.completeAsync(() -> run.execute(root, command), Runnable::run),
+            "lab test");
+    thread.setDaemon(true);
+    thread.start();
+    return run;
+  }
+
+  private Outcome execute(Path root, List<String> command) {
+    try {
+      StringWriter report = new StringWriter();
+      StringWriter notices = new StringWriter();
+      Surroundings process = Surroundings.ofProcess();
+      // The user is in the project's directory, even if Maven runs the tests in a module's.
+      Main lab =
+          new Main(
+              new Surroundings(
+                  root,
+                  root,
+                  new PrintWriter(report),
+                  new PrintWriter(notices),
+                  false,
+                  false,
+                  process.environment(),
+                  process.classPath()));
+      lab.onResult(this);
+      int status = lab.run(command.toArray(String[]::new));
+      return new Outcome(status, wrapped(notices.toString()) + report);
+    } finally {
+      current.complete(Optional.of(new TestAbortedException("the tests could not continue")));
+      begun.add(Optional.empty());
+    }
+  }
+
+  /** Wraps each notice as a terminal would show it. Its indented lines may be code, and stay. */
+  private static String wrapped(String notices) {
+    StringBuilder text = new StringBuilder();
+    for (String line : notices.lines().toList()) {
+      text.append(
+          line.isEmpty() || Character.isWhitespace(line.charAt(0)) ? line : LineWrap.at(2, line));
+      text.append('\n');
+    }
+    return text.toString();
+  }
+
+  @Override
+  public void begins(LessonMethod test) {
+    current = new CompletableFuture<>();
+    begun.add(Optional.of(new Running(test, current)));
+  }
+
+  @Override
+  public void show(String text, PrintWriter err) {
+    System.out.print("\n" + Terminal.ofProject().adapt(text));
+  }
+
+  @Override
+  public void ended(LessonResult result, Solution solution, Report report) {
+    current.complete(
+        result.passed() ? Optional.empty() : Optional.of(failures.of(result, solution, report)));
+    done++;
+    if (System.nanoTime() - lastProgress >= PROGRESS_NANOS) {
+      lastProgress = System.nanoTime();
+      System.out.printf("running: %s (test %d)%n", result.lesson().topicTitle(), done);
+    }
+  }
+
+  /** The stream waits for each test to begin, and a test for its result. */
+  Stream<DynamicNode> tests() {
+    return Stream.generate(this::next).takeWhile(Optional::isPresent).map(it -> test(it.get()));
+  }
+
+  /** Waits for the command's end. */
+  Outcome outcome() {
+    return outcome.join();
+  }
+
+  private Optional<Running> next() {
+    try {
+      return begun.take();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new TestAbortedException("interrupted", e);
+    }
+  }
+
+  /** The topic is in the name, because Surefire's XML drops the names of containers. */
+  private static DynamicNode test(Running running) {
+    return DynamicTest.dynamicTest(
+        "%s [%s]".formatted(running.test().displayName(), running.test().topicTitle()),
+        SOURCE,
+        () -> {
+          Optional<Throwable> failure = running.outcome().join();
+          if (failure.isPresent()) {
+            throw failure.get();
+          }
+        });
+  }
+}

@@ -1,0 +1,63 @@
+package paxoslab.cli.run;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import paxoslab.diagnose.Hints;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.RunOptions;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
+
+/**
+ * What one round of {@code ./lab test} runs, once its options and the course have been resolved.
+ *
+ * @param base the solution on whose consensus protocol the servers run; null for their own
+ * @param tests all selected tests, in the order of the report
+ * @param order those to run, in the order in which to run them
+ */
+record TestRequest(
+    String solution,
+    @Nullable String base,
+    List<LessonMethod> tests,
+    List<LessonMethod> order,
+    RunOptions options,
+    Hints hints,
+    int jobs,
+    boolean child,
+    boolean failFast,
+    Output output) {
+
+  /** Who reads the results. */
+  enum Output {
+    REPORT,
+    /** Like a report, but the first test's result is shown as soon as it is known. */
+    WATCH,
+    /** Each result goes to JUnit as soon as it is known. */
+    MAVEN,
+    JSON
+  }
+
+  /** False if only the user's own tests run, which leave the last grading as it is. */
+  boolean isGraded() {
+    return !tests.stream().allMatch(LessonMethod::isOwn);
+  }
+
+  /** True if its points can be compared with those of the previous grading. */
+  boolean isUsual() {
+    return options.seeds() == 0 && options.seed() == null && base == null;
+  }
+
+  /**
+   * The assignment whose sources run; all parts of Paxos have one solution. A user's own test may
+   * crash peers, so the reference runs it with a disk.
+   */
+  Assignment assignment() {
+    boolean crashes = tests.stream().anyMatch(one -> one.isOwn() || Part.of(one) == Part.D);
+    return new Assignment(crashes ? Part.D : null, tests.get(0).lab());
+  }
+
+  /** True if the user asked for one of their own tests, whose run is then the result. */
+  static boolean isOneOwnTest(List<LessonMethod> tests) {
+    return tests.size() == 1 && tests.get(0).isOwn();
+  }
+}

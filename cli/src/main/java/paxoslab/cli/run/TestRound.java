@@ -1,0 +1,326 @@
+package paxoslab.cli.run;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import paxoslab.child.ChildHosts;
+import paxoslab.child.ChildLimits;
+import paxoslab.child.Jail;
+import paxoslab.cli.common.FileErrors;
+import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.RootCommand;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.explore.ExtraSearch;
+import paxoslab.cli.run.TestRequest.Output;
+import paxoslab.host.CarrierPool;
+import paxoslab.host.Processors;
+import paxoslab.intake.LeftOut;
+import paxoslab.lab.ConsensusProtocol;
+import paxoslab.lab.InstalledLab;
+import paxoslab.report.CodeLines;
+import paxoslab.report.FailedTests;
+import paxoslab.report.FirstFailure;
+import paxoslab.report.Grader;
+import paxoslab.report.Grading;
+import paxoslab.report.GradingListener;
+import paxoslab.report.LastPoints;
+import paxoslab.report.LastResults;
+import paxoslab.report.Report;
+import paxoslab.report.ResultsFile;
+import paxoslab.report.RunAgain;
+import paxoslab.report.TraceFolder;
+import paxoslab.report.WhyFile;
+import paxoslab.rules.Rules;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonResult;
+import paxoslab.runner.LessonRunner;
+import paxoslab.runner.PeerOutput;
+import paxoslab.runner.SeedRun;
+import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.Sources;
+import paxoslab.store.Assignment;
+
+/** Compiles a solution, runs tests on it, and writes the report and its files. */
+final class TestRound {
+  private static final int MOST_LISTED = 10;
+
+  private final RootCommand lab;
+  private final Surroundings surroundings;
+  private final TestRequest request;
+  private final Consumer<String> notices;
+  private final TraceFolder traces;
+  private final WhyFile why;
+  private final LastResults last;
+  private final PeerOutput printed = new PeerOutput();
+  private final Solution solution;
+  private final Report report;
+
+  /** The first file that could not be written. */
+  private @Nullable IOException unwritten;
+
+  /** The user's own test, if it ran alone and only its run can explain the result. */
+  private @Nullable LessonResult narrated;
+
+  /** Compiles the solution. The previous report goes first, so that it can't outlive an error. */
+  TestRound(RootCommand lab, TestRequest request, Consumer<String> notices) {
+    this.lab = lab;
+    this.surroundings = lab.surroundings();
+    this.request = request;
+    this.notices = notices;
+    traces = new TraceFolder(TraceFolder.of(surroundings.root()));
+    why = WhyFile.in(surroundings.output());
+    last = new LastResults(surroundings.output().resolve("results.json"));
+    if (request.isGraded()) {
+      write(last::putAside);
+      write(why::delete);
+    }
+    Sources sources =
+        request
+            .assignment()
+            .sources(request.solution(), request.base() == null, surroundings.root());
+    // Before it is compiled: a missing class may be in a file that doesn't count.
+    list(sources.leftOut(), isJson() ? surroundings.err() : surroundings.out());
+    solution = onItsBase(SolutionFinder.compile(sources, surroundings.root()));
+    String base = request.base();
+    report =
+        new Report(
+            surroundings.palette(),
+            base == null ? again() : again().onPeersOf(base),
+            test -> unwritten == null ? traces.traceOf(test) : Optional.empty(),
+            request.hints(),
+            new CodeLines(sources.quoted()));
+  }
+
+  /**
+   * Runs the tests, and prints the report unless the round is cancelled.
+   *
+   * @param cancelled is asked before each run, also by parallel jobs
+   * @return the results of the tests that ran
+   */
+  Grading run(BooleanSupplier cancelled) throws IOException {
+    if (request.isGraded()) {
+      write(why::begin);
+    }
+    int all = request.tests().size();
+    UnfinishedReport soFar = new UnfinishedReport(why, solution, all, report, surroundings.err());
+    Grading grading;
+    try (soFar;
+        Progress progress = new Progress(surroundings)) {
+      grading = inReportOrder(grade(new Listener(progress, soFar, cancelled)));
+    }
+    int notRun = all - grading.results().size();
+    write(() -> FailedTests.in(surroundings.output()).update(grading));
+    if (request.isGraded() && !grading.results().isEmpty()) {
+      write(() -> why.write(report, grading, soFar.lessons(), notRun));
+    }
+    if (notRun == 0) {
+      print(complete(grading));
+    } else if (!cancelled.getAsBoolean()) {
+      print(report.incomplete(grading, notRun));
+    }
+    if (unwritten != null) {
+      throw unwritten;
+    }
+    return grading;
+  }
+
+  /** Spends some seconds on random runs, where the lab has them. */
+  void searchFurther() throws IOException {
+    LessonMethod test = request.tests().get(0);
+    if (ExtraSearch.existFor(test)) {
+      ExtraSearch further =
+          new ExtraSearch(
+              solution,
+              surroundings.palette(),
+              again(),
+              request.hints(),
+              traces,
+              surroundings.output());
+      try (Progress progress = new Progress(surroundings)) {
+        print(further.play(test, report, ExtraSearch.forSomeSeconds(), progress));
+      }
+    }
+  }
+
+  private Grading grade(Listener listener) {
+    Processors.pin(0);
+    if (request.child()) {
+      Jail jail = Jail.best();
+      notices.accept(jail.describe());
+      try (ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
+        return new Grader(solution, request.options(), hosts).grade(request.order(), listener);
+      }
+    }
+    return new Grader(solution, request.options()).grade(request.order(), listener, request.jobs());
+  }
+
+  private Grading inReportOrder(Grading grading) {
+    List<String> ids = request.tests().stream().map(LessonMethod::id).toList();
+    List<LessonResult> results = new ArrayList<>(grading.results());
+    results.sort(Comparator.comparingInt(result -> ids.indexOf(result.lesson().id())));
+    return new Grading(grading.solution(), grading.sha256(), results);
+  }
+
+  /** Saves the points of a grading in which every selected test ran, and returns its report. */
+  private String complete(Grading grading) {
+    String json = new ResultsFile(surroundings.root(), traces::traceOf).json(grading);
+    StringBuilder fell = new StringBuilder();
+    if (request.isGraded()) {
+      write(() -> last.replace(json));
+      Path points = surroundings.output().resolve("points.json");
+      if (request.isUsual()) {
+        write(() -> fell.append(new LastPoints(points).update(grading)));
+      } else {
+        write(() -> Files.deleteIfExists(points)); // The next report can't be compared with this.
+      }
+    }
+    if (isJson()) {
+      return json;
+    }
+    String story = narrated == null ? "" : report.story(narrated);
+    return report.text(grading, fell.toString()) + story + peerOutput();
+  }
+
+  private String peerOutput() {
+    if (request.child()) {
+      return ""; // Such code must not run in this process.
+    }
+    try (CarrierPool pool = new CarrierPool()) {
+      return printed.text(() -> new LessonRunner(solution, pool));
+    }
+  }
+
+  private Solution onItsBase(Solution own) {
+    String base = request.base();
+    if (base == null) {
+      return own;
+    }
+    InstalledLab tested = request.tests().get(0).lab();
+    Solution combined = own.onPeersOf(Assignment.peers(base, tested, surroundings.root()));
+    notices.accept(
+        "the servers run on the %s from '%s'"
+            .formatted(ConsensusProtocol.below(tested).title(), base));
+    return combined;
+  }
+
+  private RunAgain again() {
+    return new RunAgain(surroundings.root(), surroundings.directory(), request.solution());
+  }
+
+  private boolean isJson() {
+    return request.output() == Output.JSON;
+  }
+
+  private void print(String text) {
+    surroundings.out().print(text);
+    surroundings.out().flush();
+  }
+
+  /** Writes a file of the report. If that fails the user still gets the report, then the reason. */
+  private void write(FileErrors.Work file) {
+    try {
+      file.run();
+    } catch (IOException e) {
+      unwritten = unwritten == null ? e : unwritten;
+    }
+  }
+
+  /** Lists files of a submission that don't count, or not as they are, with the reasons. */
+  private static void list(List<LeftOut> leftOut, PrintWriter to) {
+    leftOut.stream()
+        .limit(MOST_LISTED)
+        .forEach(file -> to.println((file.counts() ? "note      " : "left out  ") + file));
+    if (leftOut.size() > MOST_LISTED) {
+      to.println("left out  and " + (leftOut.size() - MOST_LISTED) + " more");
+    }
+  }
+
+  /** True if the test's own expectation failed, so that only the run can show why. */
+  private static boolean isExpectation(LessonResult result) {
+    return result
+        .firstFailure()
+        .flatMap(SeedRun::failure)
+        .filter(finding -> finding.rule().equals(Rules.LESSON.id()))
+        .isPresent();
+  }
+
+  /** Saves and shows each result as it arrives. */
+  private final class Listener implements GradingListener {
+    private final Progress progress;
+    private final UnfinishedReport soFar;
+    private final BooleanSupplier cancelled;
+    private final FirstFailure firstFailure = new FirstFailure();
+    private volatile boolean failed;
+    private int ended;
+
+    Listener(Progress progress, UnfinishedReport soFar, BooleanSupplier cancelled) {
+      this.progress = progress;
+      this.soFar = soFar;
+      this.cancelled = cancelled;
+    }
+
+    @Override
+    public void begins(LessonMethod test, int index, int of) {
+      progress.begins(test, index, of);
+      lab.results().begins(test);
+    }
+
+    @Override
+    public void reaches(LessonMethod test, int index, int of) {
+      progress.begins(test, index, of);
+    }
+
+    @Override
+    public boolean isUrgent(LessonMethod test) {
+      return request.output() == Output.MAVEN
+          || (request.output() == Output.WATCH && test == request.order().get(0));
+    }
+
+    @Override
+    public boolean stops() {
+      return (failed && request.failFast()) || cancelled.getAsBoolean();
+    }
+
+    @Override
+    public void ended(LessonResult result) {
+      write(() -> traces.put(result, request.options().keepTraces()));
+      if (request.isGraded()) {
+        soFar.ended(result);
+      }
+      printed.add(result);
+      boolean isAlone = TestRequest.isOneOwnTest(request.tests());
+      narrated = isAlone && (result.passed() || isExpectation(result)) ? result : null;
+      failed |= !result.passed();
+      ended++;
+      if (ended < request.order().size() && !stops()) {
+        showEarly(result);
+      }
+      lab.results().ended(result, solution, report);
+    }
+
+    private void showEarly(LessonResult result) {
+      if (request.output() == Output.WATCH && ended == 1 && result.passed()) {
+        show(surroundings.palette().good(result.lesson().id() + " passes.") + "\n\n");
+      } else if (!isJson() && request.isGraded()) {
+        String failure = firstFailure.of(result, report);
+        show(failure.isEmpty() ? "" : failure + "\n");
+      }
+    }
+
+    private void show(String text) {
+      if (!text.isEmpty()) {
+        progress.clear();
+        lab.results().show(text, surroundings.err());
+      }
+    }
+  }
+}

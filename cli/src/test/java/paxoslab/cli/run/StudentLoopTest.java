@@ -1,0 +1,141 @@
+package paxoslab.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.cli.common.ExitStatus;
+import paxoslab.cli.common.Lab;
+import paxoslab.config.ProjectRoot;
+import paxoslab.solution.SolutionFinder;
+
+/** What a student sees between two edits: early failures, partial runs and begun labs. */
+@Tag("slow")
+class StudentLoopTest {
+  /** Breaks A01 and A02, but not A04. */
+  private static final String SILENT = "{ if (seq == 0) return;";
+
+  @TempDir private Path root;
+  private Lab lab;
+
+  @BeforeEach
+  void studentsTree() {
+    lab = new Lab(root);
+  }
+
+  /** Writes the reference as the student's code; only its Paxos unless the store is wanted. */
+  private void write(String start, boolean withStore) throws IOException {
+    for (var file :
+        SolutionFinder.sources("reference", ProjectRoot.ofProcess()).files().entrySet()) {
+      if (withStore || !file.getKey().matches("Kv.*|Op.java|StateMachine.java")) {
+        String text =
+            file.getValue()
+                .replace("paxoslab.reference", "paxoslab.student")
+                .replace(
+                    "void start(int seq, Object value) {",
+                    "void start(int seq, Object value) " + start);
+        lab.solution(SolutionFinder.SKELETON_SOURCES, Map.of(file.getKey(), text));
+      }
+    }
+  }
+
+  private int run(String command) {
+    return lab.run(command.split(" "));
+  }
+
+  private void course(String labs) throws IOException {
+    Files.writeString(root.resolve("course.json"), "{%s}".formatted(labs));
+  }
+
+  @Test
+  void onlyTheFirstFailureIsShownEarlyAndTheReportStaysApart() throws IOException {
+    write(SILENT, false);
+
+    assertThat(run("test --only A01,A02,A03")).isEqualTo(ExitStatus.FAILED);
+
+    assertThat(lab.err()).contains("A01: ").doesNotContain("A02");
+    assertThat(lab.out()).contains("Total", "A02").doesNotContain("First failure");
+  }
+
+  @Test
+  void failFastStopsWithoutAGradeAndWhyExplainsTheFailure() throws IOException {
+    write(SILENT, false);
+
+    assertThat(run("test --fail-fast")).isEqualTo(ExitStatus.FAILED);
+
+    assertThat(lab.out())
+        .contains("A01: ", "1 failed, 105 not run")
+        .doesNotContain("Total", "points");
+    assertThat(root.resolve("target/lab/results.json")).doesNotExist();
+    assertThat(run("why 1")).isZero();
+    assertThat(lab.out()).contains("What broke");
+  }
+
+  @Test
+  void failedRunsEachFailureUntilItPassesAndThenAllTests() throws IOException {
+    write(SILENT, false);
+    run("test --only A01");
+    run("test --only A02");
+    write("{", false);
+
+    assertThat(run("test --failed --only A02,A03")).isZero();
+    assertThat(lab.out()).contains("1 passed, 0 failed, 1 not run").doesNotContain("Total");
+    assertThat(run("test --failed")).isZero();
+    assertThat(lab.out()).contains("1 passed, 0 failed, 105 not run");
+    assertThat(run("test --failed --only A01,A02")).isZero();
+    assertThat(lab.out()).contains("10 / 10");
+  }
+
+  @Test
+  void optionsOfPartialRunsAreRejectedWithJson() {
+    assertThat(run("test --json --fail-fast")).isEqualTo(ExitStatus.CANNOT_RUN);
+    assertThat(lab.out()).isEmpty();
+  }
+
+  @Test
+  void aCompileErrorHasItsCaretAndEndsTheOlderReport() throws IOException {
+    write(SILENT, false);
+    run("test --only A01");
+    write("{\n\tint n = value.size();", false);
+
+    assertThat(run("test --only A01")).isEqualTo(ExitStatus.CANNOT_RUN);
+
+    assertThat(lab.err().lines())
+        .containsSequence("\tint n = value.size();", "\t             ^")
+        .anyMatch(line -> line.matches("PaxosPeer.java:\\d+: error: cannot find symbol"));
+    assertThat(run("why 1")).isEqualTo(ExitStatus.CANNOT_RUN);
+  }
+
+  @Test
+  void aListedPartCountsAsBegunAndTheReportNamesTheOthers() throws IOException {
+    write("{ if (seq >= 0) throw new IllegalStateException();", true);
+    course("\"labs\": [\"A\", \"B\"]");
+
+    run("test --seed 1");
+
+    assertThat(lab.out()).contains("/ 310").endsWith("--lab A\n");
+  }
+
+  @Test
+  void withoutAListPartAIsTheDefaultAndTheReportNamesTheStore() throws IOException {
+    write("{ if (seq >= 0) throw new IllegalStateException();", true);
+
+    run("test --seed 1");
+
+    assertThat(lab.out()).contains("/ 760").endsWith("--lab B\n");
+  }
+
+  @Test
+  void aWildcardSelectsAsItsPrefixDoes() throws IOException {
+    write("{", false);
+
+    assertThat(run("test --only A1* --seed 1")).isZero();
+    assertThat(lab.out()).contains("A10", "A11").doesNotContain("A09");
+  }
+}
