@@ -179,7 +179,7 @@ class MainTest {
     assertThat(lab.run("test", "--solution", broken.toString())).isEqualTo(2);
     assertThat(lab.err())
         .startsWith("lab test: " + broken + ": does not compile")
-        .contains("PaxosPeer.java:7: cannot find symbol");
+        .contains("PaxosPeer.java:7: error: cannot find symbol");
   }
 
   @Test

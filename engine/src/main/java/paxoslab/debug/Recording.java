@@ -236,16 +236,11 @@ public final class Recording {
         .toList();
   }
 
-  /** The changing fields that a line read in the step of an event, the closest first. */
+  /** The fields with a history that a line read in the step of an event, the closest first. */
   Stream<String> fieldsRead(int event, Place place) {
     return turn(event).filter(turn -> !turn.isTwinCheck()).stream()
         .flatMap(turn -> FieldsRead.by(turn, place).stream())
-        .filter(this::changes);
-  }
-
-  /** False if only constructors set a field, and always to the same value. */
-  private boolean changes(String path) {
-    return history(path).stream().map(Change::text).distinct().count() > 1;
+        .filter(path -> !history(path).isEmpty());
   }
 
   /** True if the twin check is recorded, with a restore. */

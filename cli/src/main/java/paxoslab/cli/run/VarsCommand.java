@@ -153,7 +153,7 @@ public final class VarsCommand extends LabCommand {
     String histories = "";
     if (failing != null && failing.at().equals(position)) {
       lines = report.lines(failing);
-      histories = VarsReport.historiesOf(failing, command());
+      histories = report.historiesOf(failing, command());
     } else if (failing != null || at != null || trace.failure().isEmpty()) {
       lines = report.lines(position);
     }

@@ -105,11 +105,15 @@ final class VarsReport {
         + historiesOf(step, "./lab vars " + file);
   }
 
-  /** Offers the history of each field that the failing line read. */
-  static String historiesOf(FailingStep step, String command) {
+  /** Offers the history of each field that the failing line read, unless it never changes. */
+  String historiesOf(FailingStep step, String command) throws DebugException {
+    Recording recording = debugger.record(step.at().node());
     StringBuilder out = new StringBuilder();
     for (String field : step.fields()) {
-      out.append("  %s %s\n".formatted(command, Shell.ofProcess().path(field)));
+      // Each restart repeats the constructor's entry.
+      if (recording.history(field).stream().map(Change::text).distinct().count() > 1) {
+        out.append("  %s %s\n".formatted(command, Shell.ofProcess().path(field)));
+      }
     }
     return out.isEmpty()
         ? ""

@@ -245,7 +245,7 @@ class SubmitCommandTest {
   void whatDoesNotCompileIsNotPacked() throws IOException {
     lab.solution(SKELETON, QuietPeer.with("max = -1;", "max = none;"));
 
-    assertRefused("PaxosPeer.java:7: cannot find symbol", "submit");
+    assertRefused("PaxosPeer.java:7: error: cannot find symbol", "submit");
   }
 
   @Test
