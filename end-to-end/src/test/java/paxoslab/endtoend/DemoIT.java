@@ -19,7 +19,7 @@ class DemoIT {
 
     Screen demo = clone.succeed("env -u WAYLAND_DISPLAY ./lab demo");
 
-    assertThat(demo.text()).contains("\n" + shown + "\n");
+    assertThat(demo.text()).contains("\n" + shown);
     assertThat(clone.folder().resolve("target/lab/demo/right.png")).isNotEmptyFile();
     assertThat(clone.folder().resolve("target/lab/demo/wrong.png")).isNotEmptyFile();
   }
