@@ -14,6 +14,7 @@ import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
 
 /** Draws the open cards below each other, and finds their buttons. */
 final class CardMarks {
@@ -70,10 +71,32 @@ final class CardMarks {
     if (node.down()) {
       sentence("The crash has erased its fields.", body);
     } else if (rows.isEmpty()) {
-      sentence(fields.whyNone(card.lane(), index), body);
+      inferred(card, node, body);
     } else {
-      rows(card, rows, body);
+      rows(card, rows, fields.of(card.lane(), earlier, card.opened()), body);
     }
+  }
+
+  /** Without fields, a card shows what the node's messages prove, and why that is all. */
+  private void inferred(Card card, NodeState node, Box body) {
+    int instance = Math.max(0, node.log().size() - 1);
+    List<Field> rows = inferred(card.lane(), index, instance);
+    double height = Math.min(ROW * rows.size(), Math.max(2 * ROW, body.height() - 2 * ROW));
+    Box top = new Box(body.x(), body.y(), body.width(), height);
+    rows(card, rows, inferred(card.lane(), earlier, instance), top);
+    String source = rows.isEmpty() ? "" : "Inferred from messages. ";
+    Box rest = new Box(body.x(), top.bottom(), body.width(), body.height() - height);
+    sentence(source + fields.whyNone(card.lane(), index), rest);
+  }
+
+  private List<Field> inferred(int lane, int event, int instance) {
+    List<Field> rows = new ArrayList<>();
+    if (event >= 0 && !run.isClient(lane)) {
+      Protocol.of(run)
+          .summary(event, event, lane, instance)
+          .forEach((name, text) -> rows.add(new Field(name, name, text, 0, false)));
+    }
+    return rows;
   }
 
   private void title(Card card, NodeState node, Box line) {
@@ -118,13 +141,13 @@ final class CardMarks {
   }
 
   /** If the rows don't fit, the last line turns the page. */
-  private void rows(Card card, List<Field> rows, Box body) {
+  private void rows(Card card, List<Field> rows, List<Field> earlierRows, Box body) {
     int room = Math.max(2, (int) (body.height() / ROW));
     int page = rows.size() <= room ? rows.size() : room - 1;
     int lastFirst = rows.size() - page;
     int first = Math.min(card.firstRow(), lastFirst);
     Map<String, String> before = new HashMap<>();
-    fields.of(card.lane(), earlier, card.opened()).forEach(it -> before.put(it.path(), it.text()));
+    earlierRows.forEach(it -> before.put(it.path(), it.text()));
     double names = 0;
     for (Field row : rows.subList(first, first + page)) {
       names = Math.max(names, INDENT * (row.level() + 2) + pen.width(row.name(), Pen.SMALL));

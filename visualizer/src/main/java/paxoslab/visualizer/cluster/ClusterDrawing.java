@@ -107,7 +107,7 @@ public final class ClusterDrawing {
 
     ViolationText text = violation == null ? null : overlay.violation();
     Box side = new Box(split + 12, HEADLINE, width - split - 12 - MARGIN, height - HEADLINE - 6);
-    double top = state.draw(side, text == null ? 0.66 : 0.5, cards);
+    double top = text == null ? state.draw(side, cards) : state.drawAboveViolation(side, cards);
     Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
     if (text == null) {
       List<ClusterHeadlines.Item> past =

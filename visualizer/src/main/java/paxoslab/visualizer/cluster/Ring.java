@@ -23,10 +23,13 @@ final class Ring {
    */
   private static final double GROUP = 0.6;
 
-  /** The sideways offsets that a detour tries, and the distance that it keeps from a node. */
+  /** The sideways offsets that a detour tries. */
   private static final double[] DETOURS = {40, -40, 70, -70, 100, -100, 140, -140, 180, -180};
 
-  private static final double CLEARANCE = 12;
+  /** The distances from other nodes that an arrow needs, and that leave room for its label. */
+  private static final double NARROW_GAP = 12;
+
+  private static final double WIDE_GAP = 45;
 
   final Box area;
   private final Timeline run;
@@ -135,29 +138,33 @@ final class Ring {
   Optional<Point> detour(int one, int other) {
     Point from = places[Math.min(one, other)];
     Point to = places[Math.max(one, other)];
-    if (isClear(from, to, one, other)) {
+    if (gap(from, to, one, other) >= NARROW_GAP) {
       return Optional.empty();
     }
+    Point best = null;
+    double widest = NARROW_GAP;
     for (double offset : DETOURS) {
       Point turn = Pen.beside(from.toward(to, 0.5), from.angleTo(to), offset);
-      if (area.overlaps(Box.around(turn, 1, 1))
-          && isClear(from, turn, one, other)
-          && isClear(turn, to, one, other)) {
-        return Optional.of(turn);
+      double gap = Math.min(gap(from, turn, one, other), gap(turn, to, one, other));
+      if (gap > widest && widest < WIDE_GAP && area.overlaps(Box.around(turn, 1, 1))) {
+        best = turn;
+        widest = gap;
       }
     }
-    return Optional.empty();
+    return Optional.ofNullable(best);
   }
 
-  private boolean isClear(Point from, Point to, int one, int other) {
+  /** The distance from a line to the nearest node, apart from two. */
+  private double gap(Point from, Point to, int one, int other) {
+    double gap = Double.POSITIVE_INFINITY;
     for (int lane = 0; lane < places.length; lane++) {
       Point at = places[lane];
-      double distance = Line2D.ptSegDist(from.x(), from.y(), to.x(), to.y(), at.x(), at.y());
-      if (lane != one && lane != other && distance < radius(lane) + CLEARANCE) {
-        return false;
+      if (lane != one && lane != other) {
+        double distance = Line2D.ptSegDist(from.x(), from.y(), to.x(), to.y(), at.x(), at.y());
+        gap = Math.min(gap, distance - radius(lane));
       }
     }
-    return true;
+    return gap;
   }
 
   /** True if a box covers the name of a node, or the middle of its caption. */

@@ -125,14 +125,12 @@ final class StatePanel {
   /**
    * Draws from the top of an area, and returns the y coordinate of the bottom. Cards take all the
    * room below the tables, and several cards replace them.
-   *
-   * @param share the fraction of the area that the tables may take
    */
-  double draw(Box area, double share, List<Card> open) {
+  double draw(Box area, List<Card> open) {
     int servers = run.peerLanes().size();
     double top = area.y();
     if (open.isEmpty() || (open.size() == 1 && servers <= FEW_SERVERS)) {
-      top = tables(area, open.isEmpty() ? share : 0.42, !open.isEmpty());
+      top = tables(area, open.isEmpty() ? 0.66 : 0.42, !open.isEmpty());
     }
     if (open.isEmpty()) {
       return top;
@@ -141,6 +139,17 @@ final class StatePanel {
     return area.bottom();
   }
 
+  /** The same in the upper half only, for the tables or else the newest card. */
+  double drawAboveViolation(Box area, List<Card> open) {
+    if (open.isEmpty()) {
+      return tables(area, 0.5, false);
+    }
+    Box half = new Box(area.x(), area.y(), area.width(), area.height() / 2);
+    cards.draw(open.subList(open.size() - 1, open.size()), nodes, half);
+    return half.bottom() + 8;
+  }
+
+  /** Draws the tables into a fraction of an area's height. */
   private double tables(Box area, double share, boolean besideCard) {
     int servers = run.peerLanes().size();
     LogTerms log = Protocol.of(run).log().orElse(null);

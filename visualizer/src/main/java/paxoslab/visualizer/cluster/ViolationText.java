@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.diagnose.Hints;
-import paxoslab.lab.Labs;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.playback.Timeline;
@@ -50,15 +49,13 @@ public record ViolationText(String headline, List<Section> sections) {
   }
 
   private static Section firstStep(Timeline run) {
-    String lab = run.trace().header().lab();
-    boolean onlyQueried = lab.isEmpty() && run.size() == 0;
+    boolean onlyQueried = run.trace().header().lab().isEmpty() && run.size() == 0;
     String step =
         onlyQueried
-            ? "Make status return PENDING, max return -1, and min return 0. The simulator calls all"
-                + " three whenever your peer has run."
+            ? "Make status() return PENDING, max() return -1, and min() return 0. The simulator"
+                + " calls all three whenever your peer has run."
             : "The run needs this method to continue, so implement it next.";
-    String handout = lab.isEmpty() ? "handout.md" : Labs.FOLDER + "/" + lab + "/handout.md";
-    return new Section("What to write first", step + " " + handout + " lists the further steps.");
+    return new Section("What to write first", step + " The lab's handout lists the further steps.");
   }
 
   private static Section line(Blame blame, RunSources code) {

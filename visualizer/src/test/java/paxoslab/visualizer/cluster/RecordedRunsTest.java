@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,9 @@ import paxoslab.visualizer.playback.source.RunSources;
 class RecordedRunsTest {
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 584, Theme.LIGHT, 1);
   private static final TextMeasure MEASURE = ImagePainter.measure().remembering();
+
+  private static final Card CARD =
+      new Card(0, List.of(), List.of(), 0, Set.of(), row -> {}, path -> {});
 
   static Stream<Path> galleries() {
     Path root = ProjectRoot.ofProcess();
@@ -59,6 +63,8 @@ class RecordedRunsTest {
     for (Moment moment : new Moment[] {motion.atEvent(-1), motion.atSecond(length / 2), end}) {
       Drawing drawing =
           new ClusterDrawing(run, moment, FRAME, MEASURE)
+              .inspect(
+                  RunFields.missing("No code."), moment == end ? List.of(CARD) : List.of(), null)
               .draw(ClusterDrawing.Overlay.of(violation));
       assertThat(drawing.marks().stream().anyMatch(mark -> mark.ink() == Theme.LIGHT.violation()))
           .isEqualTo(ClusterDrawing.violationAt(run, moment).isPresent());

@@ -51,7 +51,7 @@ public record ClusterAdvice(ClusterPlayer player, ClusterCommands commands) {
     if (timedOut > 0) {
       return afterTimeouts(timedOut);
     } else if (commands.network().isPartitioned()) {
-      return "Send a request (R) from each side, then heal (H). Click a node to switch its side.";
+      return "Send two requests (R), then heal (H). To move a node to the other side, click it.";
     }
     for (int lane : run().peerLanes()) {
       if (commands.isDown(lane) && commands.crashObstacle(lane).isEmpty()) {

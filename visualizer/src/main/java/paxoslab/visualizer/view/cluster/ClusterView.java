@@ -77,6 +77,7 @@ public final class ClusterView extends BorderPane {
       };
 
   private boolean animating;
+  private boolean inspects;
 
   public ClusterView(ClusterPlayer player, ClusterWindow window) {
     this.player = player;
@@ -181,7 +182,8 @@ public final class ClusterView extends BorderPane {
     ClusterDrawing drawing =
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
     // A recorded run may name anybody's code, which runs only once the user asks for a card.
-    if (player.session().isPresent() || !cards.isEmpty()) {
+    inspects |= player.session().isPresent() || !cards.isEmpty();
+    if (inspects) {
       drawing.inspect(fields.fields(), cards.cards(), pointer.line());
     }
     Drawing drawn = drawing.draw(overlay());

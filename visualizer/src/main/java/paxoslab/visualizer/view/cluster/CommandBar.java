@@ -21,6 +21,9 @@ import paxoslab.visualizer.view.widgets.Styles;
  * The buttons and keys for the commands of a live run, or the input field while a request is typed.
  */
 final class CommandBar extends StackPane {
+  /** In a narrower bar, in pixels, the buttons have no room for their keys. */
+  private static final double NARROW = 1180;
+
   private final ClusterPlayer player;
   private final ClusterCommands commands;
   private final OpenCards cards;
@@ -107,6 +110,7 @@ final class CommandBar extends StackPane {
     List.of(buttons, form, forStub).forEach(row -> Styles.styled(row, "bar", "cluster-bar"));
     getChildren().addAll(buttons, form, forStub);
     getStyleClass().add("above");
+    widthProperty().addListener((o, was, is) -> Styles.toggle(this, "narrow", getWidth() < NARROW));
     showForm(false);
   }
 

@@ -124,6 +124,6 @@ class CardsTest {
     LiveSession stub = LiveSession.start(new LiveSession.Setup("A", null, "skeleton", null), ROOT);
     Classroom room = new Classroom(stub);
     assertThat(room.player.isAtStub()).isTrue();
-    assertThat(room.player.run().violation().toString()).contains("status", "max", "handout.md");
+    assertThat(room.player.run().violation().toString()).contains("status", "max", "handout");
   }
 }
