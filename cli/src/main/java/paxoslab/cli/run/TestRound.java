@@ -112,15 +112,20 @@ final class TestRound {
     }
     int all = request.tests().size();
     UnfinishedReport soFar = new UnfinishedReport(why, solution, all, report, surroundings.err());
+    Progress progress = new Progress(surroundings);
+    Listener listener = new Listener(progress, soFar, cancelled);
     Grading grading;
     try (soFar;
-        Progress progress = new Progress(surroundings)) {
-      grading = inReportOrder(grade(new Listener(progress, soFar, cancelled)));
+        progress) {
+      grading = inReportOrder(grade(listener));
     }
     int notRun = all - grading.results().size();
     write(() -> FailedTests.in(surroundings.output()).update(grading));
     if (request.isGraded() && !grading.results().isEmpty()) {
       write(() -> why.write(report, grading, soFar.lessons(), notRun));
+    }
+    if (request.output() == Output.WATCH && listener.hasShownFailure && notRun == 0) {
+      WatchLoop.clearScreen(surroundings); // The report repeats that failure.
     }
     if (notRun == 0) {
       print(complete(grading));
@@ -261,6 +266,7 @@ final class TestRound {
     private final FirstFailure firstFailure = new FirstFailure();
     private volatile boolean failed;
     private int ended;
+    private boolean hasShownFailure;
 
     Listener(Progress progress, UnfinishedReport soFar, BooleanSupplier cancelled) {
       this.progress = progress;
@@ -312,15 +318,17 @@ final class TestRound {
         show(surroundings.palette().good(result.lesson().id() + " passes.") + "\n\n");
       } else if (!isJson() && request.isGraded()) {
         String failure = firstFailure.of(result, report);
-        show(failure.isEmpty() ? "" : failure + "\n");
+        if (!failure.isEmpty()) {
+          boolean hasKeys = request.output() == Output.WATCH && surroundings.outTerminal();
+          show(failure + (hasKeys ? WatchLoop.WHILE_RUNNING : "") + "\n");
+          hasShownFailure = true;
+        }
       }
     }
 
     private void show(String text) {
-      if (!text.isEmpty()) {
-        progress.clear();
-        lab.results().show(text, surroundings.err());
-      }
+      progress.clear();
+      lab.results().show(text, surroundings.err());
     }
   }
 }

@@ -16,14 +16,19 @@ import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
 import paxoslab.lab.Labs;
+import paxoslab.report.WhyFile;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.SolutionFinder;
 
 /** Repeats a round of tests after each save, and explains problems on request. */
 final class WatchLoop {
+  /** Shown below the first failure. */
+  static final String WHILE_RUNNING = "The other tests are running. 1, Enter: stop, and explain.\n";
+
   private static final String CLEAR_SCREEN = "\033[H\033[2J";
   private static final String PROMPT = "Watching for saves.";
-  private static final String KEYS = " Enter: run again. 1, Enter: ./lab why 1. q, Enter: quit.";
+  private static final String KEYS = " Enter: run again.%s q, Enter: quit.";
+  private static final String EXPLAIN = " 1, Enter: ./lab why 1.";
 
   interface Round {
     /** Reports its own errors, unless no edit can correct them. */
@@ -65,12 +70,17 @@ final class WatchLoop {
   void run(Round round) throws Exception {
     do {
       sources.settle();
-      if (surroundings.palette().coloured()) {
-        surroundings.out().print(CLEAR_SCREEN);
-        surroundings.out().flush();
-      }
+      clearScreen(surroundings);
       round.run(this::isInterrupted);
     } while (awaitNextRound());
+  }
+
+  /** Does nothing in a pipe or a plain terminal. */
+  static void clearScreen(Surroundings surroundings) {
+    if (surroundings.palette().coloured()) {
+      surroundings.out().print(CLEAR_SCREEN);
+      surroundings.out().flush();
+    }
   }
 
   /** Returns false if the user quits. */
@@ -78,7 +88,9 @@ final class WatchLoop {
     while (true) {
       if (!isInterrupted()) {
         System.gc(); // Unloads the round's classes now, and not during the next one.
-        String prompt = surroundings.outTerminal() ? PROMPT + KEYS : PROMPT;
+        String keys =
+            KEYS.formatted(WhyFile.in(surroundings.output()).hasMistakes() ? EXPLAIN : "");
+        String prompt = surroundings.outTerminal() ? PROMPT + keys : PROMPT;
         surroundings.out().println(surroundings.palette().faint(prompt));
       }
       while (!isInterrupted()) {

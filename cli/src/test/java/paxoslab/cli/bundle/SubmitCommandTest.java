@@ -193,7 +193,7 @@ class SubmitCommandTest {
         server, Files.readString(server).replace("Env env) {}", "Env env) { env.log(\"up\"); }"));
 
     assertThat(lab.run("test")).isEqualTo(1);
-    assertThat(lab.err()).contains("this is lock, the latest lab that you have begun");
+    assertThat(lab.err()).contains("this is lab lock, the latest that you have begun");
     assertThat(lab.out()).contains("H01").doesNotContain("A01");
   }
 
