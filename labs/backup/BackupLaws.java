@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 
@@ -20,23 +21,25 @@ final class BackupLaws {
   private BackupLaws() {}
 
   static List<Law> all() {
-    return List.of(
-        latestView(),
-        PingLaws.steadyPings(),
-        CopyLaws.newestCopy(),
-        CopyLaws.wholeCopy(),
-        SentStateTransfers.newVersion(),
-        SentStateTransfers.oneAnswer(),
-        IgnoredStateTransfer.law(),
-        ViewNumbers.law(),
-        StuckView.law(),
-        PrimaryLaws.lateView(),
-        PrimaryLaws.onlyPrimary(),
-        PrimaryLaws.copyBeforeReady(),
-        PrimaryLaws.backupFirst(),
-        nextPrimary(),
-        readyFirst(),
-        oneRole());
+    return Stream.of(
+            latestView(),
+            PingLaws.steadyPings(),
+            CopyLaws.newestCopy(),
+            CopyLaws.wholeCopy(),
+            SentStateTransfers.newVersion(),
+            SentStateTransfers.oneAnswer(),
+            IgnoredStateTransfer.law(),
+            ViewNumbers.law(),
+            StuckView.law(),
+            PrimaryLaws.lateView(),
+            PrimaryLaws.onlyPrimary(),
+            PrimaryLaws.copyBeforeReady(),
+            PrimaryLaws.backupFirst(),
+            nextPrimary(),
+            readyFirst(),
+            oneRole())
+        .map(Law::declaresFacts)
+        .toList();
   }
 
   private static Law latestView() {

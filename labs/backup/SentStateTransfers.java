@@ -66,6 +66,7 @@ final class SentStateTransfers {
     return Law.of(
             "one-answer", "A primary records one result for each deposit, and returns that result.")
         .from("handout, \"Suggested order\"")
+        .aboutDuplicates()
         .asks("What does {p} remember of a deposit while it waits for its backup, and afterwards?")
         .sends(
             CopyArgs.class,

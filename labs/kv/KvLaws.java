@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import kv.api.Operation;
 import kv.api.Operation.Kind;
 import paxoslab.lab.Law;
@@ -22,7 +23,9 @@ final class KvLaws {
   private KvLaws() {}
 
   static List<Law> all() {
-    return List.of(ownNumber(), sameAnswer(), ownMemory(), countsOnce(), EndlessRetries.law());
+    return Stream.of(ownNumber(), sameAnswer(), ownMemory(), countsOnce(), EndlessRetries.law())
+        .map(Law::declaresFacts)
+        .toList();
   }
 
   private static Law ownNumber() {
@@ -32,6 +35,7 @@ final class KvLaws {
             "operation-number",
             "Each put and append has its own opId, which stays the same in every retry.")
         .from("kv handout §3")
+        .aboutDuplicates()
         .asks("When must {p} use a new opId, and when the same one?")
         .shows("opId")
         .sends(
@@ -86,6 +90,7 @@ final class KvLaws {
     Map<Operation, Moment> given = new HashMap<>();
     return Law.of("same-answer", "A retried append returns the same result.")
         .from("kv handout §3")
+        .aboutDuplicates()
         .asks(
             "Where does {p} get the result for an append that arrives again, before and after save and restore?")
         .receives(
@@ -125,6 +130,7 @@ final class KvLaws {
             "counts-once",
             "An append appears once in its key's value, however often its request arrives.")
         .from("kv handout §3")
+        .aboutDuplicates()
         .asks(
             "What does the state machine do with an append the first time, and what if it arrives"
                 + " again, even after the client's next operation or after save and restore?")

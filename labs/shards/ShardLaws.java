@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import shards.api.AppendArgs;
@@ -68,7 +69,9 @@ final class ShardLaws {
   private final Set<String> swapped = new HashSet<>();
 
   List<Law> all() {
-    return List.of(configuration(), table(), latestCopy(), formerOwner());
+    return Stream.of(configuration(), table(), latestCopy(), formerOwner())
+        .map(Law::declaresFacts)
+        .toList();
   }
 
   private Law configuration() {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import shards.api.Config;
@@ -68,7 +69,7 @@ final class SwapLaws {
   private final List<Forgotten> forgotten = new ArrayList<>();
 
   List<Law> all() {
-    return List.of(atOnce(), SwapStatus.addedTo(heldKeys()));
+    return Stream.of(atOnce(), SwapStatus.addedTo(heldKeys())).map(Law::declaresFacts).toList();
   }
 
   private static List<Integer> id(Operation operation) {

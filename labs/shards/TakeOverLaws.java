@@ -63,7 +63,9 @@ final class TakeOverLaws {
   private final Set<String> uncertain = new HashSet<>();
 
   List<Law> all() {
-    return List.of(ShardStatus.addedTo(group()), keys(), again());
+    return Stream.of(ShardStatus.addedTo(group()), keys(), again())
+        .map(Law::declaresFacts)
+        .toList();
   }
 
   private Law group() {

@@ -134,6 +134,7 @@ final class AcceptorLaws {
           && promise.covers(proposal.slot())
           && !reports(promise.reply(), proposal, now)) {
         now.step("{p} accepts ballot %d", proposal.ballot())
+            .commands(Votes.text(proposal.command()))
             .asks("Does {p} wait between comparing a ballot and updating its state?")
             .breaks(
                 "{p} accepted %s. While it handled that request, it promised ballot %d without reporting this proposal."
@@ -169,7 +170,9 @@ final class AcceptorLaws {
         String text =
             "{p}'s promise reports %s, which no leader had proposed."
                 .formatted(Votes.describe(report));
-        Moment step = now.step("{p} reports %s", Votes.describe(report));
+        Moment step =
+            now.step("{p} reports %s", Votes.describe(report))
+                .commands(Votes.text(report.command()));
         if (vote == null) {
           step.breaksByItself(text);
         } else {
@@ -212,6 +215,7 @@ final class AcceptorLaws {
                 + " for slot "
                 + accepted.slot();
         now.step("{p} promises ballot %d, and reports %s", args.ballot(), instead)
+            .commands(Votes.text(accepted.command()))
             .breaks(
                 "{p}'s promise reports %s, although it had %s.".formatted(instead, vote.deed()),
                 vote.moment());

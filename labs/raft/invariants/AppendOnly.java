@@ -21,7 +21,7 @@ final class AppendOnly {
         .from("Raft, figure 3, Leader Append-Only")
         .asks(
             "Does an entry's term change when {p} becomes the leader, and how does {p} find the prevLogTerm of a prevLogIndex?")
-        .shows("prevLogIndex", "prevLogTerm")
+        .shows("term", "prevLogIndex", "prevLogTerm")
         .sends(
             VoteArgs.class,
             (now, vote) ->
@@ -46,6 +46,7 @@ final class AppendOnly {
     return now.cause(
             "As the leader, {p} says that its entry %d is of term %d", place.index(), place.term())
         .label("calls it term %d", place.term())
+        .entry(place.index())
         .at("new Entry", "new EntriesArgs");
   }
 

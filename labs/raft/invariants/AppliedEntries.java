@@ -77,6 +77,7 @@ final class AppliedEntries {
             "confirmed-first",
             "A follower applies an entry only after AppendEntries has shown that it matches the leader's committed entry.")
         .from("Raft, figure 2, AppendEntries step 5")
+        .shows("committed", "term")
         .asks(
             "Up to which entry does this request show that the logs match, and how far does {p} advance its commit index?")
         .sendsNew(EntriesArgs.class, this::sends)
@@ -105,6 +106,7 @@ final class AppliedEntries {
             "counts-once",
             "Each server applies each operation of its log once, and remembers the result, even as a follower.")
         .from("Raft handout §3")
+        .aboutDuplicates()
         .asks(
             "Before {p} applies an entry, how does it know whether it has already executed that operation?")
         .sends(
@@ -224,6 +226,7 @@ final class AppliedEntries {
         next.isPresent() ? "; another operation of the same client lies between them" : "";
     now.cause("{p}'s reply has \"%s\" more than once", entry.word())
         .label("repeats \"%s\"", entry.word())
+        .commands(entry.word())
         .at(".opId()", ".word()")
         .explains(
             now,
@@ -237,6 +240,7 @@ final class AppliedEntries {
 
   private void leftOut(Moment now, Place place) {
     now.step("{p}'s reply to {other} lacks that entry")
+        .commands(entries.command(place))
         .asks(
             "Does {p} still have that entry, what may remove it, and when does {p} not apply one?")
         .explains(
@@ -322,6 +326,8 @@ final class AppliedEntries {
                     "{p} gets commit index %d from {other}, whose term is later than that of %s",
                     message.args().leaderCommit(), word)
                 .label("gets commit index %d", message.args().leaderCommit())
+                .entry(index)
+                .commands(entries.command(own))
                 .at(".leaderCommit()"),
             text));
   }
@@ -335,7 +341,7 @@ final class AppliedEntries {
         ? Optional.empty()
         : Optional.of(
             new Explanation(
-                now,
+                now.commands(entries.command(own)),
                 "%s replied as if an uncommitted entry were committed: %s. A later leader had sent it another entry for that index.%s"
                     .formatted(now.node(), word, crash)));
   }

@@ -27,6 +27,7 @@ final class CommitLaws {
             "conflicting-entry",
             "A server deletes an entry that conflicts with its leader's, and appends the leader's.")
         .from("Raft, figure 2, AppendEntries step 3")
+        .shows("committed", "term")
         .asks("What does {p} compare if its log already has an entry at that index?")
         .answers(
             WriteArgs.class,
@@ -40,6 +41,8 @@ final class CommitLaws {
                 if (other != null && entries.isOnDiskInsteadOf(now, place, other)) {
                   now.step("{p} replies to {other} as if its own entry were committed")
                       .label("replies ok")
+                      .entry(place.index())
+                      .commands(entries.command(place), entries.command(other))
                       .breaks(
                           "%s kept an entry that conflicts with its leader's: its disk has %s instead of %s. Then %1$s replied ok to %s's %s."
                               .formatted(
@@ -66,6 +69,7 @@ final class CommitLaws {
             "clients-entry",
             "A client gets the result of its own entry, never of another entry at the same index.")
         .from("Raft, section 5.3 and figure 2, Leaders rule 2")
+        .shows("term")
         .asks(
             "When that index is committed, how does {p} know that the entry there is still its client's?")
         .answers(
@@ -100,6 +104,8 @@ final class CommitLaws {
                                         "The leader has another entry %d, but {p} replies ok to {other}'s %s",
                                         place.index(), Commands.of(write))
                                     .label("says that it is done")
+                                    .entry(place.index())
+                                    .commands(write.word())
                                     .at("new WriteReply")
                                     .breaks(
                                         text,
@@ -118,6 +124,8 @@ final class CommitLaws {
             "own-term",
             "A leader commits by counting replicas only for entries of its current term.")
         .from("Raft, figure 2, Leaders rule 4, and figure 8")
+        .countsVotes()
+        .shows("committed", "term")
         .asks(
             "What could a later leader still do to an entry from an earlier term that is stored on a majority?")
         .receives(
@@ -157,6 +165,8 @@ final class CommitLaws {
                         "{p} announces the commit, although it has no majority for an entry of term %d",
                         args.term())
                     .label("announces the commit")
+                    .entry(index)
+                    .commands(entries.command(place), rival.map(entries::command).orElse(""))
                     .breaks(
                         "%s announced %s as committed, which is from an earlier term: it had no majority of acknowledgements for an entry of its own term %d.%s"
                             .formatted(now.node(), entries.name(place), args.term(), other),
@@ -189,6 +199,7 @@ final class CommitLaws {
     Map<Integer, Committed> committed = new HashMap<>();
     return Law.of("committed-stays", "A committed entry is in the log of each later leader.")
         .from("Raft, figure 3, Leader Completeness")
+        .shows("committed", "term")
         .asks("Which server both acknowledged the committed entry and voted for {p}?")
         .sendsNew(
             EntriesArgs.class,

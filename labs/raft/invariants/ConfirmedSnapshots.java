@@ -71,6 +71,8 @@ final class ConfirmedSnapshots {
                   && isLongAfter(now, its.since())) {
                 now.step("{other} rejects prevLogIndex %d", its.own())
                     .label("is rejected")
+                    .entry(its.sent())
+                    .shows("prevLogIndex")
                     .breaks(
                         "%s sends %s prevLogIndex %d, although %2$s had acknowledged a snapshot that ends with entry %d."
                             .formatted(now.node(), now.other(), its.own(), its.sent()),
@@ -114,6 +116,7 @@ final class ConfirmedSnapshots {
           its.resent() < 2 ? "" : ", as it did %d times in between".formatted(its.resent());
       now.step("%d ms later, {p} sends the same snapshot again%s", now.millisSince(since), often)
           .label("sends it again")
+          .entry(its.index())
           .breaks(
               "%s sent %s the snapshot up to entry %d again, although it had received %2$s's acknowledgement %d ms earlier."
                   .formatted(

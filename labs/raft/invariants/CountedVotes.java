@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import raft.api.EntriesArgs;
@@ -34,31 +35,35 @@ final class CountedVotes {
   /** By server: the latest election that it is known to have won. */
   private final Map<String, Integer> won = new HashMap<>();
 
-  private CountedVotes() {}
-
-  static Law law() {
-    CountedVotes all = new CountedVotes();
+  Law law() {
     return Law.of("elected", "A server leads only with the votes of a majority.")
         .from("Raft, figure 2, Candidates")
+        .countsVotes()
+        .shows("term", "vote")
         .asks(
             "Which replies does {p} count, from which term, and what else can make it act as the leader?")
         .sends(
             VoteArgs.class,
-            (now, vote) -> all.candidacies.putIfAbsent(List.of(now.node(), vote.term()), now))
-        .receives(EntriesArgs.class, (now, args) -> all.learns(now, args.term()))
-        .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))
-        .receivesAnswer(EntriesArgs.class, (now, args, reply) -> all.learns(now, reply.term()))
+            (now, vote) -> candidacies.putIfAbsent(List.of(now.node(), vote.term()), now))
+        .receives(EntriesArgs.class, (now, args) -> learns(now, args.term()))
+        .receives(VoteArgs.class, (now, vote) -> learns(now, vote.term()))
+        .receivesAnswer(EntriesArgs.class, (now, args, reply) -> learns(now, reply.term()))
         .receivesAnswer(
             VoteArgs.class,
             (now, vote, reply) -> {
-              all.learns(now, reply.term());
-              all.of(now).add(new Answer(vote.term(), reply.ok(), now));
+              learns(now, reply.term());
+              of(now).add(new Answer(vote.term(), reply.ok(), now));
             })
-        .sendsNew(EntriesArgs.class, (now, args) -> all.leads(now, args.term()));
+        .sendsNew(EntriesArgs.class, (now, args) -> leads(now, args.term()));
   }
 
   private void learns(Moment now, int term) {
     learned.putIfAbsent(List.of(now.node(), term), now);
+  }
+
+  /** When a server first learned of a term from another server; null if it hasn't. */
+  @Nullable Moment heardOf(Moment now, int term) {
+    return learned.get(List.of(now.node(), term));
   }
 
   private List<Answer> of(Moment now) {
@@ -78,7 +83,7 @@ final class CountedVotes {
     Set<String> voters =
         Stream.concat(Stream.of(now.node()), votes.stream().map(Answer::voter))
             .collect(Collectors.toSet());
-    Moment heard = learned.get(election);
+    Moment heard = heardOf(now, term);
     if (voters.size() >= now.majority()) {
       won.put(now.node(), term);
     } else if (!candidacies.containsKey(election) && heard != null) {

@@ -79,6 +79,7 @@ final class DelayedEntries {
             .got()
             .cause("{p} gets {other}'s %s", latest.command())
             .label("gets a command")
+            .commands(latest.word())
             .at("new Entry");
     latest
         .sent()

@@ -54,6 +54,7 @@ final class DeniedVotes {
             "good-candidate",
             "A server that hasn't voted in a term votes for a candidate whose log is up-to-date.")
         .from("Raft, figure 2, RequestVote step 2, and section 5.4.1")
+        .shows("term", "vote")
         .asks(
             "What makes {p} deny a vote? What happens to its vote when a new term begins, and how does it compare two logs?")
         .sends(VoteArgs.class, votes::votes)

@@ -40,6 +40,7 @@ final class ElectionLaws {
     Map<String, Moment> said = new HashMap<>();
     return Law.of("term-rises", "A server adopts each later term, and its term never decreases.")
         .from("Raft, figure 2, Rules for All Servers")
+        .shows("term")
         .asks("What does {p} do when it sees a higher term, and does that term survive a crash?")
         .receives(EntriesArgs.class, (now, args) -> heard.put(now.node(), now.time()))
         .sends(EntriesArgs.class, (now, args) -> heard.put(now.node(), now.time()))
@@ -132,6 +133,7 @@ final class ElectionLaws {
   static Law oldTerm() {
     return Law.of("old-term", "A server rejects requests from an earlier term.")
         .from("Raft, figure 2, AppendEntries step 1 and RequestVote step 1")
+        .shows("term")
         .asks("Does {p} compare the term of a request with its own before it accepts the request?")
         .answers(
             EntriesArgs.class,
@@ -167,6 +169,7 @@ final class ElectionLaws {
             "one-vote",
             "A server votes for at most one candidate in a term, and a candidate votes for itself.")
         .from("Raft, figure 2, RequestVote step 2")
+        .shows("term", "vote")
         .asks(
             "Where does {p} record its vote, including one for itself, what checks it, and what clears it?")
         .sends(
@@ -220,6 +223,7 @@ final class ElectionLaws {
       String voting = stood ? "votes for " : "also votes for ";
       clued
           .label(stands ? "is a candidate, too" : voting + candidate)
+          .involves(before.candidate(), candidate)
           .breaks(
               stood || stands
                   ? "%s %s in term %d, and %s %s in the same term."
@@ -251,7 +255,7 @@ final class ElectionLaws {
         .from("Raft, figure 2, AppendEntries step 2 and Candidates rule 3")
         .asks(
             "Which conditions make {p} reject AppendEntries, and can one of them hold for its leader and prevLogIndex 0?")
-        .shows("prevLogIndex")
+        .shows("term", "vote", "prevLogIndex")
         .sends(
             VoteArgs.class, (now, own) -> stood.putIfAbsent(List.of(now.node(), own.term()), now))
         .answers(
@@ -320,6 +324,7 @@ final class ElectionLaws {
     Set<Vote> given = new HashSet<>();
     return Law.of("up-to-date", "A candidate whose log is less up-to-date gets no vote.")
         .from("Raft, figure 2, RequestVote step 2, and section 5.4.1")
+        .shows("term", "vote")
         .asks(
             "Does {p} still have that entry, and does its vote depend on how the two logs compare: first their last terms, then their lengths?")
         .answers(
@@ -353,6 +358,7 @@ final class ElectionLaws {
   static Law oneLeader() {
     return Law.of("one-leader", "A term has at most one leader.")
         .from("Raft, figure 3, Election Safety")
+        .shows("term")
         .asks("Who voted for {p} in this term, and who for the other leader?")
         .sendsNew(
             EntriesArgs.class,

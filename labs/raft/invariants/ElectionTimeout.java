@@ -29,6 +29,7 @@ final class ElectionTimeout {
             "election-timeout",
             "A server starts an election at least 300 ms after it last heard from its leader, granted a vote or started an election.")
         .from("Raft, figure 2, Followers rule 2 and Candidates rule 1")
+        .shows("vote")
         .asks(
             "What resets {p}'s election timer, how long does it then run, and what does {p} check when it fires?")
         .answers(
@@ -71,6 +72,7 @@ final class ElectionTimeout {
                 "{p} asks for votes %d ms later, but must wait at least %d ms",
                 waited.toMillis(), SHORTEST.toMillis())
             .label("asks for votes after only %d ms", waited.toMillis())
+            .involves(its.since().other())
             .breaks(
                 "%s asked for votes only %d ms after it had %s: it must wait at least %d ms."
                     .formatted(now.node(), waited.toMillis(), its.reason(), SHORTEST.toMillis()),

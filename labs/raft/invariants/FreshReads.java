@@ -60,6 +60,7 @@ final class FreshReads {
             "fresh-read",
             "A leader may serve a read without logging it only if it has committed an entry of its own term, and a majority has confirmed its leadership since the read arrived.")
         .from("Raft, section 8")
+        .shows("term")
         .asks("How does {p} know that its state includes every completed write?")
         .sendsNew(EntriesArgs.class, all::leads)
         .receives(
@@ -170,7 +171,9 @@ final class FreshReads {
     Moment stale =
         now.cause("{p} answers {other}'s later read %s", how)
             .label("replies %s", how)
+            .commands(word.word())
             .at("new WriteReply");
+    stale = replaced ? stale : stale.shows("committed");
     Led heard = overtaken.get(now.node());
     if (knownBy(now) < word.place().index() && replaced && heard != null) {
       stale

@@ -58,6 +58,7 @@ final class Heartbeats {
             "heartbeats",
             "A leader sends each other server a message ten times a second, even if some don't reply.")
         .from("Raft, figure 2, Leaders rule 1")
+        .shows("term", "vote")
         .asks(
             "What makes {p} send its next heartbeat to a server, and what can delay or prevent that?")
         .sends(EntriesArgs.class, (now, args) -> all.sends(now, args.term()))

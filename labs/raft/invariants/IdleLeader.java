@@ -150,7 +150,8 @@ final class IdleLeader {
         .forEach(its -> behind(end, its));
   }
 
-  private void unserved(Moment now, WriteArgs write, Asked asked) {
+  private void unserved(Moment sends, WriteArgs write, Asked asked) {
+    Moment now = sends.commands(write.word());
     String word = asked.first().other() + "'s " + Commands.of(write);
     Map<Place, Moment> all = logs.entriesOf(RaftLaws.operation(write));
     Optional<Place> held =
@@ -184,6 +185,7 @@ final class IdleLeader {
     Moment sent = requireNonNull(all.get(held.get()));
     if (index <= committed) {
       now.step("{p} has announced entry %d as committed, but returns no result", index)
+          .shows("committed")
           .asks(
               "What does {p} do with a committed entry, and what does its handler wait for before it replies ok?")
           .breaks(
@@ -193,6 +195,8 @@ final class IdleLeader {
               asked.last().cause("{other} retries"));
     } else if (acknowledgements.size() + 1 >= now.majority() && held.get().term() == term) {
       now.step("{p} still hasn't announced entry %d as committed", index)
+          .entry(index)
+          .shows("committed", "term")
           .asks(
               "Whose copies of an entry does {p} count, and what makes it advance its commit index?")
           .breaks(
@@ -204,6 +208,7 @@ final class IdleLeader {
                   .toList());
     } else if (logs.at(term, entries.size()).filter(last -> last.term() < term).isPresent()) {
       now.step("{p} leads term %d, and can commit nothing without an entry of that term", term)
+          .shows("term")
           .breaks(
               "%s has %s as entry %d of term %d, but sends no entry of its own term %d: without such an entry it can commit nothing."
                   .formatted(now.node(), word, index, held.get().term(), term),
@@ -219,6 +224,8 @@ final class IdleLeader {
               "%d s later, {p} still sends {other} no prevLogIndex below %d",
               last.millisSince(its.first()) / 1_000, its.index())
           .label("goes back no further")
+          .entry(its.index())
+          .shows("prevLogIndex")
           .asks(
               "What does {p} do with a follower's nextIndex when that follower rejects AppendEntries?")
           .breaks(

@@ -46,6 +46,7 @@ final class LogLaws {
             "log-matching",
             "If two entries have the same index and term, they are identical, and so are all preceding entries.")
         .from("Raft, figure 3, Log Matching")
+        .shows("term", "clientId", "opId")
         .asks(
             "Which server may create entries of this term, and may it create two at the same index?")
         .sendsNew(
@@ -62,6 +63,7 @@ final class LogLaws {
                               .formatted(now.node(), place, new Place(index - 1, before)));
                 }
                 now.step("{p} sends %s", new Named(place, entry))
+                    .commands(entry.word())
                     .mustStay(
                         place,
                         new Linked(place, entry, before),
@@ -78,6 +80,7 @@ final class LogLaws {
             "A server keeps the entries that it has acknowledged, until a later leader replaces"
                 + " them.")
         .from("Raft, figure 2, AppendEntries steps 3 and 4, and persistent state")
+        .shows("term")
         .asks(
             "At which index does {p} store an entry that it acknowledges, how does it look that entry up, and what may remove it?")
         .receives(
@@ -115,9 +118,19 @@ final class LogLaws {
                     && cut.since().follows(its.since())
                     && cut.end() < previous.index()) {
                   Moment first = logs.evidence(args.term(), previous.index()).get(0);
-                  cuts(now, its, entry, cut.since(), first.follows(cut.since().sent()));
+                  cuts(
+                      now.entry(previous.index()).commands(entries.command(previous)),
+                      its,
+                      entry,
+                      cut.since(),
+                      first.follows(cut.since().sent()));
                 } else {
-                  denies(now, its, entries, previous, "rejected prevLogIndex " + previous.index());
+                  denies(
+                      now.shows("prevLogIndex"),
+                      its,
+                      entries,
+                      previous,
+                      "rejected prevLogIndex " + previous.index());
                 }
               }
             })
@@ -168,6 +181,8 @@ final class LogLaws {
           String old = entries.inFull(own);
           String acknowledged = entries.inFull(leaders);
           now.step("{p}'s disk still has %s", old)
+              .entry(own.index())
+              .commands(entries.command(own), entries.command(leaders))
               .breaks(
                   "%s's disk has an entry that conflicts with its leader's: %s instead of %s, although %1$s had %s."
                       .formatted(now.node(), old, acknowledged, Commands.shown(its)),
@@ -186,6 +201,8 @@ final class LogLaws {
     String entry = entries.name(place);
     String when = now.crashedSince(its.since()) ? "after a crash" : "later";
     now.step("{p} %s", then)
+        .entry(place.index())
+        .commands(entries.command(place))
         .label("seems to lack %s", entry)
         .breaks(
             "%s acts as if it lacked %s: %1$s had %s, but %s %s."

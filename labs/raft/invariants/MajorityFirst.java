@@ -48,6 +48,8 @@ final class MajorityFirst {
             "majority-first",
             "An entry is committed, and its client gets a reply, only after a majority has stored it.")
         .from("Raft, figure 2, Leaders rules 2 and 4")
+        .countsVotes()
+        .shows("term")
         .asks(
             "What made {p} treat this entry as committed, and which servers had acknowledged it by then?")
         .receives(
@@ -78,7 +80,7 @@ final class MajorityFirst {
       Moment early =
           now.asks(
                   "What made {p} raise leaderCommit, and which entries had each server acknowledged by then?")
-              .shows("leaderCommit");
+              .shows("leaderCommit", "committed");
       Moment sent =
           logs.at(args.term(), index).isPresent()
               ? logs.evidence(args.term(), index).get(0)
@@ -101,7 +103,12 @@ final class MajorityFirst {
             .filter(place -> logs.hasSeen(now.node(), place))
             .max(Comparator.comparing(Place::term).thenComparing(Place::index));
     if (last.isPresent()) {
-      breaks(now, last.get(), requireNonNull(its.get(last.get())), deed, "replies");
+      breaks(
+          now.commands(write.word()),
+          last.get(),
+          requireNonNull(its.get(last.get())),
+          deed,
+          "replies");
     } else if (write.equals(awaited.get(write.clientId()))) {
       now.asks(
               "What makes {p} treat this operation as executed, and when does it send a new entry?")
@@ -152,6 +159,7 @@ final class MajorityFirst {
     String step = "{p} %s, although it had %s";
     (miscount.isPresent() ? now.step(step, deed, got) : now.cause(step, deed, got))
         .label("%s too early", verb)
+        .entry(index)
         .breaks(
             "%s %s too early: %s, it had received %s. A majority is %d servers, itself included.%s"
                 .formatted(

@@ -61,6 +61,7 @@ final class MatchIndex {
             "match-index",
             "A leader uses no index that is out of bounds: a successful reply acknowledges only the entries up to the end of its request, and only in that request's term.")
         .from("Raft, figure 2, Leaders rule 3, and Volatile state on leaders")
+        .shows("term", "vote")
         .asks(
             "How does {p} set nextIndex and matchIndex after each reply, and when it wins an election?")
         .sends(VoteArgs.class, (now, vote) -> latestVoteRequest.put(now.node(), vote))

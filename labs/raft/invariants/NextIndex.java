@@ -26,6 +26,7 @@ final class NextIndex {
             "next-index",
             "A leader uses no index that is out of bounds: nextIndex stays at least 1, however many rejections arrive.")
         .from("Raft, figure 2, Leaders rule 3")
+        .shows("prevLogIndex")
         .asks(
             "To which request does each rejection belong, and how far may {p} decrement nextIndex for it?")
         .sendsNew(

@@ -73,6 +73,7 @@ final class OverdueElection {
             "overdue-election",
             "A server that doesn't hear from a leader starts an election. Its timer is reset only when it hears from the current leader, grants a vote or starts an election.")
         .from("Raft, figure 2, Followers rule 2 and Candidates rule 4")
+        .shows("vote")
         .asks(
             "Which messages reset {p}'s election timer, and what does {p} send when it expires, as a follower and as a candidate?")
         .sends(VoteArgs.class, (now, own) -> all.onCandidacy(now, own.term()))

@@ -15,7 +15,7 @@ import raft.api.SnapshotArgs;
 import raft.api.WriteArgs;
 import raft.api.WriteReply;
 
-/** Lists the invariants of figures 2 and 3 of the Raft paper, as far as messages show them. */
+/** Lists the invariants and warnings of Raft and its snapshots, as far as messages show them. */
 public final class RaftLaws {
   private static final Pattern OF_MACHINE = Pattern.compile("\\d+ ");
 
@@ -28,6 +28,7 @@ public final class RaftLaws {
   public static List<Law> all() {
     ServerLogs<List<Integer>> logs = new ServerLogs<>();
     MatchIndex matches = new MatchIndex();
+    CountedVotes votes = new CountedVotes();
     SentEntries entries = new SentEntries(logs);
     UnseenEntries unseen = new UnseenEntries(logs, entries);
     AppliedEntries.Laws texts = AppliedEntries.laws(logs, entries);
@@ -41,7 +42,7 @@ public final class RaftLaws {
             unseen.ownLog(),
             ElectionLaws.termRises(),
             ElectionLaws.oldTerm(),
-            StepsDown.law(),
+            StepsDown.law(votes),
             ElectionLaws.oneVote(),
             ElectionTimeout.law(),
             VoteRequests.law(),
@@ -52,7 +53,7 @@ public final class RaftLaws {
             ElectionLaws.followsLeader(logs),
             ElectionLaws.upToDate(logs),
             DeniedVotes.law(logs),
-            CountedVotes.law(),
+            votes.law(),
             ElectionLaws.oneLeader(),
             LogLaws.logMatching(),
             unseen.hasPrevious(),
@@ -77,7 +78,9 @@ public final class RaftLaws {
                 SnapshotArgs.class,
                 SnapshotLaws::heartbeat,
                 (args, reply) -> new EntriesReply(reply.term(), reply.term() == args.term())));
-    return Stream.concat(SnapshotLaws.all(logs, entries).stream(), laws.stream()).toList();
+    return Stream.concat(SnapshotLaws.all(logs, entries).stream(), laws.stream())
+        .map(Law::declaresFacts)
+        .toList();
   }
 
   /** The part of the leader's log that a message shows. */

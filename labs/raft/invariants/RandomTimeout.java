@@ -59,6 +59,7 @@ final class RandomTimeout {
             "random-timeout",
             "A server picks a new random timeout for each election, so that servers rarely time out together.")
         .from("Raft, section 5.2")
+        .shows("term", "vote")
         .asAdvice()
         .stalls(all::stalled)
         .asks(

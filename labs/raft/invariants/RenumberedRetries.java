@@ -26,6 +26,8 @@ final class RenumberedRetries {
     List<Renumbered> all = new ArrayList<>();
     return Law.of("same-number", "A client retries with the same opId, whatever the reply was.")
         .from("Raft handout §3")
+        .aboutDuplicates()
+        .shows("opId")
         .asks("What can {p} know about its write after a rejection, or after no reply?")
         .sends(
             WriteArgs.class,
@@ -72,6 +74,7 @@ final class RenumberedRetries {
     again
         .cause("{p} sends the same string with opId %d", its.again().write().opId())
         .label("takes a new opId")
+        .commands(its.first().write().word())
         .at("new WriteArgs")
         .breaks(
             "%s sent the %s with two opIds: first %d, then %d, and got no ok in between. Later, a reply of %s had that string more than once."

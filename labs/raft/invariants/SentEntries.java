@@ -61,6 +61,11 @@ final class SentEntries {
     return first(place).step("{p} sends %s", inFull(place)).label("sends %s", name(place));
   }
 
+  /** The command of an entry; "" if no request has carried it. */
+  String command(Place place) {
+    return has(place) ? entry(place).word() : "";
+  }
+
   /** Such as {@code "a1"} if no other entry has that command, or else {@code entry 3}. */
   String name(Place place) {
     Optional<String> word = word(place);

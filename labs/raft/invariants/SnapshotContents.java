@@ -161,6 +161,7 @@ final class SnapshotContents {
       now.cause(
               "{p} has a snapshot up to that entry, with the term %d", snapshot.lastIncludedTerm())
           .label("snapshot of term %d", snapshot.lastIncludedTerm())
+          .shows("term")
           .at("new Snapshot")
           .breaks(
               made
@@ -311,6 +312,9 @@ final class SnapshotContents {
                                 "{p} %s; the snapshot records the %s as executed",
                                 its.how(), Commands.of(write))
                             .label("snapshot has the result")
+                            .involves(its.since().other())
+                            .entry(its.snapshot().lastIncludedIndex())
+                            .commands(write.word())
                             .at(".answered()"));
               } else if (!saved.startsWith(OF_MACHINE)
                   && !reply.text().startsWith(saved)
@@ -329,7 +333,8 @@ final class SnapshotContents {
                             .step(
                                 "{p} %s; the snapshot's state is %s",
                                 its.how(), quoted(saved, from))
-                            .label("has this snapshot"));
+                            .label("has this snapshot")
+                            .involves(its.since().other()));
               }
             });
   }

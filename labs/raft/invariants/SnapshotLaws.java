@@ -80,6 +80,7 @@ final class SnapshotLaws {
             now.cause(
                     "{p} has a snapshot up to entry %d, but no leader has the acknowledgements to commit entry %d",
                     last.index(), end.index() + 1)
+                .entry(end.index() + 1)
                 .at("new Snapshot")
                 .breaks(
                     "%s created a snapshot up to entry %d, although no leader had the acknowledgements to commit entry %d."
@@ -141,6 +142,7 @@ final class SnapshotLaws {
                     text += "and replaced it with a stale snapshot up to %d.";
                     now.cause("{p} gets a stale snapshot up to entry %d, and installs it", index)
                         .label("goes back to entry %d", index)
+                        .entry(index)
                         .at(".lastIncludedIndex()")
                         .breaks(text.formatted(index), its.step(), late);
                   } else {
@@ -159,6 +161,7 @@ final class SnapshotLaws {
                 "The entries in a snapshot still count as entries of the log, with their indexes"
                     + " and terms, and no entry after them has a lower term.")
             .from("Raft, section 7 and figure 12")
+            .shows("term")
             .asks(
                 "Where does {p} look for the index and term of an entry that its snapshot covers, and what sets those fields?")
             .answers(
@@ -174,6 +177,7 @@ final class SnapshotLaws {
                       && now.follows(its.since())
                       && now.millisSince(its.since()) > TO_SYNC_MILLIS) {
                     now.cause("{p} rejects prevLogIndex %d", args.prevLogIndex())
+                        .shows("prevLogIndex")
                         .decidedAt(".prevLogIndex()", ".prevLogTerm()")
                         .asks(
                             "What makes {p} accept AppendEntries, and does that hold if its snapshot covers the previous entry?")
@@ -207,6 +211,7 @@ final class SnapshotLaws {
                             .map(SavedLog::cause);
                     (write.isPresent() ? says.step(words, end) : says.cause(words, end))
                         .label(Commands.claims(end))
+                        .entry(end.index())
                         .at("new VoteArgs")
                         .breaks(
                             "%s's RequestVote says that its log ends with %s, although the snapshot on its disk ends with %s."
@@ -225,6 +230,7 @@ final class SnapshotLaws {
                     now.cause(
                             "{p} says that entry %d has the term %d",
                             args.prevLogIndex(), args.prevLogTerm())
+                        .entry(args.prevLogIndex())
                         .at("new EntriesArgs")
                         .breaks(
                             "%s said that entry %d has the term %d, although the snapshot on its disk ends with %s."
@@ -254,6 +260,7 @@ final class SnapshotLaws {
                   && onDisk(now).lastIncludedIndex() < last.index()) {
                 now.step("{p} acknowledges the snapshot, but its disk doesn't hold it")
                     .label("not on its disk")
+                    .involves(now.other())
                     .breaksByItself(
                         "%s acknowledged %s's snapshot up to entry %d, but its disk doesn't hold that Snapshot."
                             .formatted(now.node(), now.other(), last.index()));
@@ -284,6 +291,7 @@ final class SnapshotLaws {
                     "{p}'s disk has a snapshot up to entry %d, but no entry %d",
                     onDisk(now).lastIncludedIndex(), its.last().index())
                 .label("its disk has no entry")
+                .entry(its.last().index())
                 .at(".clear()")
                 .breaks(
                     DELETED.formatted(
@@ -323,6 +331,7 @@ final class SnapshotLaws {
                           "{p} has a snapshot up to entry %d, and its disk then has no entry %d",
                           last, end)
                       .label("its disk has no entry")
+                      .entry(end)
                       .at(".clear()")
                       .breaks(
                           DELETED.formatted(now.node(), last, end),

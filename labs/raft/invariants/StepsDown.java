@@ -12,35 +12,30 @@ import raft.api.VoteArgs;
 
 /** Detects a candidate or leader that keeps its role in a term that another server has begun. */
 final class StepsDown {
-  /** A server's latest candidacy and leadership, and the terms that it has seen or accepted. */
+  /** A server's latest candidacy and leadership, and the terms that it has accepted. */
   private static final class Own {
     private int stood;
     private final Set<String> asked = new HashSet<>();
     private int led;
     private final Map<Integer, Moment> agreed = new HashMap<>();
-    private final Map<Integer, Moment> learned = new HashMap<>();
   }
 
   private final Map<String, Own> servers = new HashMap<>();
 
-  private StepsDown() {}
+  private final CountedVotes votes;
 
-  static Law law() {
-    StepsDown all = new StepsDown();
+  private StepsDown(CountedVotes votes) {
+    this.votes = votes;
+  }
+
+  static Law law(CountedVotes votes) {
+    StepsDown all = new StepsDown(votes);
     return Law.of(
             "steps-down", "A candidate or a leader becomes a follower when it sees a higher term.")
         .from("Raft, figure 2, Rules for All Servers")
+        .shows("term", "vote")
         .asks(
             "Where does {p} take the term of each request from, and does it check its role before it sends one?")
-        .receives(VoteArgs.class, (now, vote) -> all.of(now).learned.putIfAbsent(vote.term(), now))
-        .receives(
-            EntriesArgs.class, (now, args) -> all.of(now).learned.putIfAbsent(args.term(), now))
-        .receivesAnswer(
-            VoteArgs.class,
-            (now, vote, reply) -> all.of(now).learned.putIfAbsent(reply.term(), now))
-        .receivesAnswer(
-            EntriesArgs.class,
-            (now, args, reply) -> all.of(now).learned.putIfAbsent(reply.term(), now))
         .answers(
             VoteArgs.class,
             (now, vote, reply) -> {
@@ -86,7 +81,7 @@ final class StepsDown {
 
   private void leads(Moment now, int term) {
     Own own = of(now);
-    @Nullable Moment since = own.learned.get(term);
+    @Nullable Moment since = votes.heardOf(now, term);
     if (own.led > 0 && term > own.led && term > own.stood && since != null) {
       now.cause("{p} sends as the leader of term %d, which it never won", term)
           .label("leads without an election")

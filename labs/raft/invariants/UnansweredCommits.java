@@ -114,6 +114,7 @@ final class UnansweredCommits {
         .commitAnnouncedAt()
         .step("{p} announces that entry as committed")
         .label("announces the commit")
+        .commands(request.write.word())
         .asks("What does {p}'s handler wait for before it replies, and what ends that wait?")
         .breaks(
             "{p} doesn't reply in time to committed commands: %d ms after it announced %s as committed, it hadn't replied, and a retry reached %s. The same happened at least %d times before."

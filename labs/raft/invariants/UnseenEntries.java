@@ -39,7 +39,7 @@ final class UnseenEntries {
             "has-previous", "A server rejects AppendEntries if its log lacks the previous entry.")
         .from("Raft, figure 2, AppendEntries step 2")
         .asks("Does {p} compare prevLogIndex and prevLogTerm with its log in every case?")
-        .shows("prevLogIndex", "prevLogTerm")
+        .shows("term", "prevLogIndex", "prevLogTerm")
         .sends(
             VoteArgs.class,
             (now, vote) -> candidacies.putIfAbsent(List.of(now.node(), vote.term()), now))
@@ -72,6 +72,7 @@ final class UnseenEntries {
               "{p} accepts a request that requires %s, although %s",
               previous, instead(now, previous))
           .label("accepts it anyway")
+          .entry(previous.index())
           .decidedAt(".prevLogIndex()", ".prevLogTerm()")
           .breaks(
               "%s accepted %s without having accepted the previous entry: the request requires %s, but %s.%s"
@@ -127,7 +128,7 @@ final class UnseenEntries {
             "A candidate's vote request carries the index and the term of its last log entry.")
         .from("Raft, figure 2, RequestVote")
         .asks("Where does {p} take lastLogIndex and lastLogTerm from, and what is in its log?")
-        .shows("lastLogIndex", "lastLogTerm")
+        .shows("term", "lastLogIndex", "lastLogTerm")
         // A leader may have entries that it never sent. Here one vote counts as having led.
         .receivesAnswer(
             VoteArgs.class,

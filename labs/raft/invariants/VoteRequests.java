@@ -42,6 +42,7 @@ final class VoteRequests {
     VoteRequests all = new VoteRequests();
     return Law.of("asks-at-once", "A candidate requests all votes in parallel.")
         .from("Raft, section 5.2")
+        .shows("term", "vote")
         .asks("What does {p} wait for between the vote requests of one election?")
         .sends(VoteArgs.class, all::asks)
         .stalls(end -> all.sent.values().forEach(VoteRequests::tooFew));

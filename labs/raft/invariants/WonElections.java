@@ -59,9 +59,10 @@ final class WonElections {
 
   private static void named(Moment now, String part, String id) {
     if (!id.equals(now.node())) {
-      now.breaksByItself(
-          "%s sent \"%s\" as its %s: that field must hold its address, \"%s\"."
-              .formatted(now.node(), id, part, now.node()));
+      now.shows(part)
+          .breaksByItself(
+              "%s sent \"%s\" as its %s: that field must hold its address, \"%s\"."
+                  .formatted(now.node(), id, part, now.node()));
     }
   }
 
@@ -71,6 +72,8 @@ final class WonElections {
             "leads-on",
             "A candidate votes for itself. With the votes of a majority, it sends heartbeats immediately, and continues until it sees a higher term.")
         .from("Raft, figure 2, Candidates, and Leaders rule 1")
+        .countsVotes()
+        .shows("term", "vote")
         .asks(
             "What does {p} do when a vote arrives, what starts its heartbeats, and what makes it stop leading?")
         .receives(VoteArgs.class, (now, vote) -> all.learns(now, vote.term()))

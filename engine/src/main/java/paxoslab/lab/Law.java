@@ -85,6 +85,12 @@ public final class Law {
   final List<String> shown = new ArrayList<>();
   private RuleEntry rule;
 
+  /** False if its facts must be guessed from its id and its sentences. */
+  boolean declaresFacts;
+
+  boolean countsVotes;
+  boolean aboutDuplicates;
+
   /** The continuing lab that teaches this invariant; "" for the lab that declares it. */
   String taughtIn = "";
 
@@ -124,6 +130,30 @@ public final class Law {
   /** Names the message fields whose values the diagram of a violation should show. */
   public Law shows(String... fields) {
     shown.addAll(List.of(fields));
+    return this;
+  }
+
+  /**
+   * Makes diagrams use only the facts that the invariant and its moments declare. Without this,
+   * they are guessed from its id and its sentences.
+   */
+  public Law declaresFacts() {
+    declaresFacts = true;
+    return this;
+  }
+
+  /** Declares that a violation lacks a quorum, so its diagram keeps the servers that are silent. */
+  public Law countsVotes() {
+    countsVotes = true;
+    return this;
+  }
+
+  /**
+   * Declares that a violation is about a client's operation that is executed twice, or whose id is
+   * wrong. Its diagram shows each request of that operation, with its number.
+   */
+  public Law aboutDuplicates() {
+    aboutDuplicates = true;
     return this;
   }
 

@@ -1,9 +1,15 @@
 package paxoslab.lab;
 
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -55,18 +61,59 @@ record LawViolations(Header header, RunIndex index) {
   }
 
   private Finding adapted(Finding finding, Law law, Moment violating, List<Moment> others) {
-    Finding parsed = TextOnlyFindings.adapt(finding, header, index);
-    List<String> fields =
-        Stream.of(parsed.facts().fields(), law.shown, violating.shown)
-            .flatMap(List::stream)
-            .distinct()
-            .toList();
-    Finding adapted = parsed.with(parsed.facts().withFields(fields));
-    return Stream.concat(Stream.of(violating), others.stream())
-        .flatMap(moment -> Stream.ofNullable(moment.bug))
-        .findFirst()
-        .map(bug -> adapted.with(adapted.facts().withKey(bug)))
-        .orElse(adapted);
+    List<Moment> proof = Stream.concat(Stream.of(violating), others.stream()).toList();
+    Finding adapted =
+        law.declaresFacts
+            ? TextOnlyFindings.summarized(finding, header, index)
+            : TextOnlyFindings.adapt(finding, header, index);
+    return adapted.with(facts(law, proof, adapted.facts()));
+  }
+
+  /** The facts that a law and the moments of its proof declare, added to any guessed ones. */
+  private Facts facts(Law law, List<Moment> proof, Facts guessed) {
+    Set<String> commands = new LinkedHashSet<>();
+    Set<String> fields = new LinkedHashSet<>(guessed.fields());
+    fields.addAll(law.shown);
+    String bug = null;
+    int entry = 0;
+    for (Moment moment : proof) {
+      commands.addAll(moment.commands);
+      fields.addAll(moment.shown);
+      bug = bug != null ? bug : moment.bug;
+      entry = entry > 0 ? entry : moment.entry;
+    }
+    commands.addAll(guessed.values());
+    commands.removeIf(text -> Objects.toString(text, "").isEmpty()); // A solution may send null.
+    return new Facts(
+        bug != null ? bug : law.rule().id(),
+        law.declaresFacts ? nodes(proof) : guessed.nodes(),
+        List.copyOf(commands),
+        guessed.expected(),
+        List.copyOf(fields),
+        entry > 0 ? entry : guessed.logIndex(),
+        guessed.waited(),
+        law.countsVotes || guessed.countsVotes(),
+        law.aboutDuplicates || guessed.duplicate());
+  }
+
+  /** The nodes that the steps refer to or, in a proof without steps, both ends of each message. */
+  private List<Integer> nodes(List<Moment> proof) {
+    boolean hasSteps = proof.stream().anyMatch(moment -> moment.asStep().isPresent());
+    Set<String> names = new HashSet<>(Set.of(proof.get(0).node()));
+    for (Moment moment : proof) {
+      names.addAll(moment.named);
+      if (!hasSteps) {
+        names.addAll(List.of(moment.node(), moment.other()));
+      }
+    }
+    return IntStream.range(0, header.nodes().size())
+        .filter(
+            node -> {
+              String name = header.nodes().get(node).name();
+              return names.contains(name) || proof.stream().anyMatch(it -> it.refersTo(name));
+            })
+        .boxed()
+        .toList();
   }
 
   /** An event's source line. An unanswered request gets the line of the last reply to its type. */

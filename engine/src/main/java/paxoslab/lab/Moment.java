@@ -1,6 +1,7 @@
 package paxoslab.lab;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -44,8 +45,11 @@ public final class Moment {
   /** Replaces the invariant's id as the key for grouping, if this moment is part of a proof. */
   @Nullable String bug;
 
-  /** Added to the fields that the law shows, if this moment violates it. */
+  // The facts that this moment adds to a violation, if it is part of the proof.
   List<String> shown = List.of();
+  List<String> commands = List.of();
+  int entry;
+  List<String> named = List.of();
 
   Moment(Law law, At at) {
     this.law = law;
@@ -157,6 +161,40 @@ public final class Moment {
     return showing;
   }
 
+  /** Returns this moment with the log index that the diagram of its proof highlights. */
+  public Moment entry(int index) {
+    Moment marking = copy();
+    marking.entry = index;
+    return marking;
+  }
+
+  /**
+   * Returns this moment with the commands that its proof is about, the wrong one first. The diagram
+   * shows where servers add them to their logs.
+   */
+  public Moment commands(String... texts) {
+    Moment naming = copy();
+    naming.commands = Arrays.asList(texts);
+    return naming;
+  }
+
+  /** Returns this moment with nodes that the diagram must keep, although no step involves them. */
+  public Moment involves(String... nodes) {
+    Moment naming = copy();
+    naming.named = Arrays.asList(nodes);
+    return naming;
+  }
+
+  /** Whether this moment's step has a node as its subject or as an argument. */
+  boolean refersTo(String name) {
+    if (step == null) {
+      return false;
+    }
+    return name.equals(node())
+        || (name.equals(other()) && step.format.contains("{other}"))
+        || Arrays.asList(step.values).contains(name);
+  }
+
   private Moment copy() {
     Moment same = new Moment(law, at);
     same.step = step;
@@ -166,6 +204,9 @@ public final class Moment {
     same.question = question;
     same.bug = bug;
     same.shown = shown;
+    same.commands = commands;
+    same.entry = entry;
+    same.named = named;
     return same;
   }
 

@@ -15,8 +15,9 @@ import paxoslab.trace.Finding.Kind;
 import paxoslab.trace.Finding.Step;
 
 /**
- * The adapter for violations that arrive as a sentence: from a lab's {@code Law}, a test's own
- * expectation, or a trace file without {@code facts}. No other class may read a violation's text.
+ * The adapter for violations that arrive as a sentence: from a {@code Law} that doesn't declare its
+ * facts, a test's own expectation, or a trace file without {@code facts}. No other class may read a
+ * violation's text.
  */
 public final class TextOnlyFindings {
   /** Matches only outside the quotes of a value. */
@@ -53,9 +54,14 @@ public final class TextOnlyFindings {
 
   /** The violation with the facts and the summary that its sentences imply. */
   public static Finding adapt(Finding finding, Header header, RunIndex run) {
-    String text = finding.text();
-    String headline = HEADLINE_END.split(ASIDE.matcher(text).replaceAll(""), 2)[0];
+    Finding adapted = summarized(finding, header, run).with(facts(finding, header));
+    return last(EVENT, finding.text()).map(adapted::lineRanAt).orElse(adapted);
+  }
 
+  /** The violation with its text split at the punctuation, into a headline and captions. */
+  public static Finding summarized(Finding finding, Header header, RunIndex run) {
+    String text = finding.text();
+    String headline = headline(text);
     Summary summary = new Summary("", "", "", all(ASIDE, 0, text), captions(finding, header, run));
     // The catalogue has the headlines of the other rules.
     if (finding.law() != null || !Set.of(Kind.OTHER, Kind.PROGRESS).contains(finding.kind())) {
@@ -65,12 +71,16 @@ public final class TextOnlyFindings {
       String invented = headline.split(" ")[0] + " reported what it hadn't accepted";
       summary = summary.headed(invented, invented);
     }
-    Finding adapted = finding.with(facts(finding, headline, header)).with(summary);
-    return last(EVENT, text).map(adapted::lineRanAt).orElse(adapted);
+    return finding.with(summary);
   }
 
-  private static Facts facts(Finding finding, String headline, Header header) {
+  private static String headline(String text) {
+    return HEADLINE_END.split(ASIDE.matcher(text).replaceAll(""), 2)[0];
+  }
+
+  private static Facts facts(Finding finding, Header header) {
     String text = finding.text();
+    String headline = headline(text);
     String steps = finding.steps().stream().map(Step::text).collect(Collectors.joining(". "));
     String proof = headline + ". " + steps;
     return new Facts(

@@ -14,6 +14,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.check.TraceBuilder;
 import paxoslab.rules.Severity;
 import paxoslab.solution.SolutionException;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
@@ -79,6 +80,62 @@ class LawTest {
               assertThat(finding.ruleInWords().orElseThrow().sentence())
                   .isEqualTo("A peer promises one ballot.");
             });
+  }
+
+  /** A law whose id and sentence suggest facts that don't apply to it. */
+  private static Law misleading() {
+    return Law.of("ballot-number", "No promise.")
+        .answers(
+            PrepareArgs.class,
+            (now, prepare, answer) ->
+                now.cause("{p} promises entry 7")
+                    .breaksByItself("{p} promised only \"x\" in lastTerm, unlike p2."));
+  }
+
+  @Test
+  void wordingChangesNoDeclaredFact() {
+    run.prepare(0, 1, 5);
+
+    assertThat(findings(misleading().declaresFacts()).get(0).facts())
+        .usingRecursiveComparison()
+        .ignoringFields("nodes")
+        .isEqualTo(Facts.NONE.withKey("ballot-number"));
+    assertThat(findings(misleading().declaresFacts()).get(0).facts().nodes()).containsExactly(1);
+  }
+
+  @Test
+  void factsOfALawThatDeclaresNoneAreGuessed() {
+    run.prepare(0, 1, 5);
+
+    assertThat(findings(misleading()).get(0).facts())
+        .extracting(Facts::duplicate, Facts::countsVotes, Facts::logIndex, Facts::nodes)
+        .containsExactly(true, true, 7, List.of(1, 2));
+  }
+
+  @Test
+  void violationHasTheFactsOfItsLawAndItsMoments() {
+    run.prepare(0, 1, 5);
+    Law law =
+        Law.of("one", "No promise.")
+            .declaresFacts()
+            .countsVotes()
+            .aboutDuplicates()
+            .shows("n")
+            .answers(
+                PrepareArgs.class,
+                (now, prepare, answer) ->
+                    now.step("{p} promises")
+                        .commands("a", "")
+                        .involves("p2")
+                        .breaks("Wrong.", now.sent().commands("b").entry(3).shows("seq")));
+    Facts facts = findings(law).get(0).facts();
+
+    assertThat(facts.nodes()).containsExactly(1, 2);
+    assertThat(facts.values()).containsExactly("a", "b");
+    assertThat(facts.fields()).containsExactly("n", "seq");
+    assertThat(facts)
+        .extracting(Facts::duplicate, Facts::countsVotes, Facts::logIndex)
+        .containsExactly(true, true, 3);
   }
 
   @Test
