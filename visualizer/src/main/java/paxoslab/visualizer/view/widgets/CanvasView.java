@@ -3,6 +3,7 @@ package paxoslab.visualizer.view.widgets;
 import java.util.function.Function;
 import javafx.scene.AccessibleRole;
 import javafx.scene.Node;
+import javafx.scene.Parent;
 import javafx.scene.canvas.Canvas;
 import javafx.scene.layout.StackPane;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,13 @@ public class CanvasView extends StackPane {
   public void repaint() {
     stale = true;
     setNeedsLayout(true);
+    // A layout pass that moves a node can leave an ancestor marked as dirty, with no pass scheduled
+    // for it. The request above would end there, and the old drawing would stay (JDK-8360940).
+    for (Parent ancestor = getParent(); ancestor != null; ancestor = ancestor.getParent()) {
+      if (ancestor.isNeedsLayout()) {
+        ancestor.requestLayout();
+      }
+    }
   }
 
   /** The current size and theme. */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import javafx.scene.layout.Region;
+import javafx.scene.layout.StackPane;
+import javafx.scene.layout.VBox;
 import org.junit.jupiter.api.Test;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.view.Toolkit;
@@ -12,6 +15,38 @@ import paxoslab.visualizer.view.run.RunScreen;
 
 /** A drawing in the window. */
 class CanvasViewTest {
+  /** As on a slide, whose choices move down when a question appears above them. */
+  @Test
+  void isDrawnAgainAfterALayoutPassHasMovedANodeBesideIt() throws Exception {
+    Toolkit.onScreen(
+        () -> {
+          List<DrawingOptions> drawn = new ArrayList<>();
+          CanvasView view = new CanvasView("a run");
+          view.setPrefSize(640, 300);
+          view.paint(
+              frame -> {
+                drawn.add(frame);
+                return RunScreen.NONE.overview().draw(frame, 0, Set.of());
+              });
+          Region choices = new Region();
+          VBox headline = new VBox(new Region(), choices);
+          headline.setMinHeight(100);
+          StackPane root = new StackPane(new StackPane(new VBox(headline, view)));
+          root.resize(640, 480);
+          root.layout();
+          root.layout();
+          assertThat(choices.getLayoutY()).isZero();
+          headline.setSpacing(50);
+          root.layout();
+          assertThat(choices.getLayoutY()).isEqualTo(50);
+
+          drawn.clear();
+          view.repaint();
+          root.layout();
+          assertThat(drawn).hasSize(1);
+        });
+  }
+
   @Test
   void isDrawnOnceHoweverOftenThatIsAskedFor() throws Exception {
     Toolkit.onScreen(
