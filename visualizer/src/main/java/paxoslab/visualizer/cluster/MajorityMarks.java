@@ -78,7 +78,9 @@ final class MajorityMarks {
       if (corners.size() == 1) {
         pen.disc(corners.get(0), radius, tint(colour(majority)));
       } else {
-        corners.add(corners.get(0));
+        // One stroke, because tints would add up. Its last piece fills the middle.
+        Point opposite = corners.get(1).toward(corners.get(corners.size() - 1), 0.5);
+        corners.addAll(List.of(corners.get(0), opposite));
         pen.path(corners, 2 * radius, tint(colour(majority)));
       }
     }

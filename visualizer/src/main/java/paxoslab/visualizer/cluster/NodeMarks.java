@@ -12,7 +12,7 @@ import paxoslab.visualizer.playback.protocol.NodeState;
 
 /** Draws the links, servers and clients of a frame. */
 record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen pen) {
-  private static final double WIDEST_CAPTION = 160;
+  private static final double WIDEST_CAPTION = 190;
 
   /**
    * Draws the servers and clients.

@@ -29,6 +29,7 @@ public final class RingSlide {
 
   private static final Box TALL = new Box(0, 0, 480, 830);
   private static final double MARGIN = 24;
+  private static final double BELOW = 10;
   private static final double ROW = 62;
 
   /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
@@ -150,7 +151,7 @@ public final class RingSlide {
     Box usual = tall ? TALL : WIDE;
     double scale = Math.min(frame.width() / usual.width(), frame.height() / usual.height());
     double width = frame.width() / scale;
-    double height = frame.height() / scale;
+    double height = frame.height() / scale - BELOW;
     Pen pen = new Pen(frame.theme(), measure, scale);
     List<NodeState> nodes = nodes(now.index());
     MajorityMarks majorities = new MajorityMarks(run, majorities(now, nodes), nodes, pen);

@@ -14,7 +14,6 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.image.ClusterExporter;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
@@ -116,13 +115,11 @@ record GalleryFolders(Path runs, Path scripts) {
     TraceWriter.write(file, run);
     int scale = run.header().nodes().size() > MANY_LANES ? 120 : 80;
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
-    Timeline lecture = new Timeline(run, Notes.of(file));
-    Path image = file.resolveSibling(name(file) + ".png");
-    if (lecture.hasBallots()) {
-      new RunExporter(lecture, end).write(RunSources.NONE, ExportKind.PNG, image, percent -> {});
-    } else {
-      // A diagram's table lists ballots.
-      new ClusterExporter(lecture, null, end).write(ExportKind.PNG, image, percent -> {});
-    }
+    new RunExporter(new Timeline(run, Notes.of(file)), end)
+        .write(
+            RunSources.NONE,
+            ExportKind.PNG,
+            file.resolveSibling(name(file) + ".png"),
+            percent -> {});
   }
 }

@@ -17,6 +17,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.ShivizLog;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.WholeFile;
+import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -153,7 +154,10 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     boolean asked = options.at() != TraceEvent.NONE;
     int stop =
         asked || stops.notes().isEmpty() ? timeline.indexOf(options.at()) : stops.notes().lastKey();
-    if (stops.notes().containsKey(stop)) {
+    if (stops.notes().containsKey(stop) && !timeline.hasBallots()) {
+      // A diagram's table lists ballots.
+      return new RingSlide(timeline, stops, stop, false).draw(size, measure);
+    } else if (stops.notes().containsKey(stop)) {
       double high = size.height() / size.scale() / timeline.laneNames().size();
       boolean crowded = ShardHistory.of(timeline).isEmpty() && high < LANE;
       return diagram.drawStop(crowded ? size : size.scaled(FOR_A_CLASS), stops, stop, asked);

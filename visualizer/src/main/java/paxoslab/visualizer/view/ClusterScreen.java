@@ -19,12 +19,14 @@ import paxoslab.debug.Debugger;
 import paxoslab.explore.LiveScript;
 import paxoslab.report.Shell;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionException;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.cluster.live.PreparedRun;
+import paxoslab.visualizer.cluster.live.Reenactment;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.cluster.ClusterWindow;
@@ -37,6 +39,10 @@ import paxoslab.visualizer.view.widgets.BackgroundRunner;
  * Connects the cluster view to the window: it starts, saves and resumes runs, and switches views.
  */
 final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
+  private static final String OTHER_CODE =
+      "These servers got the slide's requests and faults, but their state differs. The recording"
+          + " may be of other code.";
+
   private final LabPane window;
   private final Settings settings;
   private final Path root = ProjectRoot.ofProcess();
@@ -56,6 +62,9 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   /** The event at which that diagram opened. If it is still there, the live run stays put. */
   private int diagramOpenedAt;
+
+  /** The lecture from whose slide the last cluster was started, if it was; K returns there. */
+  private @Nullable RunScreen slides;
 
   /** The commands of the live run when it was last saved or resumed. */
   private Map<String, Long> saved = Map.of();
@@ -110,6 +119,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   /** Starts new servers, and begins playing. */
   void start(LiveSession.Setup setup) {
+    slides = null;
     work.submit(
         "Starting the servers of lab " + setup.lab() + " …",
         () -> started(LiveSession.start(setup, root), 0),
@@ -195,7 +205,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
         "Compiling the code again …",
         () -> {
           Solution code = LiveSession.resume(trace, trace.header().solution(), root).solution();
-          return started(new LiveSession(old.cluster(), code, old.choices()), micros);
+          return started(new LiveSession(old.cluster(), code, old.choices(), old.seed()), micros);
         },
         started -> {
           Map<String, Long> before = saved;
@@ -271,8 +281,63 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   // ---- between the two views ----
 
+  /** Turns a lecture's slide into a live cluster, and shows any other run as a cluster. */
+  void showCluster() {
+    if (window.screen() != window.screens.slide || window.lecture.isEmpty()) {
+      showOpenRun();
+      return;
+    }
+    RunScreen lecture = window.run();
+    window.screens.slide.finish();
+    int index = window.screens.slide.shown();
+    work.submit(
+        "Starting the servers …",
+        () -> reenact(lecture, index),
+        show -> {
+          if (window.run() == lecture && window.screen() == window.screens.slide) {
+            slides = lecture;
+            show.run();
+          }
+        });
+  }
+
+  /** Runs in the background, and returns what shows the live cluster, or else the recording. */
+  private Runnable reenact(RunScreen lecture, int index) {
+    String obstacle;
+    try {
+      Reenactment again = Reenactment.of(lecture.timeline(), index, solution, root);
+      if (again.run().violation() == null) {
+        return () -> {
+          showLive(new Started(again.session(), again.run())).goTo(again.micros());
+          say(again.matches() ? "" : OTHER_CODE);
+        };
+      }
+      obstacle = "your code fails before this slide";
+    } catch (SolutionException e) {
+      obstacle = e.getMessage();
+    }
+    String notice = "This is only the recording: " + obstacle;
+    PreparedRun recorded = PreparedRun.of(lecture.timeline().trace(), root);
+    return () -> {
+      showRecorded(recorded, index);
+      say(notice);
+    };
+  }
+
+  private void showRecorded(PreparedRun run, int index) {
+    ClusterPlayer player = new ClusterPlayer(run, null, root, this);
+    player.goToEvent(index);
+    show(new ClusterView(player, this));
+  }
+
+  @Override
+  public boolean returnsToSlide() {
+    return slides == window.run();
+  }
+
   /** Shows the run of the diagram as a cluster, at the same event. */
   void showOpenRun() {
+    slides = null;
     RunScreen open = window.run();
     int index = open.index();
     if (live != null && showsLiveDiagram()) {
@@ -287,9 +352,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
         () -> PreparedRun.of(open.timeline().trace(), root),
         run -> {
           if (window.run() == open) {
-            ClusterPlayer player = new ClusterPlayer(run, null, root, this);
-            player.goToEvent(index);
-            show(new ClusterView(player, this));
+            showRecorded(run, index);
           }
         });
   }
@@ -306,7 +369,11 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     ClusterPlayer player = player();
     int index = Math.max(0, event);
     LiveSession session = player.session().orElse(null);
-    if (session == null) {
+    if (returnsToSlide() && !debugger) {
+      say("");
+      window.back();
+      return;
+    } else if (session == null) {
       window.showDiagram(index, debugger);
       return;
     }

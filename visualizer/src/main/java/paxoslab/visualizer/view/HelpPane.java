@@ -33,7 +33,7 @@ final class HelpPane extends StackPane {
       [  ]              slower or faster
 
       Look closer
-      K                 the cluster view at the same moment, and back
+      K                 the cluster view, live from a slide, and back
       D                 the debugger: lines, variables, tasks, output
       Tab  Enter        the next control; press it, or a row of the debugger
       ↑ ↓  → ←          in the debugger, after Tab: a row; open or close it
@@ -77,7 +77,7 @@ final class HelpPane extends StackPane {
       PageUp PageDown   previous headline; play up to the next
       Home End          the start; the latest moment
       [  ]  V           slower or faster; to the violation
-      K                 the space-time diagram, and back
+      K                 the diagram or the slide, and back
       D                 the debugger: lines and variables
 
       In the picture

@@ -61,6 +61,24 @@ class ClusterScreenTest {
   }
 
   @Test
+  void oneKeyTurnsASlideIntoALiveClusterAndBack() throws Exception {
+    String lecture = Toolkit.GALLERY.resolve("02-adoption.jsonl").toString();
+    open(Map.of("trace", lecture, "solution", "reference"));
+    press(KeyCode.PAGE_DOWN);
+    int question = pane.index();
+    press(KeyCode.K);
+    Toolkit.await(pane, pane.cluster::isShown);
+    assertThat(pane.cluster.player().takesCommands()).isTrue();
+    assertThat(pane.cluster.player().session().orElseThrow().script(Long.MAX_VALUE).isDown(0))
+        .isTrue();
+
+    press(KeyCode.RIGHT, KeyCode.K);
+    Toolkit.await(pane, pane.screens::wantsAll);
+    assertThat(pane.index()).isEqualTo(question);
+    assertThat(pane.lecture.waits()).isTrue();
+  }
+
+  @Test
   void aLiveRunSurvivesTheDiagramAndIsSavedAndResumed() throws Exception {
     open(Map.of("cluster", "true", "lab", "A", "peers", "3", "solution", "reference"));
     Toolkit.await(pane, pane.cluster::isShown);
@@ -125,7 +143,7 @@ class ClusterScreenTest {
     open(Map.of());
     Toolkit.onScreen(() -> Toolkit.select(pane, "Paxos"));
     press(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5);
-    assertThat(pane.file).hasFileName("02-adoption.jsonl");
+    assertThat(pane.file).hasFileName("00b-majority.jsonl");
     assertThat(pane.screens.wantsAll()).isTrue();
   }
 }

@@ -34,7 +34,8 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * command returns a new session, and discards the commands after its time. Times are virtual
  * microseconds.
  */
-public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Long> choices) {
+public record LiveSession(
+    LiveCluster cluster, Solution solution, Map<String, Long> choices, long seed) {
   private static final long SEED = 1;
   private static final String SKELETON = "skeleton";
   private static final String REFERENCE = "reference";
@@ -44,6 +45,11 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
 
   public LiveSession {
     choices = Map.copyOf(choices);
+  }
+
+  /** A session with the seed of every new live cluster. */
+  public LiveSession(LiveCluster cluster, Solution solution, Map<String, Long> choices) {
+    this(cluster, solution, choices, SEED);
   }
 
   /**
@@ -95,7 +101,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
     }
     LiveCluster cluster = LiveCluster.withId(header.scenario(), Assignment.of(header, root).lab());
     Solution compiled = cluster.assignment().solution(name.servers(), name.base(), root);
-    return new LiveSession(cluster, compiled, saved.choiceValues());
+    return new LiveSession(cluster, compiled, saved.choiceValues(), header.seed());
   }
 
   /** The steps up to a time. */
@@ -142,7 +148,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
       }
     }
     kept.put(added.key(), added.value());
-    return new LiveSession(cluster, solution, kept);
+    return new LiveSession(cluster, solution, kept, seed);
   }
 
   private Map<String, Long> stepsUpTo(long now) {
@@ -195,7 +201,7 @@ public record LiveSession(LiveCluster cluster, Solution solution, Map<String, Lo
     List<Choice> all =
         values.entrySet().stream().map(it -> new Choice(it.getKey(), it.getValue())).toList();
     LessonMethod test = cluster.test();
-    Header header = new Header(test.id(), test.title(), SEED, Map.of(), List.of(), null, null, 0);
+    Header header = new Header(test.id(), test.title(), seed, Map.of(), List.of(), null, null, 0);
     return Scenario.of(test, solution).run(new Trace(header, all, List.of(), List.of()));
   }
 }

@@ -128,7 +128,9 @@ public final class ClusterView extends BorderPane {
     }
     bar.getChildren()
         .addAll(
-            keys.button("Diagram", "K", "The space-time diagram now", () -> diagram(false)),
+            window.returnsToSlide()
+                ? keys.button("Slide", "K", "Back to the lecture", () -> diagram(false))
+                : keys.button("Diagram", "K", "The space-time diagram now", () -> diagram(false)),
             debug,
             Styles.button(Icon.PRESENT, "", "Full screen (F11)", window::toggleFullScreen),
             Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme),

@@ -10,6 +10,9 @@ public interface ClusterWindow {
   /** Shows an event in the space-time diagram, with the debugger or without. */
   void showDiagram(int index, boolean debugger);
 
+  /** True if the cluster was started from a lecture's slide, which then replaces the diagram. */
+  boolean returnsToSlide();
+
   /** Opens the debugger for a player's run. It is called in the background. */
   Debugger debugger(Trace run, ClusterPlayer player) throws DebugException;
 
