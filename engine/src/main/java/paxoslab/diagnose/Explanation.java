@@ -381,7 +381,7 @@ public final class Explanation {
     return new Block(this).steps();
   }
 
-  /** The block of the report: lines of at most 100 columns, each ended by a line feed. */
+  /** The block of the report: lines of at most 80 columns, each ended by a line feed. */
   public String text() {
     return new Block(this).text();
   }

@@ -49,8 +49,9 @@ final class KeyEvents {
   }
 
   /**
-   * Limits the evidence to {@code most} events. Sends are dropped first, then events in the middle,
-   * because the two ends show how the problem began and what went wrong.
+   * Limits the evidence to {@code most} events. The events that the violation's sentence is about
+   * stay. Of the others, sends are dropped first, then events in the middle, because the two ends
+   * show how the problem began and what went wrong.
    */
   private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence, int most) {
     int last = evidence.size() - 1;
@@ -59,10 +60,18 @@ final class KeyEvents {
             Comparator.comparing(
                     (TraceEvent event) ->
                         event.id() != finding.at() && !finding.marks().contains(event.id()))
+                .thenComparing(event -> !isCited(event, finding))
                 .thenComparing(event -> event instanceof TraceEvent.Send)
                 .thenComparing(
                     event -> Math.min(evidence.indexOf(event), last - evidence.indexOf(event))))
         .limit(most);
+  }
+
+  /** A crash or a disk write is evidence only if the sentence mentions it. */
+  private static boolean isCited(TraceEvent event, Finding finding) {
+    return event instanceof TraceEvent.Kill
+        || event instanceof TraceEvent.Disk
+        || finding.steps().stream().anyMatch(step -> step.event() == event.id());
   }
 
   /** Returns the table's heading, which counts the omitted evidence and crashes. */

@@ -74,19 +74,7 @@ final class ChooseEarned extends Monitor {
     String text =
         "%s %s %s for instance %d, but ".formatted(name(peer), verb, Brief.of(value), instance.seq);
     if (won != null) {
-      String tasks = sharedProposal(won, event.id());
-      text += "at ballot %d a majority accepted %s.".formatted(won.ballot, Brief.of(won.value()));
-      Cause cause = tasks.isEmpty() ? null : Cause.SHARED_PROPOSAL;
-      List<Integer> proof = new ArrayList<>(won.accepted.events());
-      Round.PromiseGot late = tasks.isEmpty() ? latePromise(won, value) : null;
-      if (late != null) {
-        proof.add(0, late.at());
-        cause = Cause.LATE_PROMISE;
-        tasks =
-            " %s's promise, which reported %s, arrived after that accept was sent, at event %d."
-                .formatted(name(late.acceptor()), Brief.of(value), late.at());
-      }
-      report(instance.seq, event, text + tasks, proof, cause);
+      reportOtherValue(event, text, value, won);
       return;
     }
     Round late = tooLateForItself(instance, peer, value);
@@ -128,6 +116,34 @@ final class ChooseEarned extends Monitor {
       text += twice.text(this::name);
       report(instance.seq, event, text, twice.evidence(), Cause.COUNTED_TWICE);
     }
+  }
+
+  /** Reports a proposer that has a majority, but announces another value than it proposed. */
+  private void reportOtherValue(TraceEvent event, String beginning, Value value, Round won) {
+    String text =
+        beginning
+            + "at ballot %d a majority accepted %s.".formatted(won.ballot, Brief.of(won.value()));
+    List<Integer> proof = new ArrayList<>(won.accepted.events());
+    String tasks = sharedProposal(won, event.id());
+    Round.PromiseGot late = latePromise(won, value);
+    int start = startDuring(won, value);
+    Cause cause = null;
+    if (!tasks.isEmpty()) {
+      cause = Cause.SHARED_PROPOSAL;
+      text += tasks;
+    } else if (late != null) {
+      proof.add(0, late.at());
+      cause = Cause.LATE_PROMISE;
+      text +=
+          " %s's promise, which reported %s, arrived after that accept was sent, at event %d."
+              .formatted(name(late.acceptor()), Brief.of(value), late.at());
+    } else if (start != TraceEvent.NONE) {
+      proof.add(0, start);
+      text += " During that round, start was called again with %s.".formatted(Brief.of(value));
+    }
+    // The rule's own headline speaks of a missing majority.
+    String headline = name(won.proposer) + " called a value chosen, but its majority had another";
+    report(won.instance.seq, violation(event, text, proof, cause).headed(headline));
   }
 
   /** A promise that reported this value when the round had already asked for votes, or null. */

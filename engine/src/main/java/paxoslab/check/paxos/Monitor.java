@@ -234,6 +234,23 @@ abstract class Monitor {
     return "";
   }
 
+  /**
+   * The id of the latest call of start with this value at a round's proposer, since that round
+   * began; NONE if there was none. It shows where a value came from that the round didn't have.
+   */
+  final int startDuring(Round round, Value value) {
+    for (int i = book.events.size() - 1; i >= 0 && book.events.get(i).id() > round.began; i--) {
+      if (book.events.get(i) instanceof TraceEvent.Call call
+          && call.peer() == round.proposer
+          && call.op().equals("start")
+          && call.seq() == round.instance.seq
+          && value.equals(call.value())) {
+        return call.id();
+      }
+    }
+    return TraceEvent.NONE;
+  }
+
   /** True for half of the peers, rounded down: the usual slip where a majority is computed. */
   final boolean isHalf(int votes) {
     return votes > 0 && votes == book.peers() / 2;

@@ -67,6 +67,9 @@ final class ValueAdopted extends Monitor {
       why = leftOver(old, value);
       cause = Cause.LEFT_OVER;
     }
+    if (cause == null) {
+      evidence.add(startDuring(round, value));
+    }
     String text =
         "The promises require %s for instance %d: %s accepted it at ballot %d. But %s sends accept %d with %s."
             .formatted(

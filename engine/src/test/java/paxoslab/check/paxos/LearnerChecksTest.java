@@ -9,6 +9,7 @@ import paxoslab.api.ChooseReply;
 import paxoslab.api.PrepareReply;
 import paxoslab.check.Checks;
 import paxoslab.check.TraceBuilder;
+import paxoslab.diagnose.Verdict;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.wire.Value;
@@ -154,6 +155,17 @@ class LearnerChecksTest {
         .contains(
             "p2's promise, which reported \"b\", arrived after that accept was sent, at event");
     assertThat(found.cause()).isEqualTo(Cause.LATE_PROMISE.id());
+  }
+
+  @Test
+  void secondStartThatChangedTheValueIsEvidenceAndTheMajorityIsNotDenied() {
+    run.prepare(0, 0, 3).prepare(0, 1, 3).accept(0, 0, 3, "a").start(0, "c");
+    int start = run.last();
+    run.accept(0, 1, 3, "a").sendChoose(0, 1, "c");
+    Finding found = only("choose-earned");
+
+    assertThat(found.marks()).contains(start);
+    assertThat(Verdict.of(found, run.trace())).contains("majority").doesNotContain("without");
   }
 
   @Test
