@@ -1,11 +1,13 @@
 package paxoslab.explore;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
@@ -50,6 +52,10 @@ public final class Shrinker {
    */
   private static final Set<String> EXPECTATION_RULES =
       Set.of(Rules.LESSON.id(), HostRules.TASK_LEAK.id(), HostRules.DETERMINISTIC.id());
+
+  /** The beginning of the key of a step or a random choice that is a fault of nodes or links. */
+  private static final Pattern FAULT_KEY =
+      Pattern.compile("(" + Choices.OMIT + "/)?(crash|kill|partition|cut|deaf|pause|slow-syncs)");
 
   /** Runs one scenario repeatedly, each time with other choices. */
   @FunctionalInterface
@@ -99,10 +105,15 @@ public final class Shrinker {
     Finding finding =
         failing.failure().orElseThrow(() -> new IllegalArgumentException("this run passed"));
     Shrinker shrinker = new Shrinker(experiment, failing, finding, budget);
+    Budget forFaults = new Budget(budget.left());
     if (!failing.parts().isEmpty()) {
       shrinker.removeLargeChunks();
     }
     shrinker.toFixedPoint();
+    // Paxos's events are so cheap that the budget above is enough for its faults.
+    if (!failing.parts().isEmpty() && !failing.trace().header().lab().isEmpty()) {
+      shrinker.removeFaults(forFaults, failing.trace().length());
+    }
     return new ShrinkResult(shrinker.best.trace(), shrinker.runs, !budget.isSpent());
   }
 
@@ -179,6 +190,29 @@ public final class Shrinker {
       }
       lowerValues();
     } while (ShrinkResult.ORDER.compare(best.trace(), before) < 0 && !budget.isSpent());
+  }
+
+  /**
+   * Tries the run without each crash, partition and pause, the latest first, because a reader takes
+   * those that remain for part of the bug. The other phases may have ended before they reached
+   * single faults, and they keep a fault if the run is slightly longer without it.
+   */
+  private void removeFaults(Budget own, int originalLength) {
+    List<String> keys = new ArrayList<>(leavesOutSteps(finding) ? best.steps() : List.of());
+    keys.addAll(randomChoices(best));
+    keys.removeIf(key -> !FAULT_KEY.matcher(key).lookingAt());
+    int longest = Math.min(originalLength - 1, best.trace().length() * 5 / 4);
+    for (int i = keys.size() - 1; i >= 0 && !own.isSpent(); i--) {
+      List<String> key = List.of(keys.get(i));
+      Map<String, Long> choices =
+          Choices.isRandom(keys.get(i)) ? without(best, key) : with(best, key);
+      RunResult attempt = experiment.play(choices, longest);
+      runs++;
+      own.spend(COST_OF_A_RUN + price(attempt.trace()));
+      if (failsTheSameWay(attempt)) {
+        best = attempt;
+      }
+    }
   }
 
   /** Resets faults, delays and all other choices of the network to their defaults. */

@@ -12,6 +12,7 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.Names;
+import paxoslab.diagnose.RunFaults;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
@@ -46,6 +47,9 @@ record FailureBlock(RunAgain again, Hints hints) {
         Explanation.of(mistake.finding(), mistake.told(), heading).withRun(length(mistake));
     if (result.shortest() != null) {
       told = told.withWholeStory();
+      String faults =
+          mistake.told().header().lab().isEmpty() ? "" : RunFaults.besideTheRowsOf(told);
+      told = faults.isEmpty() ? told : told.withRun(length(mistake) + ". Its faults: " + faults);
     }
     if (result.parting() != null) {
       told = told.withNearest(result.parting().text());
