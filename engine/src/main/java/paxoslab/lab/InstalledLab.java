@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.check.restart.UndoneWrite;
 import paxoslab.history.Model;
 import paxoslab.history.ServiceChecks;
 import paxoslab.intake.DecodedText;
@@ -182,6 +183,7 @@ public record InstalledLab(
     return findings.stream()
         .map(messages::explained)
         .map(finding -> RejectionContext.addedTo(finding, laws, header, run))
+        .map(finding -> UndoneWrite.addedTo(finding, header, run))
         .toList();
   }
 

@@ -26,6 +26,11 @@ public record LabReply(Value.Struct body, boolean own) {
     return body.fields().contains(REFUSED);
   }
 
+  /** True if it has a field {@code ok} that is true. A reply without that field is neither. */
+  public boolean isOk() {
+    return body.fields().contains(new Value.Field("ok", new Value.Scalar(true)));
+  }
+
   // Written out for speed, as in Value.
   @Override
   public boolean equals(@Nullable Object other) {

@@ -67,6 +67,12 @@ public final class CrashExplainer {
   /** As {@link #explain(Finding, Header, List)}, for this run's events so far. */
   public Finding explained(Finding finding) {
     disks.read();
+    return new DeletedRecord(header, events, disks)
+        .explain(finding)
+        .orElseGet(() -> byCrash(finding));
+  }
+
+  private Finding byCrash(Finding finding) {
     if (!disks.hasRestarts() || header.isStoreOfProcesses()) {
       return finding;
     }

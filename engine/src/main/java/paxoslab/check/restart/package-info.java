@@ -1,5 +1,5 @@
 /**
- * Attributes a violation to a crash: a disk write that was missing, late or lost.
+ * Attributes a violation to a node's disk: a write that was missing, late or lost, or a deletion.
  *
  * <p>Imports {@code rules}, {@code trace}, {@code wire}.
  *

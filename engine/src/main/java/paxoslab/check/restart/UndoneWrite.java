@@ -1,0 +1,136 @@
+package paxoslab.check.restart;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.TraceEvent.Kill;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.wire.LabReply;
+
+/**
+ * Finds the crash to show with a wrong result or a stall that no invariant explains. Most crashes
+ * are harmless, so it must have undone a write that the node had acknowledged, or half of an
+ * update. That proves no bug, so the violation keeps its line and its cause.
+ */
+public final class UndoneWrite {
+  private final Header header;
+  private final List<TraceEvent> run;
+  private final RunIndex index;
+  private final DiskHistory disks;
+
+  private record Clue(String sentence, List<TraceEvent> evidence) {}
+
+  private UndoneWrite(Header header, List<TraceEvent> run) {
+    this.header = header;
+    this.run = run;
+    this.index = new RunIndex(run);
+    this.disks = new DiskHistory(run, index);
+    disks.read();
+  }
+
+  /** Adds the latest such crash of a finished run to its violation, if there is one. */
+  public static Finding addedTo(Finding finding, Header header, List<TraceEvent> run) {
+    boolean isSymptom =
+        finding.law() == null
+            && finding.severity() != Severity.ADVICE
+            && (finding.kind() == Finding.Kind.PROGRESS
+                ? !CrashExplainer.explain(finding)
+                : isUnexplainedResult(finding));
+    // Below a replica group, the disk belongs to another lab's code.
+    if (!isSymptom || !header.groups().isEmpty()) {
+      return finding;
+    }
+    return new UndoneWrite(header, run)
+        .clue(finding)
+        .map(clue -> with(finding, clue))
+        .orElse(finding);
+  }
+
+  private static boolean isUnexplainedResult(Finding finding) {
+    return finding.cause() == null
+        && (finding.kind() == Finding.Kind.WRONG_ANSWER || finding.kind() == Finding.Kind.REPEATED);
+  }
+
+  private Optional<Clue> clue(Finding finding) {
+    List<Disk> latestFirst = new ArrayList<>();
+    for (TraceEvent event : run) {
+      if (event instanceof Disk write && write.op() == DiskOp.WRITE && disks.isLost(write)) {
+        latestFirst.add(0, write);
+      }
+    }
+    Optional<Clue> clue =
+        latestFirst.stream().flatMap(one -> acknowledged(one).stream()).findFirst();
+    // Correct code has torn updates too, and shrinking can't remove their crashes from a stall.
+    return clue.isPresent() || finding.kind() == Finding.Kind.PROGRESS
+        ? clue
+        : latestFirst.stream().flatMap(one -> torn(one).stream()).findFirst();
+  }
+
+  /** The handler that made this lost write had replied ok after it. */
+  private Optional<Clue> acknowledged(Disk lost) {
+    Reply reply = index.answer(disks.task(lost.cause())).orElse(null);
+    if (reply == null
+        || reply.id() < lost.id()
+        || !(reply.msg() instanceof LabReply answer && answer.isOk())) {
+      return Optional.empty();
+    }
+    Kill crash = crashAfter(lost);
+    String sentence =
+        "%s had replied ok before its write of \"%s\" was synced, and its crash at event %d undid that write."
+            .formatted(name(lost), lost.name(), crash.id());
+    return Optional.of(new Clue(sentence, List.of(lost, reply, crash)));
+  }
+
+  /** The step that made this lost write had just written another record, which survived. */
+  private Optional<Clue> torn(Disk lost) {
+    Disk kept =
+        index
+            .before(lost.id(), Disk.class)
+            .filter(write -> write.op() == DiskOp.WRITE && write.peer() == lost.peer())
+            .reduce((earlier, later) -> later)
+            .orElse(null);
+    if (kept == null
+        || disks.isLost(kept)
+        || kept.cause() != lost.cause()
+        || Objects.equals(kept.name(), lost.name())) {
+      return Optional.empty();
+    }
+    Kill crash = crashAfter(lost);
+    String sentence =
+        "%s had written \"%s\" and then \"%s\" in one step, and only the first survived its crash at event %d."
+            .formatted(name(lost), kept.name(), lost.name(), crash.id());
+    return Optional.of(new Clue(sentence, List.of(kept, lost, crash)));
+  }
+
+  private Kill crashAfter(Disk lost) {
+    return RunIndex.all(run, Kill.class)
+        .filter(crash -> crash.peer() == lost.peer() && crash.id() > lost.id())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private String name(TraceEvent event) {
+    return header.nodes().get(event.peer()).name();
+  }
+
+  private static Finding with(Finding finding, Clue clue) {
+    List<Integer> evidence =
+        Stream.concat(finding.evidence().stream(), clue.evidence().stream().map(TraceEvent::id))
+            .sorted()
+            .distinct()
+            .toList();
+    String before = finding.text().endsWith(".") ? finding.text() : finding.text() + ".";
+    return finding
+        .saying(before + " " + clue.sentence(), finding.steps())
+        .shownBy(evidence, finding.where());
+  }
+}
