@@ -191,7 +191,11 @@ public final class Verdict {
     String symptom = finding.symptom().replaceFirst(FULL_STOP, "");
     return words(BY_RULE, rule, finding, index)
         .map(brief::orElse)
-        .or(() -> wrongResult(finding, index).filter(words -> words.length() <= LONGEST))
+        .or(
+            () ->
+                wrongResult(finding, index)
+                    .map(finding.facts().anomaly()::before)
+                    .filter(words -> words.length() <= LONGEST))
         .or(() -> byCause)
         .or(() -> brief)
         .or(

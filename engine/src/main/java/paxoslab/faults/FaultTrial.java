@@ -29,6 +29,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
+import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 
 /**
@@ -293,6 +294,9 @@ public final class FaultTrial {
         return SYMPTOMS.contains(fault.rule())
             || (lesson.lab() != null
                 && lesson.lab().laws().stream().anyMatch(law -> law.id().equals(fault.rule())));
+      }
+      if (finding.facts().anomaly() != Anomaly.NONE) {
+        return fault.rule().equals(LabRules.ONCE.id()); // It was taken for a duplicate.
       }
       if (PAXOS_BOUNDS.contains(fault.rule())) {
         // None names a cause, and which one a run exceeds first changes with the tests.

@@ -98,6 +98,11 @@ public abstract class AnswerChecks {
     return null;
   }
 
+  /** True if a wrong result that a repeat would explain is a stale read as well. */
+  boolean isStaleRead(ClientOperation misfit) {
+    return false;
+  }
+
   /** Adds the cause to the violation for a wrong result, if the cause is known. */
   protected Finding explained(Finding finding, ClientOperation misfit) {
     return finding;

@@ -19,6 +19,7 @@ import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -95,6 +96,14 @@ public final class ClientOperation {
   /** The servers' replies, in order. */
   List<Reply> replies() {
     return about(Reply.class).toList();
+  }
+
+  /** True if a lab's server rejected this copy of the request without waiting for anything. */
+  boolean isTurnedAway(Deliver arrival) {
+    return run.answer(arrival.id())
+        .filter(reply -> reply.t() == arrival.t())
+        .filter(reply -> reply.msg() instanceof LabReply lab && lab.isRefusal())
+        .isPresent();
   }
 
   /** The event at which a reply was dropped, if it was. */

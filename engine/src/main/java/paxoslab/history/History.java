@@ -3,6 +3,7 @@ package paxoslab.history;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The operations of all clients of a service.
@@ -22,6 +23,21 @@ public record History(Model model, List<Operation> operations) {
     for (Operation operation : operations) {
       clients.add(operation);
     }
+  }
+
+  /**
+   * True if an operation changes none of the states that this history passes through. A lab's model
+   * doesn't declare which of its operations are reads.
+   */
+  boolean onlyReads(Operation operation) {
+    Model.State state = model.initial();
+    for (Operation next : operations) {
+      if (!state.equals(state.after(operation.withoutResult()))) {
+        return false;
+      }
+      state = Objects.requireNonNullElse(state.after(next.withoutResult()), state);
+    }
+    return true;
   }
 
   /** Each client's latest operation. */

@@ -29,8 +29,8 @@ final class LostWrite {
     List<Operation> candidates =
         all.stream()
             .filter(one -> one.end() < wrong.begin())
-            .filter(one -> history.model().effect(one) != Model.Effect.READS)
             .sorted(Comparator.comparing(Operation::begin).reversed())
+            .filter(one -> !history.onlyReads(one))
             .limit(MAX_CANDIDATES)
             .toList();
     for (Operation write : candidates) {

@@ -83,6 +83,11 @@ public record Operation(
     return new Operation(nobody, op, key, arguments, null, invoked, PENDING, begin, PENDING);
   }
 
+  /** The same operation if another client had requested it at this position. */
+  Operation begunAt(long position, int other) {
+    return new Operation(other, op, key, arguments, answer, invoked, completed, position, end);
+  }
+
   /** True if the other one would do the same, and got the same result. */
   boolean isAlike(Operation other) {
     return op.equals(other.op)

@@ -96,7 +96,8 @@ final class Repeats {
       evidence.add(applied);
     }
 
-    String or = orLost();
+    boolean stale = checks.isStaleRead(misfit);
+    String or = stale ? ", or a read was stale" : orLost();
     String repeat = "as if %s took effect more than once%s".formatted(checks.describe(again), or);
     String retried = checks.name(again.call().peer()) + " retried an operation with a new id";
     String head = retry == null ? "Results are " + repeat : retried + ", and results are " + repeat;
@@ -110,6 +111,8 @@ final class Repeats {
     Finding finding = checks.finding(once, misfit, retry, text, evidence).saying(text, steps);
     if (retry != null) {
       finding = finding.headed(retried);
+    } else if (stale) {
+      finding = finding.headed(head, "Results are as if a read was stale or a write ran again");
     } else {
       String brief =
           "Results are as if an operation " + (or.isEmpty() ? "" : "was lost or ") + "ran again";

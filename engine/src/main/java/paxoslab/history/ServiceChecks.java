@@ -2,6 +2,7 @@ package paxoslab.history;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,7 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.Model.State;
 import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
+import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
@@ -23,7 +25,6 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
-import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
@@ -40,6 +41,7 @@ public final class ServiceChecks extends AnswerChecks {
   private final int servers;
   private final Consumer<Finding> sink;
   private final List<Kill> crashes = new ArrayList<>();
+  private final Map<ClientOperation, Optional<MissedOperation>> missed = new HashMap<>();
   private boolean reported;
   private @Nullable ClientOperation latest;
 
@@ -125,9 +127,38 @@ public final class ServiceChecks extends AnswerChecks {
         .filter(
             one ->
                 answers(one).isEmpty() || !answers(one).stream().allMatch(ServiceChecks::isRefusal))
+        .filter(one -> missedBy(misfit).map(missed -> mayRunAfter(missed, one, given)).orElse(true))
         .sorted(Comparator.comparing(one -> next(one).isEmpty()))
         .forEach(one -> again.put(one, one.arrivalsBefore(given) - 1));
     return again;
+  }
+
+  /**
+   * True if a second execution is as likely as a stale read or a lost write: servers took the
+   * request more than once, the last time after the missed operation had begun. If it is that
+   * operation, a second execution would have had to undo the first, so its loss is more likely.
+   */
+  private static boolean mayRunAfter(MissedOperation missed, ClientOperation again, int before) {
+    List<Deliver> taken =
+        again.arrivals().stream()
+            .filter(arrival -> arrival.id() < before && !again.isTurnedAway(arrival))
+            .toList();
+    long began = missed.operation().begin();
+    return again.call().id() != began
+        && taken.size() > 1
+        && taken.get(taken.size() - 1).id() > began;
+  }
+
+  private Optional<MissedOperation> missedBy(ClientOperation misfit) {
+    return missed.computeIfAbsent(
+        misfit,
+        any ->
+            MissedOperation.by(operation(misfit), new History(model, until(misfit)), this::fits));
+  }
+
+  @Override
+  boolean isStaleRead(ClientOperation misfit) {
+    return missedBy(misfit).filter(one -> one.anomaly() == Anomaly.STALE_READ).isPresent();
   }
 
   /** The event at which a server first gave this result: no later duplicate can explain it. */
@@ -231,51 +262,7 @@ public final class ServiceChecks extends AnswerChecks {
                 suspects(finding, misfit)
                     .flatMap(one -> answeredAnew(finding, one, misfit).stream())
                     .findFirst())
-        .orElseGet(() -> withCrash(headed(finding, misfit), misfit));
-  }
-
-  private Finding headed(Finding finding, ClientOperation misfit) {
-    List<String> right = finding.facts().expected();
-    String returned =
-        describe(misfit) + " returned " + OperationText.value(misfit.result().value());
-    return right.size() == 1 ? finding.headed(returned + " instead of " + right.get(0)) : finding;
-  }
-
-  /** Adds the first crash, during the proof, of a server that replied to one of its operations. */
-  private Finding withCrash(Finding finding, ClientOperation misfit) {
-    List<ClientOperation> proof = suspects(finding, misfit).toList();
-    for (Kill crash : crashes) {
-      if (crash.id() > proof.get(0).call().id() && hasRepliedToAny(crash.peer(), proof)) {
-        return withCrashesAt(crash.t(), finding);
-      }
-    }
-    return finding;
-  }
-
-  private boolean hasRepliedToAny(int server, List<ClientOperation> operations) {
-    return operations.stream()
-        .flatMap(one -> answers(one).stream())
-        .anyMatch(reply -> reply.from() == server);
-  }
-
-  /** One name alone would suggest that the other nodes kept running. */
-  private Finding withCrashesAt(long time, Finding finding) {
-    List<Kill> all = crashes.stream().filter(crash -> crash.t() == time).toList();
-    List<String> names = all.stream().map(crash -> name(crash.peer())).distinct().toList();
-    int last = names.size() - 1;
-    String others = last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ";
-    return finding
-        .saying(
-            "%s %s crashed at %s."
-                .formatted(
-                    finding.text(),
-                    others + names.get(last),
-                    VirtualTime.exact(OperationText.rounded(time))))
-        .shownBy(
-            Stream.concat(finding.evidence().stream(), all.stream().map(Kill::id))
-                .sorted()
-                .toList(),
-            finding.where());
+        .orElseGet(() -> new WrongResultText(this, misfit).of(finding, missedBy(misfit), crashes));
   }
 
   private Stream<ClientOperation> suspects(Finding finding, ClientOperation misfit) {

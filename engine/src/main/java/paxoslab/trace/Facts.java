@@ -15,6 +15,7 @@ import java.util.List;
  * @param waited the microseconds after which a deadline was missed; 0 if none was
  * @param countsVotes true if the proof depends on how many servers did something
  * @param duplicate true if a lab's invariant is about a repeated operation or a reused id
+ * @param anomaly what the history shows about a wrong result
  */
 public record Facts(
     String key,
@@ -25,7 +26,8 @@ public record Facts(
     int logIndex,
     long waited,
     boolean countsVotes,
-    boolean duplicate) {
+    boolean duplicate,
+    Anomaly anomaly) {
   public static final Facts NONE =
       new Facts("", List.of(), List.of(), List.of(), List.of(), 0, 0, false, false);
 
@@ -36,24 +38,57 @@ public record Facts(
     fields = List.copyOf(fields);
   }
 
+  /** The facts of a violation that is no anomaly of the history. */
+  public Facts(
+      String key,
+      List<Integer> nodes,
+      List<String> values,
+      List<String> expected,
+      List<String> fields,
+      int logIndex,
+      long waited,
+      boolean countsVotes,
+      boolean duplicate) {
+    this(
+        key,
+        nodes,
+        values,
+        expected,
+        fields,
+        logIndex,
+        waited,
+        countsVotes,
+        duplicate,
+        Anomaly.NONE);
+  }
+
   public Facts withKey(String id) {
-    return new Facts(id, nodes, values, expected, fields, logIndex, waited, countsVotes, duplicate);
+    return new Facts(
+        id, nodes, values, expected, fields, logIndex, waited, countsVotes, duplicate, anomaly);
   }
 
   public Facts withValues(List<String> named, List<String> right) {
-    return new Facts(key, nodes, named, right, fields, logIndex, waited, countsVotes, duplicate);
+    return new Facts(
+        key, nodes, named, right, fields, logIndex, waited, countsVotes, duplicate, anomaly);
   }
 
   public Facts withFields(List<String> names) {
-    return new Facts(key, nodes, values, expected, names, logIndex, waited, countsVotes, duplicate);
+    return new Facts(
+        key, nodes, values, expected, names, logIndex, waited, countsVotes, duplicate, anomaly);
   }
 
   public Facts withWaited(long micros) {
     return new Facts(
-        key, nodes, values, expected, fields, logIndex, micros, countsVotes, duplicate);
+        key, nodes, values, expected, fields, logIndex, micros, countsVotes, duplicate, anomaly);
   }
 
   public Facts withDuplicate(boolean is) {
-    return new Facts(key, nodes, values, expected, fields, logIndex, waited, countsVotes, is);
+    return new Facts(
+        key, nodes, values, expected, fields, logIndex, waited, countsVotes, is, anomaly);
+  }
+
+  public Facts withAnomaly(Anomaly named) {
+    return new Facts(
+        key, nodes, values, expected, fields, logIndex, waited, countsVotes, duplicate, named);
   }
 }

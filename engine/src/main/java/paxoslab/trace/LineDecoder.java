@@ -101,7 +101,8 @@ final class LineDecoder {
         facts.has("logIndex") ? facts.get("logIndex").integer() : 0,
         facts.has("waited") ? facts.whole("waited") : 0,
         isSet(facts, "countsVotes"),
-        isSet(facts, "duplicate"));
+        isSet(facts, "duplicate"),
+        Anomaly.withId(stringOrEmpty(facts, "anomaly")));
   }
 
   private static Summary summary(JsonValue summary) throws TraceFormatException {

@@ -99,7 +99,8 @@ final class LineEncoder {
     textUnlessEmpty("key", facts.key()).ids("nodes", facts.nodes()).texts("values", facts.values());
     texts("expected", facts.expected()).texts("fields", facts.fields());
     numberUnlessZero("logIndex", facts.logIndex()).numberUnlessZero("waited", facts.waited());
-    flag("countsVotes", facts.countsVotes()).flag("duplicate", facts.duplicate()).end();
+    flag("countsVotes", facts.countsVotes()).flag("duplicate", facts.duplicate());
+    textUnlessEmpty("anomaly", facts.anomaly().id()).end();
   }
 
   private void summary(Summary summary) {

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.history.Model;
 import paxoslab.history.Operation;
 import paxoslab.history.ServiceChecks;
+import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -144,6 +145,66 @@ class RecordedOrderTest {
     served(C1, "read", null, "");
 
     assertThat(findingsOfRegister().get(0).evidence()).contains(crash, crash + 1);
+  }
+
+  @Test
+  void oneOfSeveralCrashesIsNotSingledOut() {
+    served(C0, "write", "old", null);
+    int crash = events.size();
+    events.add(new TraceEvent.Kill(crash, ONE_TIME - 1, 0));
+    events.add(new TraceEvent.Restart(crash + 1, ONE_TIME - 1, 0, false));
+    events.add(new TraceEvent.Kill(crash + 2, ONE_TIME, 0));
+    served(C1, "read", null, "");
+
+    assertThat(findingsOfRegister().get(0).evidence()).doesNotContain(crash, crash + 2);
+  }
+
+  @Test
+  void oldValueIsAStaleReadAlthoughItsWriteArrivedTwice() {
+    served(C0, "write", "old", null);
+    events.add(new TraceEvent.Deliver(events.size(), ONE_TIME, 1, C0, 0, 1));
+    served(C1, "write", "new", null);
+    int written = events.size() - 1;
+    served(C0, "read", null, "old");
+    Finding found = findingsOfRegister().get(0);
+
+    assertThat(found.rule()).isEqualTo("linearizable");
+    assertThat(found.facts().anomaly()).isEqualTo(Anomaly.STALE_READ);
+    assertThat(found.marks()).containsExactly(written, found.at());
+  }
+
+  @Test
+  void oldValueIsADuplicateIfItsWriteArrivedAgainAfterTheNewOne() {
+    served(C0, "write", "old", null);
+    served(C1, "write", "new", null);
+    events.add(new TraceEvent.Deliver(events.size(), ONE_TIME, 1, C0, 0, 1));
+    served(C0, "read", null, "old");
+    Finding found = findingsOfRegister().get(0);
+
+    assertThat(found.rule()).isEqualTo("once");
+    assertThat(found.text()).as("the history allows both").contains("stale");
+  }
+
+  @Test
+  void lateCopyThatTheServerTurnedAwayIsNoDuplicate() {
+    served(C0, "write", "old", null);
+    served(C1, "write", "new", null);
+    int copy = events.size();
+    Value.Field no = new Value.Field("ok", new Value.Scalar(false));
+    LabReply rejection = new LabReply(new Value.Struct("Any", List.of(no)));
+    events.add(new TraceEvent.Deliver(copy, ONE_TIME, 1, C0, 0, 1));
+    events.add(new TraceEvent.Reply(copy + 1, ONE_TIME, 1, 0, C0, rejection, copy, null));
+    served(C0, "read", null, "old");
+
+    assertThat(findingsOfRegister().get(0).facts().anomaly()).isEqualTo(Anomaly.STALE_READ);
+  }
+
+  @Test
+  void valueThatNobodyWroteIsNoNamedAnomaly() {
+    served(C0, "write", "old", null);
+    served(C1, "read", null, "other");
+
+    assertThat(findingsOfRegister().get(0).facts().anomaly()).isEqualTo(Anomaly.NONE);
   }
 
   private void served(int client, String op, String value, String read) {

@@ -111,9 +111,7 @@ class NewLabTest {
           .hasValueSatisfying(
               finding ->
                   assertThat(finding.text())
-                      .startsWith(
-                          "swap(\"b\") returned \"\" at 1.004 s, but a correct service would return"
-                              + " \"a\""));
+                      .startsWith("Lost write: c0's swap(\"b\") returned \"\" instead of \"a\""));
       searchCrashesItToo(lab, new LessonRunner(staff, pool));
     }
   }

@@ -322,8 +322,62 @@ class ReportFactsTest {
     SeedRun run = FaultyRun.mutated(folder, "shards", "OwnShard.java", commit, never, "W16", 2);
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(Verdict.of(failure, run.trace())).as(failure.text()).contains("lost");
-    assertThat(Verdict.inFull(failure, run.trace())).contains("lost");
+    assertThat(List.of(Verdict.of(failure, run.trace()), Verdict.inFull(failure, run.trace())))
+        .as(failure.text())
+        .allSatisfy(headline -> assertThat(headline).containsPattern("(?i)lost|stale"));
+  }
+
+  @Test
+  void staleReadIsShownWithTheCrashThatUndidAnAcknowledgedWrite() {
+    SeedRun run = FaultyRun.of("design", "follower-acks-before-sync", "I06", 1);
+    Finding failure = run.failure().orElseThrow();
+    RunIndex index = new RunIndex(run.trace().events());
+
+    assertThat(Verdict.of(failure, run.trace())).startsWith("Stale read");
+    assertThat(failure.evidence())
+        .map(id -> index.event(id).orElseThrow())
+        .hasAtLeastOneElementOfType(TraceEvent.Disk.class)
+        .hasAtLeastOneElementOfType(TraceEvent.Kill.class);
+  }
+
+  @Tag("ci")
+  @Test
+  void acceptorThatDeletesAProposalIsShownAtTheDeletion() {
+    SeedRun run = FaultyRun.of("multipaxos", "acceptor-snapshot-clears-later-slots", "H19", 1);
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(RunIndex.all(run.trace().events(), TraceEvent.Disk.class))
+        .filteredOn(change -> failure.evidence().contains(change.id()))
+        .singleElement()
+        .matches(change -> change.op() == TraceEvent.DiskOp.DELETE)
+        .matches(change -> failure.where().equals(change.at()));
+  }
+
+  @Tag("ci")
+  @Test
+  void wrongResultIsExplainedByTwoSnapshotsThatDiffer() throws IOException {
+    String ownState =
+        """
+        new Replica(new StateMachine<String, String, String>() {
+          public String apply(String command) { return machine.apply(command); }
+          public String save() { return me + machine.save(); }
+          public void restore(String state) { machine.restore(state); }
+        }, acceptor)""";
+    SeedRun run =
+        mutated(
+            "multipaxos",
+            "MultipaxosServer.java",
+            "new Replica(machine, acceptor)",
+            ownState,
+            "H20");
+    Finding failure = run.failure().orElseThrow();
+
+    assertThat(failure.rule()).isEqualTo("snapshot-of-chosen");
+    assertThat(RunIndex.all(run.trace().events(), TraceEvent.Disk.class))
+        .filteredOn(write -> failure.evidence().contains(write.id()))
+        .extracting(TraceEvent::peer)
+        .hasSize(2)
+        .doesNotHaveDuplicates();
   }
 
   @Tag("ci")

@@ -81,7 +81,8 @@ final class Samples {
                     2,
                     5,
                     true,
-                    true))
+                    true,
+                    Anomaly.LOST_WRITE))
             .with(
                 new Summary(
                     "p0 asks twice",
