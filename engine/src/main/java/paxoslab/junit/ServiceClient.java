@@ -36,7 +36,7 @@ public sealed class ServiceClient<C> permits Client {
   private record QueuedOperation(Invoke what, Consumer<@Nullable Value> listener) {}
 
   /** The number of distinct random arguments; small, so that operations conflict. */
-  private static final int DISTINCT_ARGUMENTS = 4;
+  static final int DISTINCT_ARGUMENTS = 4;
 
   /** The most characters of a string that a report shows. */
   private static final int LONGEST = 61;

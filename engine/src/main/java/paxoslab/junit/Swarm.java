@@ -17,8 +17,8 @@ import paxoslab.junit.swarm.SwarmWorkload;
  * show only while other faults are absent (Groce et al., "Swarm Testing", 2012). After a few faults
  * the network heals and the servers must make progress; then the next faults come. Of servers that
  * need only a majority, only a random bare majority is healed. Other cycles aim at one moment: a
- * slow sync, a leader's takeover, a pause, or the return to an old key. The lab's invariants and
- * its model check the run.
+ * slow sync, a leader's takeover, a read at a deposed leader, a pause, or the return to an old key.
+ * The lab's invariants and its model check the run.
  */
 public final class Swarm {
   private final LessonNetwork network;
@@ -104,8 +104,9 @@ public final class Swarm {
 
   /**
    * As {@link #play}, with only the faults that fall between the steps of competing operations: a
-   * changing majority, and messages that outlive a restart. Without invariants a bug has to reach a
-   * client, and these runs get it there most often.
+   * changing majority, and messages that outlive a restart. The last cycle may instead aim at a
+   * rare moment, such as a takeover. Without invariants a bug has to reach a client, and these runs
+   * get it there most often.
    */
   public void playRaces() {
     newRun().playRaces();

@@ -4,10 +4,13 @@ import java.lang.reflect.Method;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import paxoslab.host.Stimulus.Invoke;
 import paxoslab.junit.swarm.SwarmRandom;
 import paxoslab.junit.swarm.SwarmWorkload;
 import paxoslab.scenario.ScriptPlayer.Part;
+import paxoslab.wire.Value;
 
 /** The clients of a {@link Swarm}: each seed draws which of them issue which operations. */
 final class SwarmClients implements SwarmWorkload {
@@ -119,6 +122,50 @@ final class SwarmClients implements SwarmWorkload {
     return service.clients.stream().allMatch(ServiceClient::isFree);
   }
 
+  @Override
+  public boolean isIdle(int client) {
+    return client(service, client).isFree();
+  }
+
+  @Override
+  public void write(int client, SwarmRandom random) {
+    request(client, random.one(allowedOrAll(this::isWrite)), HOT_KEY, random);
+  }
+
+  @Override
+  public void read(int client, SwarmRandom random) {
+    request(client, random.one(allowedOrAll(this::isRead)), HOT_KEY, random);
+  }
+
+  private boolean isWrite(Method operation) {
+    return hasKeys ? hasKeyAndValue(operation) : !isRead(operation);
+  }
+
+  /** A read has no argument except its key. */
+  private boolean isRead(Method operation) {
+    List<Class<?>> key = hasKeys ? List.of(String.class) : List.of();
+    return List.of(operation.getParameterTypes()).equals(key);
+  }
+
+  private List<Method> allowedOrAll(Predicate<Method> wanted) {
+    List<Method> some = allowed.stream().filter(wanted).toList();
+    return some.isEmpty() ? allowed : some;
+  }
+
+  /** Calls each method of one integer with each number in turn: join(2), leave(2), join(3), … */
+  @Override
+  public void reconfigure(int node, SwarmRandom random) {
+    ServiceClient<?> client = client(service, node);
+    for (int number = 0; number < ServiceClient.DISTINCT_ARGUMENTS; number++) {
+      List<Value> argument = List.of(new Value.Scalar(number));
+      for (Method method : allowed) {
+        if (List.of(method.getParameterTypes()).equals(List.of(int.class))) {
+          operation(node, () -> client.add(Invoke.of(0, method.getName(), argument), any -> {}));
+        }
+      }
+    }
+  }
+
   /** One client issues all the writes, so the other clients' latest requests become old. */
   @Override
   public void fill(int count, List<Integer> servers, List<Integer> served, SwarmRandom random) {
@@ -151,6 +198,11 @@ final class SwarmClients implements SwarmWorkload {
     if (random.onceIn(2)) {
       burst(served, random);
     }
+    demandOneEach(servers, served, random);
+  }
+
+  @Override
+  public void demandOneEach(List<Integer> servers, List<Integer> served, SwarmRandom random) {
     // From all operations, because a run that only writes would never see a lost write.
     served.forEach(node -> request(node, allowed, random));
     await(service, served);

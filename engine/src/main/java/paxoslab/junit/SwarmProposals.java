@@ -70,6 +70,25 @@ final class SwarmProposals implements SwarmWorkload {
   }
 
   @Override
+  public boolean isIdle(int client) {
+    return isIdle();
+  }
+
+  @Override
+  public void write(int client, SwarmRandom random) {
+    request(client, random);
+  }
+
+  @Override
+  public void read(int client, SwarmRandom random) {
+    request(client, random);
+  }
+
+  /** The set of peers never changes. */
+  @Override
+  public void reconfigure(int client, SwarmRandom random) {}
+
+  @Override
   public void fill(int count, List<Integer> healed, List<Integer> clients, SwarmRandom random) {
     int proposer = random.one(healed);
     filledFrom = end;
@@ -92,9 +111,14 @@ final class SwarmProposals implements SwarmWorkload {
     mayStart(node, end++);
   }
 
-  /** A peer that missed a decision need not learn it until it starts the instance itself. */
   @Override
   public void demandProgress(List<Integer> healed, List<Integer> clients, SwarmRandom random) {
+    demandOneEach(healed, clients, random);
+  }
+
+  /** A peer that missed a decision need not learn it until it starts the instance itself. */
+  @Override
+  public void demandOneEach(List<Integer> healed, List<Integer> clients, SwarmRandom random) {
     end++;
     decideOpenInstances(healed);
   }

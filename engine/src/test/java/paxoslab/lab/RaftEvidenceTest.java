@@ -107,7 +107,7 @@ class RaftEvidenceTest {
   @Test
   void staleLeaderIsShownWithTheLaterTermThatItIgnored() {
     String heeds = "heed(reply.term());\n              if (!leading";
-    Failed stale = failed("raft", true, heeds, "if (!leading", "T26", 3);
+    Failed stale = failed("raft", true, heeds, "if (!leading", "T26", 10);
 
     assertThat(stale.finding.rule()).isEqualTo("fresh-read");
     assertThat(stale.replies()).anyMatch(reply -> reply.to() == stale.finding.peer());

@@ -15,11 +15,17 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceReader;
 
-/** Correct stores pass the rare schedules that these seeds of the swarm tests draw. */
+/**
+ * Correct stores pass these rare schedules of the swarm tests. Each is stored as a trace without
+ * events, because its seed gives another run whenever the swarm gains a fault.
+ */
 @Tag("ci")
 class SwarmOnBasesTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
+  private static final Path STORED = ROOT.resolve("engine/src/test/resources/paxoslab/lab");
   private static final String REFERENCE = InstalledLab.REFERENCE;
 
   @TempDir private Path folder;
@@ -72,8 +78,10 @@ class SwarmOnBasesTest {
     Solution store =
         SolutionCompiler.compile(lab.withoutPeers(solution, ROOT))
             .onPeersOf(lab.carrier(REFERENCE, ROOT));
+    Path file = STORED.resolve("%s-%s-%d.jsonl.gz".formatted(name, test, seed));
+    Trace stored = TraceReader.read(file).trace();
     try (CarrierPool pool = new CarrierPool()) {
-      return new LessonRunner(store, pool).run(FaultyRun.lesson(lab, test), seed);
+      return new LessonRunner(store, pool).replay(FaultyRun.lesson(lab, test), stored);
     }
   }
 }

@@ -91,9 +91,8 @@ final class AimedCycles {
   }
 
   private void mayPlay(String name, double share, Consumer<SwarmRandom> cycle) {
-    if (world.choices().drawn("swarm/" + name, u -> u < share ? 1 : 0) != 0) {
-      SwarmRandom random = SwarmRandom.of(network.supervisor().header().seed(), name);
-      network.player().part(Part.CYCLE, name, () -> cycle.accept(random));
+    if (network.chooses(name, share)) {
+      network.player().part(Part.CYCLE, name, () -> cycle.accept(network.random(name)));
     }
   }
 

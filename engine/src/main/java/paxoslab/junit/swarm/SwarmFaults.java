@@ -50,7 +50,7 @@ final class SwarmFaults {
       List.of(Minority.ANY, Minority.BUSIEST, Minority.BUSIEST, Minority.HELPERS, Minority.HELPERS);
 
   /** A reply that is this late still arrives before its call times out. */
-  private static final long SHORT_DELAY = 480_000;
+  static final long SHORT_DELAY = 480_000;
 
   private static final long LONG_DELAY = 3_000_000;
   private static final long LONGEST_DOWNTIME = 300_000;
@@ -152,6 +152,10 @@ final class SwarmFaults {
     }
   }
 
+  List<List<Integer>> groups() {
+    return groups;
+  }
+
   /** The servers at which a fault aims. */
   List<Integer> target(SwarmRandom random) {
     return random.one(targets);
@@ -197,7 +201,7 @@ final class SwarmFaults {
 
   /** Cuts off a server with up to half of its group. Some clients may reach only that side. */
   void isolate(int server, List<Integer> group, SwarmRandom random) {
-    List<Integer> others = group.stream().filter(other -> other != server).toList();
+    List<Integer> others = others(server, group);
     List<Integer> side = new ArrayList<>(List.of(server));
     side.addAll(random.some(others, random.from(1, Math.max(1, group.size() / 2)) - 1));
     List<Integer> rest = new ArrayList<>(servers);
@@ -206,6 +210,21 @@ final class SwarmFaults {
       side.addAll(random.some(clients, random.from(0, clients.size() - 1)));
     }
     network.partition(List.of(side, rest));
+  }
+
+  /** Cuts off one server from all others, in place of earlier cuts. */
+  void isolateAlone(int server) {
+    network.partition(List.of(List.of(server), others(server, servers)));
+  }
+
+  static List<Integer> others(int server, List<Integer> group) {
+    return group.stream().filter(other -> other != server).toList();
+  }
+
+  /** Another server of the group, unless it has only this one. */
+  static int other(int server, List<Integer> group, SwarmRandom random) {
+    List<Integer> others = others(server, group);
+    return others.isEmpty() ? server : random.one(others);
   }
 
   /**
@@ -256,12 +275,17 @@ final class SwarmFaults {
   }
 
   void crash(int server) {
+    crash(server, 0);
+  }
+
+  /** The disk keeps this many of the server's unsynced writes. */
+  void crash(int server, int kept) {
     if (crashing.contains(server)) {
-      network.player().step("crash/" + server, () -> world.crash(server, 0));
+      network.player().step("crash/" + server, () -> world.crash(server, kept));
     }
   }
 
-  private void restart(List<Integer> some) {
+  void restart(List<Integer> some) {
     for (int server : some) {
       if (crashing.contains(server)) {
         network.player().step("restart/" + server, () -> world.restart(server));

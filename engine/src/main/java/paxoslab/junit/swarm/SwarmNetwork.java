@@ -1,6 +1,7 @@
 package paxoslab.junit.swarm;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -9,10 +10,28 @@ import paxoslab.scenario.Supervisor;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Rule;
 import paxoslab.sim.World;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Messages;
 
 /** A swarm's steps, each of which a shrunk run may omit. Times are microseconds. */
 public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer player) {
+  /** The time in which servers that were away meet the others again. */
+  private static final long TO_REJOIN = 700_000;
+
+  /** Longer than a usual heartbeat interval. */
+  private static final long TO_OBSERVE = 250_000;
+
+  /** A keyed choice with this probability. It is false in a trace that doesn't have it. */
+  boolean chooses(String name, double share) {
+    return world.choices().drawn("swarm/" + name, u -> u < share ? 1 : 0) != 0;
+  }
+
+  /** The draws of the part with this name. */
+  SwarmRandom random(String name) {
+    return SwarmRandom.of(supervisor.header().seed(), name);
+  }
+
   List<Integer> servers() {
     return IntStream.range(0, world.peers()).boxed().toList();
   }
@@ -59,6 +78,26 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
 
   void runUntil(BooleanSupplier condition, long atMostMicros) {
     player.step("run", () -> world.runUntil(condition, atMostMicros));
+  }
+
+  /** The time that is left until then. */
+  long until(long time) {
+    return Math.max(0, time - world.now());
+  }
+
+  /** Lets the servers meet again after a fault. */
+  void settle() {
+    run(TO_REJOIN);
+  }
+
+  /** Waits a little, and returns the types of request that these servers have sent meanwhile. */
+  Set<String> observeTypes(List<Integer> senders) {
+    int start = events().size();
+    run(TO_OBSERVE);
+    return RunIndex.all(events().subList(start, events().size()), TraceEvent.Send.class)
+        .filter(send -> senders.contains(send.from()))
+        .map(send -> Messages.name(send.msg()))
+        .collect(Collectors.toSet());
   }
 
   /** Notes which servers must make progress from now on. */

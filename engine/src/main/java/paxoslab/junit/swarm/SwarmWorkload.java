@@ -19,6 +19,18 @@ public interface SwarmWorkload {
   /** True if all requests so far are complete. */
   boolean isIdle();
 
+  /** True if this client's requests are complete. */
+  boolean isIdle(int client);
+
+  /** Requests a change of the key for which clients compete, and doesn't wait for it. */
+  void write(int client, SwarmRandom random);
+
+  /** As {@link #write}, with an operation that only reads, if there is one. */
+  void read(int client, SwarmRandom random);
+
+  /** Requests changes of the configuration that undo each other, and doesn't wait for them. */
+  void reconfigure(int client, SwarmRandom random);
+
   /** Completes this many requests, for new keys or instances, at some of these nodes. */
   void fill(int count, List<Integer> servers, List<Integer> clients, SwarmRandom random);
 
@@ -30,4 +42,7 @@ public interface SwarmWorkload {
 
   /** Makes new requests, and fails the test unless these and the earlier ones complete. */
   void demandProgress(List<Integer> servers, List<Integer> clients, SwarmRandom random);
+
+  /** As {@link #demandProgress}, with only one new request at each node. */
+  void demandOneEach(List<Integer> servers, List<Integer> clients, SwarmRandom random);
 }
