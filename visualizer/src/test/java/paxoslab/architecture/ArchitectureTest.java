@@ -63,13 +63,7 @@ class ArchitectureTest {
 
   /** The packages that serve only Paxos and its store. */
   private static final Set<String> PAXOS_PACKAGES =
-      Set.of(
-          "check.ballots",
-          "check.paxos",
-          "check.restart",
-          "check.store",
-          "diagnose.paxos",
-          "localize.paxos");
+      Set.of("check.ballots", "check.paxos", "check.store", "diagnose.paxos", "localize.paxos");
 
   /** The graded tests and tools of Paxos, and the visualizer, which has its own rule below. */
   private static final Set<String> EXEMPT =
@@ -80,6 +74,8 @@ class ArchitectureTest {
       Set.of(
           "check.Checks",
           "check.GroupChecks",
+          "check.restart.CrashMidRequest",
+          "check.restart.ForgottenInstance",
           "child.EffectValidator",
           "child.HostCodecs",
           "cli.run.FindingsText",
@@ -112,7 +108,6 @@ class ArchitectureTest {
           "junit.Client",
           "junit.Cluster",
           "junit.Store",
-          "lab.LawChecks",
           "localize.Causes",
           "localize.StoppedRun",
           "recorder.ObjectReader",

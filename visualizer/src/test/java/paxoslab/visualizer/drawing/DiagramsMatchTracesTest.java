@@ -62,8 +62,7 @@ class DiagramsMatchTracesTest {
           "shards/takes-a-shard-again");
 
   /** Known defects: these runs are so long that a card names an event left of the diagram. */
-  private static final Set<String> CARD_OUT_OF_SIGHT =
-      Set.of("design/snapshot-lacks-results", "shards/locked-key-is-served");
+  private static final Set<String> CARD_OUT_OF_SIGHT = Set.of("design/snapshot-lacks-results");
 
   static Stream<SeededBug> bugs() {
     String prefix = System.getProperty("lab.bugs");
