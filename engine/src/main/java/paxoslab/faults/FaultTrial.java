@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.Shrinker;
 import paxoslab.faults.FaultVerdict.Noticed;
 import paxoslab.host.CarrierPool;
+import paxoslab.rules.Anomaly;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
@@ -29,7 +30,6 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
-import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 
 /**
