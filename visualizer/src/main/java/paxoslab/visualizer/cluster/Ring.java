@@ -142,13 +142,15 @@ final class Ring {
       return Optional.empty();
     }
     Point best = null;
-    double widest = NARROW_GAP;
+    double highest = Double.NEGATIVE_INFINITY;
     for (double offset : DETOURS) {
       Point turn = Pen.beside(from.toward(to, 0.5), from.angleTo(to), offset);
       double gap = Math.min(gap(from, turn, one, other), gap(turn, to, one, other));
-      if (gap > widest && widest < WIDE_GAP && area.overlaps(Box.around(turn, 1, 1))) {
+      // A long detour would seem to lead to another node.
+      double score = Math.min(gap, WIDE_GAP) - Math.abs(offset) / 4;
+      if (gap > NARROW_GAP && score > highest && area.overlaps(Box.around(turn, 1, 1))) {
         best = turn;
-        widest = gap;
+        highest = score;
       }
     }
     return Optional.ofNullable(best);

@@ -59,7 +59,7 @@ final class StatePanel {
     }
   }
 
-  /** The nodes for the ring. A server's first fields fill what its messages leave blank. */
+  /** The nodes for the ring. A server whose messages reveal no state shows its first fields. */
   List<NodeState> nodesWithFields() {
     List<NodeState> filled = new ArrayList<>(nodes);
     if (groups.size() == 1) {
@@ -104,8 +104,11 @@ final class StatePanel {
   }
 
   private static NodeState withFields(NodeState node, Map<String, String> values) {
-    String state = node.state();
-    String role = node.role();
+    if (!node.state().isEmpty() || !node.role().isEmpty()) {
+      return node;
+    }
+    String state = "";
+    String role = "";
     for (Map.Entry<String, String> field : values.entrySet()) {
       String text = words(field);
       if (state.isEmpty() && role.isEmpty() && text.length() <= LETTERS_IN_CIRCLE) {
