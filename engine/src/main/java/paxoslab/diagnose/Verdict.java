@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.store.StoreChecks;
+import paxoslab.rules.Anomaly;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Finding;
@@ -188,13 +189,14 @@ public final class Verdict {
     Optional<String> byCause =
         words(CAUSES, finding.cause(), finding, index)
             .or(() -> words(BY_RULE, cause, finding, index));
+    Anomaly anomaly = finding.facts().anomaly();
     String symptom = finding.symptom().replaceFirst(FULL_STOP, "");
     return words(BY_RULE, rule, finding, index)
         .map(brief::orElse)
         .or(
             () ->
                 wrongResult(finding, index)
-                    .map(finding.facts().anomaly()::before)
+                    .map(anomaly::before)
                     .filter(words -> words.length() <= LONGEST))
         .or(() -> byCause)
         .or(() -> brief)
