@@ -36,7 +36,7 @@ final class Clocks {
     if (world.dead[node]) {
       return;
     }
-    world.note(node, "is made to time out");
+    world.noteTimingFault(node, "is made to time out");
     long limit = ahead[node] + LONGEST_JUMP_MICROS;
     lastActive = -1;
     while (lastActive != node) {

@@ -83,7 +83,7 @@ final class Disks {
     busyUntil[node] = Math.max(busyUntil[node], world.now() + own);
     long micros = busyUntil[node] - world.now();
     if (own > SYNC_MICROS) {
-      world.note(node, "has a slow disk: its sync takes " + VirtualTime.of(micros));
+      world.noteTimingFault(node, "has a slow disk: its sync takes " + VirtualTime.of(micros));
     }
     world.traffic.schedule(micros, new Agenda.DiskSynced(node, s.timer(), upTo, event));
   }

@@ -37,12 +37,12 @@ final class Pauses {
     until[node] = end;
     String key = "resume/" + node + '/' + pauses[node]++ + '/';
     Arrays.setAll(lag[node], from -> from == node ? 0 : drawLag(key + from));
-    world.note(node, "is paused for " + VirtualTime.of(micros));
+    world.noteTimingFault(node, "is paused for " + VirtualTime.of(micros));
     world.at(
         end,
         () -> {
           if (until[node] == end) {
-            world.note(node, "resumes");
+            world.noteTimingFault(node, "resumes");
           }
         });
   }

@@ -318,9 +318,14 @@ public final class World implements AutoCloseable {
     journal.write((id, t) -> new TraceEvent.Note(id, t, text));
   }
 
-  /** Notes a fault of one node; the text follows the node's name. */
+  /** Notes what happens to one node; the text follows the node's name. */
   void note(int node, String text) {
-    journal.write((id, t) -> new TraceEvent.Note(id, t, node, text));
+    journal.write((id, t) -> new TraceEvent.Note(id, t, node, text, false));
+  }
+
+  /** The same for a fault that suspends the invariants about time. */
+  void noteTimingFault(int node, String text) {
+    journal.write((id, t) -> new TraceEvent.Note(id, t, node, text, true));
   }
 
   /** Runs an action at a later time, while the world runs. */

@@ -186,8 +186,8 @@ final class LineDecoder {
       return call(line, id, t);
     } else if (kind.type() == Result.class) {
       return result(line, id, t);
-    } else if (kind.type() == TraceEvent.Note.class && !line.has("peer")) {
-      return new TraceEvent.Note(id, t, line.string("text"));
+    } else if (kind.type() == TraceEvent.Note.class) {
+      return note(line, id, t);
     }
     List<@Nullable Object> values = new ArrayList<>();
     for (RecordComponent component : kind.components()) {
@@ -206,6 +206,14 @@ final class LineDecoder {
           });
     }
     return (TraceEvent) kind.create(values);
+  }
+
+  private TraceEvent note(JsonValue line, int id, long t) throws TraceFormatException {
+    if (!line.has("peer")) {
+      return new TraceEvent.Note(id, t, line.string("text"));
+    }
+    boolean timing = !line.has("timing") || isSet(line, "timing");
+    return new TraceEvent.Note(id, t, node(line, "peer"), line.string("text"), timing);
   }
 
   private TraceEvent call(JsonValue line, int id, long t) throws TraceFormatException {

@@ -146,14 +146,26 @@ final class LineEncoder {
       call(call);
     } else if (event instanceof TraceEvent.Result result) {
       result(result);
-    } else if (event instanceof TraceEvent.Note note && note.peer() == TraceEvent.NONE) {
-      text("text", note.text());
+    } else if (event instanceof TraceEvent.Note note) {
+      note(note);
     } else {
       components(event);
     }
     reference("cause", event.cause());
     // The student's line is not part of the comparable form.
     return comparable ? end() : textOrNothing("at", event.at()).end();
+  }
+
+  private void note(TraceEvent.Note note) {
+    if (note.peer() == TraceEvent.NONE) {
+      text("text", note.text());
+      return;
+    }
+    number("peer", note.peer()).text("text", note.text());
+    // True is the default, because all such notes of earlier versions were about timing.
+    if (!note.timing()) {
+      key("timing").append(false);
+    }
   }
 
   private void call(TraceEvent.Call call) {

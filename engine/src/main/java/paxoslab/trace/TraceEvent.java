@@ -300,11 +300,12 @@ public sealed interface TraceEvent {
    * The scenario speaks: shown as a caption.
    *
    * @param peer the node that has a fault, such as a pause, or NONE; the text continues its name
+   * @param timing true if that fault can make a correct node miss a deadline, or act too early
    */
-  record Note(int id, long t, int peer, String text) implements TraceEvent {
+  record Note(int id, long t, int peer, String text, boolean timing) implements TraceEvent {
     /** A note about the whole run. */
     public Note(int id, long t, String text) {
-      this(id, t, NONE, text);
+      this(id, t, NONE, text, false);
     }
 
     /** The servers that this note declares to be scripted by the test; none for other notes. */

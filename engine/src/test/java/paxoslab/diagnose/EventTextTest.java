@@ -215,7 +215,7 @@ class EventTextTest {
     assertThat(alone(new TraceEvent.Log(0, 0, 1, "hello\nthere", -1, null)))
         .isEqualTo("p1 logs: hello there");
     assertThat(alone(new TraceEvent.Note(0, 0, "and now"))).isEqualTo("and now");
-    assertThat(alone(new TraceEvent.Note(0, 0, 1, "resumes"))).isEqualTo("p1 resumes");
+    assertThat(alone(new TraceEvent.Note(0, 0, 1, "resumes", true))).isEqualTo("p1 resumes");
   }
 
   @Test

@@ -3,10 +3,14 @@ package paxoslab.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.api.PrepareArgs;
@@ -16,8 +20,11 @@ import paxoslab.rules.Severity;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.TraceReader;
+import paxoslab.trace.TraceWriter;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
@@ -80,6 +87,27 @@ class LawTest {
               assertThat(finding.ruleInWords().orElseThrow().sentence())
                   .isEqualTo("A peer promises one ballot.");
             });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 0", "false, 1"})
+  void onlyATimingFaultSuspendsALawAboutTime(boolean timing, int violations, @TempDir Path folder)
+      throws IOException {
+    int note = run.heal().last();
+    Trace plain = run.prepare(0, 1, 5).trace();
+    List<TraceEvent> events = new ArrayList<>(plain.events());
+    events.set(note, new TraceEvent.Note(note, events.get(note).t(), 1, "has a fault", timing));
+    Path file = folder.resolve("run.jsonl");
+    TraceWriter.write(file, new Trace(plain.header(), List.of(), events, List.of()));
+    Law deadline =
+        Law.of("in-time", "No promise is late.")
+            .answers(
+                PrepareArgs.class,
+                (now, prepare, answer) -> now.breaksByItself("It is " + now.time() + "."));
+
+    assertThat(findings(TraceReader.read(file).trace().events(), deadline)).hasSize(violations);
+    // Earlier versions wrote timing faults without this field.
+    assertThat(Files.readString(file).contains("timing")).isEqualTo(!timing);
   }
 
   /** A law whose id and sentence suggest facts that don't apply to it. */
