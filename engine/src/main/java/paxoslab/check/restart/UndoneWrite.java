@@ -75,11 +75,12 @@ public final class UndoneWrite {
         : latestFirst.stream().flatMap(one -> torn(one).stream()).findFirst();
   }
 
-  /** The handler that made this lost write had replied ok after it. */
+  /** The handler that made this lost write had replied ok after it, and its caller got that. */
   private Optional<Clue> acknowledged(Disk lost) {
     Reply reply = index.answer(disks.task(lost.cause())).orElse(null);
     if (reply == null
         || reply.id() < lost.id()
+        || !hasArrived(reply)
         || !(reply.msg() instanceof LabReply answer && answer.isOk())) {
       return Optional.empty();
     }
@@ -109,6 +110,12 @@ public final class UndoneWrite {
         "%s had written \"%s\" and then \"%s\" in one step, and only the first survived its crash at event %d."
             .formatted(name(lost), kept.name(), lost.name(), crash.id());
     return Optional.of(new Clue(sentence, List.of(kept, lost, crash)));
+  }
+
+  private boolean hasArrived(Reply reply) {
+    return index.request(reply).stream()
+        .flatMap(request -> index.about(request, TraceEvent.DeliverReply.class))
+        .anyMatch(arrival -> arrival.send() == reply.id());
   }
 
   private Kill crashAfter(Disk lost) {

@@ -54,6 +54,11 @@ class LabDiskCluesTest {
     return add(new TraceEvent.Reply(events.size(), 0, request - 1, 0, 1, reply, request, null));
   }
 
+  private int delivered(int reply) {
+    add(new TraceEvent.DeliverReply(events.size(), 0, request - 1, 0, 1, reply));
+    return reply;
+  }
+
   private int disk(DiskOp op, String name, String text, int cause) {
     Value value = text == null ? null : new Value.Text(text);
     String line = "Server.java:" + events.size();
@@ -95,10 +100,12 @@ class LabDiskCluesTest {
   void crashThatUndidAnAcknowledgedWriteIsShownInsteadOfALaterHarmlessOne() {
     arrives();
     int write = writes("log", "a");
-    int reply = replies(true);
+    int reply = delivered(replies(true));
     int crash = crashes(write);
     arrives();
-    crashes(writes("log", "b"));
+    int unheard = writes("log", "b");
+    replies(true);
+    crashes(unheard);
 
     assertThat(evidenceOf(LabRules.LINEARIZABLE)).containsExactly(write, reply, crash);
     assertThat(evidenceOf(LabRules.PROGRESS)).containsExactly(write, reply, crash);
@@ -108,9 +115,9 @@ class LabDiskCluesTest {
   void rejectionAndEarlierReplyAcknowledgeNoWrite() {
     arrives();
     int write = writes("log", "a");
-    replies(false);
+    delivered(replies(false));
     arrives();
-    replies(true);
+    delivered(replies(true));
     crashes(write, writes("log", "b"));
 
     assertThat(evidenceOf(LabRules.LINEARIZABLE)).isEmpty();
