@@ -30,6 +30,7 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
           "lessons/src/",
           "reference-solution/src/durable/",
           "reference-solution/src/faults/",
+          "reference-solution/src/gallery/",
           "reference-solution/src/main/");
 
   /** The package's README, which warns that it contains the solution. */

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -159,7 +158,7 @@ public final class RingSlide {
     LogTerms log = Protocol.of(run).log().filter(any -> longestLog() > 0).orElse(null);
     Box area = tall ? new Box(0, 0, width, height) : new Box(0.15 * width, 0, 0.7 * width, height);
     if (log != null && tall) {
-      area = new Box(0, 0, width, 0.53 * height);
+      area = new Box(MARGIN, 0, width - 2 * MARGIN, 0.53 * height);
       logs(
           new Box(16, area.bottom(), width - 16, height - area.bottom()),
           nodes,
@@ -177,7 +176,7 @@ public final class RingSlide {
     majorities.drawBands(ring);
     servers.drawLinks();
     messages.drawArrows(cited.before(flights), -1);
-    servers.drawNodes(-1, ClusterDrawing.violationAt(run, now).map(Finding::peer).orElse(-1));
+    servers.drawNodes(-1, -1);
     messages.drawLabels(-1);
     cited.draw(ring, messages, pen, numbers);
     return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);

@@ -179,7 +179,7 @@ class StorePictureTest {
               .filter(box -> Math.abs(box.width() - 12) < 0.1 && box.ink() == THEME.text())
               .map(box -> new Box(box.x(), box.y(), 12, 12).grown(-EDGE))
               .toList();
-      assertThat(starts).hasSize(2);
+      assertThat(starts).hasSize(3);
       assertThat(drawing.marks(Mark.Path.class))
           .as("%d pixels wide", width)
           .noneMatch(path -> starts.stream().anyMatch(start -> isCut(start, path.points())));

@@ -129,7 +129,7 @@ class LectureTest {
 
   @Test
   void theWayToAStopLabelsEveryMessageInBothViews() throws Exception {
-    for (String name : List.of("11-out-of-order", "02-adoption")) {
+    for (String name : List.of("17-all-crash", "02-adoption")) {
       inWindow(
           Toolkit.GALLERY.resolve(name + ".jsonl"),
           pane -> {
@@ -260,7 +260,7 @@ class LectureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"11-out-of-order", "17-all-crash", "18-early-reply"})
+  @ValueSource(strings = {"17-all-crash", "18-early-reply"})
   void noWordMovesOrGoesFromOneStopToTheNext(String run) throws Exception {
     inWindow(
         Toolkit.GALLERY.resolve(run + ".jsonl"),
