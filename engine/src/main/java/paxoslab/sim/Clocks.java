@@ -36,6 +36,10 @@ final class Clocks {
     if (world.dead[node]) {
       return;
     }
+    if (world.agenda.timersOf(node).isEmpty()) {
+      world.note(node, "has no timer to fire");
+      return;
+    }
     world.noteTimingFault(node, "is made to time out");
     long limit = ahead[node] + LONGEST_JUMP_MICROS;
     lastActive = -1;
