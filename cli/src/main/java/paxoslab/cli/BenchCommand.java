@@ -161,7 +161,7 @@ final class BenchCommand extends LabCommand {
     List<Figure> figures = new ArrayList<>();
     for (String name : List.of("A", "raft")) {
       InstalledLab lab = Assignment.of(name, root()).lab();
-      String bug = lab == null ? "acceptor-accept-ignores-promise" : "answer-before-commit";
+      String bug = FaultsCommand.known(lab, root()).get(0).name();
       Path solution = FaultsCommand.written(bug, lab, surroundings());
       List<String> program = WorkerCommands.lab(surroundings(), "-Xmx1g");
       figures.addAll(

@@ -51,6 +51,7 @@ class PackageExamplesTest {
       Header header;
       List<TraceEvent> events;
       RunIndex run;
+      FailedRun failed;
       int instance;
       int client;
       List<String> names;

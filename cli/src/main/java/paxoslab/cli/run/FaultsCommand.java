@@ -127,7 +127,7 @@ public final class FaultsCommand extends LabCommand {
   }
 
   /** The known faults of a lab; null stands for all parts of the one on Paxos. */
-  private static List<FaultFile> known(@Nullable InstalledLab lab, Path root) {
+  public static List<FaultFile> known(@Nullable InstalledLab lab, Path root) {
     if (lab != null) {
       return FaultFile.all(lab.faults(), lab.rules());
     }

@@ -5,7 +5,7 @@
  * localize.replay}, {@code rules}, {@code sim}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
- * Optional<Finding> explained = new LostState(run).ofVote();
+ * Optional<Finding> explained = new LostState(failed).ofVote();
  * }</pre>
  */
 package paxoslab.localize.paxos;

@@ -5,7 +5,7 @@
  * wire}.
  *
  * <pre>{@code
- * String line = run.peer().firstLine(turn);
+ * PeerReplay replay = failed.peer();
  * }</pre>
  */
 package paxoslab.localize.replay;
