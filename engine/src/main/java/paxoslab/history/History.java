@@ -30,9 +30,14 @@ public record History(Model model, List<Operation> operations) {
    * doesn't declare which of its operations are reads.
    */
   boolean onlyReads(Operation operation) {
+    return onlyReadsAfter(Long.MIN_VALUE, operation);
+  }
+
+  /** The same from a position on: a deposit of 0 may open an account, and after that only reads. */
+  boolean onlyReadsAfter(long position, Operation operation) {
     Model.State state = model.initial();
     for (Operation next : operations) {
-      if (!state.equals(state.after(operation.withoutResult()))) {
+      if (next.begin() > position && !state.equals(state.after(operation.withoutResult()))) {
         return false;
       }
       state = Objects.requireNonNullElse(state.after(next.withoutResult()), state);

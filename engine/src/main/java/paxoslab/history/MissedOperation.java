@@ -25,7 +25,7 @@ record MissedOperation(Anomaly anomaly, Operation operation) {
   static Optional<MissedOperation> by(
       Operation wrong, History history, Predicate<List<Operation>> fits) {
     Optional<Operation> overtaken = overtaken(wrong, history.operations(), fits);
-    if (overtaken.isPresent() && history.onlyReads(wrong)) {
+    if (overtaken.isPresent() && history.onlyReadsAfter(overtaken.get().begin(), wrong)) {
       return Optional.of(new MissedOperation(Anomaly.STALE_READ, overtaken.get()));
     }
     return LostWrite.before(wrong, history, fits)

@@ -473,7 +473,7 @@ class ReportTest {
   }
 
   @Test
-  void aLongTopicKeepsItsColumns() {
+  void aLongTopicWidensItsColumn() {
     List<LessonResult> results = new ArrayList<>();
     for (int i = 10; i < 30; i++) {
       results.add(
@@ -483,8 +483,8 @@ class ReportTest {
     assertThat(report.table(new Grading("skeleton", "abc", results)))
         .contains(
             """
-            Locks                 10 of  10      50 /  50
-            Locks that expire by… 10 of  10      50 /  50
+            Locks                           10 of  10      50 /  50
+            Locks that expire by themselves 10 of  10      50 /  50
             """);
   }
 
