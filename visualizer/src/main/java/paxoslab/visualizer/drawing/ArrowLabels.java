@@ -213,7 +213,7 @@ final class ArrowLabels extends Marks {
     boolean signed = !needed && !asked && !plan.inShort(arrow.start()).isEmpty();
     boolean isAck =
         MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK && !isMissed(arrow);
-    return (idle && !arrow.rejected()) || named || isAck || signed;
+    return !plan.isCited(arrow) && ((idle && !arrow.rejected()) || named || isAck || signed);
   }
 
   /** True if the peer that announces a decision already has it labelled at its symbol. */

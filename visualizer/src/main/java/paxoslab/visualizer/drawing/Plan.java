@@ -22,6 +22,7 @@ import paxoslab.visualizer.drawing.layout.ViewFilter;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -159,7 +160,8 @@ record Plan(
         arrow.start() > present
             && !look.endsNow()
             && proof.numbers().getOrDefault(arrow.start(), 0) > 0;
-    return isKept(arrow.start()) && (now || later || arrow.end() < 0 || isKept(arrow.end()));
+    boolean matters = now || later || isCitedWhenSent(arrow);
+    return isKept(arrow.start()) && (matters || arrow.end() < 0 || isKept(arrow.end()));
   }
 
   /**
@@ -217,6 +219,24 @@ record Plan(
   /** True if a lecture stops at the step of an event. */
   boolean isStop(int index) {
     return look.stops() != null && look.stops().stream().anyMatch(stop -> isWith(index, stop));
+  }
+
+  /** True if a lecture stops at, or points to, the sending of a message between two servers. */
+  boolean isCitedWhenSent(Arrow arrow) {
+    return !arrow.copy() && isCitedAt(arrow.start(), arrow);
+  }
+
+  /** The same for either end of the message. */
+  boolean isCited(Arrow arrow) {
+    return isCitedWhenSent(arrow) || isCitedAt(arrow.end(), arrow);
+  }
+
+  private boolean isCitedAt(int index, Arrow arrow) {
+    Set<Integer> stops = look.stops();
+    if (stops == null || !stops.contains(index) || LectureStops.of(timeline).notes().isEmpty()) {
+      return false;
+    }
+    return !arrow.loopback() && !arrow.isOfClient(timeline);
   }
 
   /** True for what goes from or to the bar of a client's operation. */

@@ -25,6 +25,9 @@ final class LabelSearch {
   /** The rank of a server's role, which comes before all labels outside a proof. */
   static final double ROLE = PROOF - 1.5;
 
+  /** The rank of a message that a lecture is about. Without room, its label hides other lines. */
+  static final double CITED = PROOF + 1.5;
+
   /** A label with more characters than this would hide its message, so it takes two rows. */
   private static final int LONG = 36;
 
@@ -115,12 +118,15 @@ final class LabelSearch {
             .toList();
     List<Integer> first = all.stream().filter(i -> labels.get(i).rank() >= PROOF - 2).toList();
     // A label that has room where it belongs isn't pushed aside by one that may go elsewhere.
-    for (int i : first.stream().filter(i -> !place(i) && !cover(i)).toList()) {
+    for (int i : first.stream().filter(i -> !place(i) && !(mustCover(i) && cover(i))).toList()) {
       Label label = labels.get(i);
       if (label.rank() < PROOF || !area.leads() || !lead(i)) {
         Label other = label.fallback();
         while (other != null && !place(form(i, other, List.of(other.text())))) {
           other = other.fallback();
+        }
+        if (other == null && label.rank() == CITED) {
+          cover(i);
         }
       }
     }
@@ -188,14 +194,14 @@ final class LabelSearch {
     return unclear ? List.of(at.toward(edge, own.radius() / at.distance(edge)), edge) : List.of();
   }
 
-  /**
-   * Places a required label over as few messages as possible, where leader lines aren't allowed.
-   */
+  /** True for a required label where leader lines aren't allowed. */
+  private boolean mustCover(int index) {
+    return !area.leads() && labels.get(index).rank() >= 2 * PROOF;
+  }
+
+  /** Places a label over as few messages as possible. */
   private boolean cover(int index) {
     Label label = labels.get(index);
-    if (area.leads() || label.rank() < 2 * PROOF) {
-      return false;
-    }
     boolean ofPoint = label.anchor().lines().isEmpty();
     Form form = form(index, label, ofPoint ? List.of(label.text()) : halves(label.text()));
     Function<Spot, Box> box = spot -> form.size().at(spot.centre());

@@ -13,6 +13,9 @@ public final class Labels {
   /** From this rank on a label is part of a proof, and has to be seen. */
   public static final double PROOF = LabelSearch.PROOF;
 
+  /** The rank of a message that a lecture is about. */
+  public static final double CITED = LabelSearch.CITED;
+
   /** The ink of a label that has its place, but isn't written yet. */
   public static final int LATER = 0x00ffffff;
 

@@ -1,0 +1,102 @@
+package paxoslab.visualizer.drawing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.cli.common.LabContents;
+import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Labels;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.image.ImagePainter;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.file.Notes.Note;
+import paxoslab.visualizer.playback.file.TraceFile;
+
+/** A slide with a diagram labels its messages. {@code RingSlideTest} checks the other slides. */
+@Tag("slow")
+class DiagramSlideTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+
+  /** The room below the headline in a window of 1280 by 720. */
+  private static final DrawingOptions FRAME = new DrawingOptions(1280, 470, Theme.DARK, 1.5);
+
+  static Stream<Path> lectures() {
+    return LabContents.all(ROOT).stream().flatMap(lab -> lab.runs(ROOT).stream());
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void eachStopLabelsTheMessagesThatItIsAbout(Path file) throws IOException {
+    Labs.use(TraceFile.header(file).lab(), ROOT);
+    Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
+    LectureStops stops = LectureStops.of(run);
+    Diagram diagram = new Diagram(run, ImagePainter.measure());
+    List<String> problems = new ArrayList<>();
+    int before = -1;
+    for (Map.Entry<Integer, Note> stop : stops.notes().entrySet()) {
+      Note note = stop.getValue();
+      int shown = LectureStops.shown(note, stop.getKey(), false, run);
+      assertThat(stop.getKey()).as("%s: the run goes back", file).isGreaterThanOrEqualTo(before);
+      before = shown;
+      if (stops.view(stop.getKey()) != Notes.View.DIAGRAM) {
+        continue;
+      }
+      ViewFilter look = ViewFilter.ALL.lecture(stops, note, run);
+      DiagramLayout slide = diagram.layOutSlide(FRAME, shown, look, false);
+      List<Integer> cited = new ArrayList<>(LectureStops.marks(note, run));
+      cited.add(stop.getKey());
+      for (int index : cited) {
+        for (Arrow arrow : messagesAt(index, run)) {
+          if (!isLabelled(arrow, slide, run)) {
+            problems.add(
+                "slide %d, message %d"
+                    .formatted(run.event(stop.getKey()).id(), run.event(arrow.start()).id()));
+          }
+        }
+      }
+    }
+
+    assertThat(problems).as("%s: without a label", file).isEmpty();
+  }
+
+  /** The messages between servers. The bar of a client's operation names its messages. */
+  private static List<Arrow> messagesAt(int index, Timeline run) {
+    return Stream.concat(run.arrows().leaving(index), run.arrows().ending(index))
+        .filter(arrow -> !arrow.loopback() && !arrow.isOfClient(run))
+        .filter(arrow -> arrow.start() != index || !arrow.copy())
+        .toList();
+  }
+
+  /** The messages of a broadcast share one label. */
+  private static boolean isLabelled(Arrow arrow, DiagramLayout slide, Timeline run) {
+    if (slide.view().rows() != null) {
+      return true; // A group has one row, without its servers' messages.
+    }
+    for (Route route : slide.routes()) {
+      int sent = route.arrow().start();
+      boolean same =
+          run.column(sent) == run.column(arrow.start())
+              && run.carries(sent).equals(run.carries(arrow.start()));
+      for (Labels.Written label : slide.labels()) {
+        if (same && route.distance(label.meant()) < 1) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+}
