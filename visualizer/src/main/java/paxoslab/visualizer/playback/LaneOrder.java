@@ -7,7 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * Orders the lanes from top to bottom. Each side of a partition is kept together, so that one line
- * draws the partition, and the side with the violation comes last.
+ * draws the partition, and the side with the violation comes last. Clients stay below the servers
+ * where that allows.
  *
  * @param ranks each lane's position, from 0; a lane without an entry keeps its index
  */
@@ -44,7 +45,9 @@ public record LaneOrder(List<Integer> ranks) {
     int last = violation < timeline.size() ? timeline.lane(violation) : -1;
     IntStream mirrorings = IntStream.range(0, 1 << cuts.size());
     Stream<List<Integer>> orders = mirrorings.mapToObj(mirrored -> order(cuts, mirrored, lanes));
-    List<Integer> best = orders.min(Comparator.comparing(o -> cost(o, cuts, last))).orElseThrow();
+    Comparator<List<Integer>> cheapest = Comparator.comparing(o -> cost(o, cuts, last));
+    List<Integer> best =
+        orders.min(cheapest.thenComparing(o -> hasClientAboveServer(o, timeline))).orElseThrow();
     return new LaneOrder(IntStream.range(0, lanes).mapToObj(best::indexOf).toList());
   }
 
@@ -61,6 +64,11 @@ public record LaneOrder(List<Integer> ranks) {
       order = order.thenComparing(lane -> sign * sides[lane]);
     }
     return IntStream.range(0, lanes).boxed().sorted(order).toList();
+  }
+
+  private static boolean hasClientAboveServer(List<Integer> order, Timeline run) {
+    return IntStream.range(1, order.size())
+        .anyMatch(place -> run.isClient(order.get(place - 1)) && !run.isClient(order.get(place)));
   }
 
   /**
