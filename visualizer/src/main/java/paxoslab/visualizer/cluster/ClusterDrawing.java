@@ -45,6 +45,7 @@ public final class ClusterDrawing {
   private RunFields fields = RunFields.missing("");
   private List<Card> cards = List.of();
   private @Nullable Stroke stroke;
+  private boolean questionIsOpen;
   private @Nullable ClusterTargets targets;
 
   /**
@@ -88,6 +89,12 @@ public final class ClusterDrawing {
     return this;
   }
 
+  /** Hides the headlines, which may answer a lecture's open question. */
+  public ClusterDrawing keepQuestionOpen() {
+    questionIsOpen = true;
+    return this;
+  }
+
   /** The whole view. */
   public Drawing draw(Overlay overlay) {
     double scale = Math.min(frame.width() / WIDTH, frame.height() / HEIGHT);
@@ -109,7 +116,9 @@ public final class ClusterDrawing {
     Box side = new Box(split + 12, HEADLINE, width - split - 12 - MARGIN, height - HEADLINE - 6);
     double top = text == null ? state.draw(side, cards) : state.drawAboveViolation(side, cards);
     Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
-    if (text == null) {
+    if (text == null && questionIsOpen) {
+      headline(pen, "The slide's question is still open", overlay.advice(), width - 2 * MARGIN);
+    } else if (text == null) {
       List<ClusterHeadlines.Item> past =
           ClusterHeadlines.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
       String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();

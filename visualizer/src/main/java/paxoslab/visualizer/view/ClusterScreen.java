@@ -297,6 +297,9 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
           if (window.run() == lecture && window.screen() == window.screens.slide) {
             slides = lecture;
             show.run();
+            if (view != null && window.lecture.waits()) {
+              view.keepQuestionOpen();
+            }
           }
         });
   }
@@ -308,7 +311,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
       Reenactment again = Reenactment.of(lecture.timeline(), index, solution, root);
       if (again.run().violation() == null) {
         return () -> {
-          showLive(new Started(again.session(), again.run())).goTo(again.micros());
+          showLive(new Started(again.session(), again.run())).goToEvent(again.index());
           say(again.matches() ? "" : OTHER_CODE);
         };
       }

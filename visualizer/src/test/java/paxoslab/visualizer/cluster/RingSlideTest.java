@@ -127,6 +127,18 @@ class RingSlideTest {
   }
 
   @Test
+  void theClusterOfThatQuestionHidesItToo() throws IOException {
+    Timeline run = open(ROOT.resolve("docs/gallery/01-one-proposer.jsonl"));
+    Moment now = Motion.of(run).atEvent(run.indexOf(32));
+    ClusterDrawing cluster = new ClusterDrawing(run, now, FRAME, MEASURE);
+    ClusterDrawing.Overlay plain = ClusterDrawing.Overlay.of(null);
+
+    assertThat(words(cluster.draw(plain))).anyMatch(it -> it.contains("is chosen"));
+    assertThat(words(cluster.keepQuestionOpen().draw(plain)))
+        .noneMatch(it -> it.contains("is chosen"));
+  }
+
+  @Test
   void theRunsBeforePaxosShowNoBallot() throws IOException {
     assertThat(words("docs/gallery/00b-majority", 61, true))
         .contains("accept \"y\"", "p0, p1, p2 accepted it")

@@ -352,10 +352,16 @@ public final class ClusterPlayer {
       compute();
       return;
     }
+    // A run that only gets longer keeps a playhead that is between the events of a microsecond.
+    boolean stays = !isBehind() && now.index() < run.motion().atTime(now.micros()).index();
     run = prepared;
     computed = wanted;
     seen = Math.min(seen, run.end());
-    goTo(now.micros());
+    if (stays) {
+      show(now);
+    } else {
+      goTo(now.micros());
+    }
     runWaiting();
   }
 

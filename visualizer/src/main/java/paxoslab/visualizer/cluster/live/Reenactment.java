@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.StringJoiner;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.LiveScript;
 import paxoslab.explore.LiveStep;
@@ -16,6 +17,7 @@ import paxoslab.sim.Losses;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Choice;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.cluster.Motion;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
@@ -28,9 +30,11 @@ import paxoslab.wire.Value;
  * an event as if the user had given them, so with the same code it reaches the same state.
  *
  * @param micros the virtual time of that event
+ * @param index the index of that event in the live run, which goes on to the end of the microsecond
  * @param matches false if the servers' state differs from the recording, as it may with other code
  */
-public record Reenactment(LiveSession session, PreparedRun run, long micros, boolean matches) {
+public record Reenactment(
+    LiveSession session, PreparedRun run, long micros, int index, boolean matches) {
   /**
    * Runs a live cluster up to the event with an index. Too slow for the UI thread.
    *
@@ -48,7 +52,32 @@ public record Reenactment(LiveSession session, PreparedRun run, long micros, boo
         new LiveSession(
             fresh.cluster(), fresh.solution(), choices, recorded.trace().header().seed());
     PreparedRun run = PreparedRun.of(session.run(micros), root);
-    return new Reenactment(session, run, micros, matches(recorded, index, run.timeline()));
+    Timeline live = run.timeline();
+    return new Reenactment(
+        session, run, micros, counterpart(recorded, index, live), matches(recorded, index, live));
+  }
+
+  /**
+   * The live run's event for a recorded one. If other code has none, it is the last event before
+   * that microsecond, so that nothing is shown too early.
+   */
+  private static int counterpart(Timeline recorded, int index, Timeline live) {
+    TraceEvent event = recorded.event(index);
+    int place = alike(event, recorded.lane(index), recorded).indexOf(index);
+    List<Integer> candidates = alike(event, recorded.lane(index), live);
+    if (place < candidates.size()) {
+      return candidates.get(place);
+    }
+    return Motion.of(live).atTime(event.t() - 1.0).index();
+  }
+
+  /** The indexes of a lane's events that have the same kind and time as an event. */
+  private static List<Integer> alike(TraceEvent event, int lane, Timeline run) {
+    return IntStream.range(0, run.size())
+        .filter(i -> run.time(i) == event.t() && run.lane(i) == lane)
+        .filter(i -> run.event(i).getClass() == event.getClass())
+        .boxed()
+        .toList();
   }
 
   private static String lab(Timeline run) {

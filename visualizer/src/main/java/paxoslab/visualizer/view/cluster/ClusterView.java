@@ -12,6 +12,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.cluster.ClusterDrawing;
+import paxoslab.visualizer.cluster.Moment;
 import paxoslab.visualizer.cluster.TrackDrawing;
 import paxoslab.visualizer.cluster.live.ClusterAdvice;
 import paxoslab.visualizer.cluster.live.ClusterCommands;
@@ -79,6 +80,9 @@ public final class ClusterView extends BorderPane {
   private boolean animating;
   private boolean inspects;
 
+  /** The moment of the open question from whose slide this view was started; else null. */
+  private @Nullable Moment question;
+
   public ClusterView(ClusterPlayer player, ClusterWindow window) {
     this.player = player;
     this.window = window;
@@ -111,6 +115,12 @@ public final class ClusterView extends BorderPane {
 
   public ClusterPlayer player() {
     return player;
+  }
+
+  /** Hides the headlines while the playhead stays where it is. */
+  public void keepQuestionOpen() {
+    question = player.now();
+    update();
   }
 
   private HBox topBar() {
@@ -183,6 +193,9 @@ public final class ClusterView extends BorderPane {
   private Drawing draw(DrawingOptions frame) {
     ClusterDrawing drawing =
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
+    if (player.now().equals(question)) {
+      drawing.keepQuestionOpen();
+    }
     // A recorded run may name anybody's code, which runs only once the user asks for a card.
     inspects |= player.session().isPresent() || !cards.isEmpty();
     if (inspects) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 
@@ -34,6 +35,27 @@ class ReenactmentTest {
       })
   void theSameCodeReachesTheLecturesState(String lecture) throws IOException {
     assertThat(ofEnd(lecture).matches()).isTrue();
+  }
+
+  /** The question is what p0 will promise, and p0 replies in the same microsecond. */
+  @Test
+  void aQuestionsClusterWaitsBeforeTheAnswer() throws IOException {
+    Trace trace = TraceFile.open(ROOT.resolve("docs/gallery/11-out-of-order.jsonl")).trace();
+    Timeline recorded = new Timeline(trace);
+    int question = recorded.indexOf(50);
+    Reenactment again = Reenactment.of(recorded, question, "reference", ROOT);
+    Classroom room = new Classroom(again.session());
+    room.player.goTo(again.micros());
+    room.compute();
+    room.player.goTo(room.player.run().end());
+    room.player.goToEvent(again.index());
+    room.compute();
+
+    int now = room.player.now().index();
+    assertThat(now).isEqualTo(again.index());
+    assertThat(room.timeline().event(now)).isInstanceOf(TraceEvent.Deliver.class);
+    assertThat(room.timeline().event(now + 1)).isInstanceOf(TraceEvent.Reply.class);
+    assertThat(room.timeline().time(now + 1)).isEqualTo(recorded.time(question));
   }
 
   @Test
