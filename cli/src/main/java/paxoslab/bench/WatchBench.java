@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param solution a folder with a buggy solution of the lab; one of its files is edited
  */
 public record WatchBench(List<String> program, String lab, Path solution, int rounds) {
-  /** The command prints a report at once, so this much silence means that it has ended. */
+  /** A command that uses no more than a tenth of a processor for this long has ended its round. */
   private static final long QUIET_MILLIS = 300;
 
   public List<Figure> measure() throws IOException, InterruptedException {
@@ -64,10 +64,12 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
       throw new IOException("./lab test --watch ended with status " + watcher.waitFor());
     }
     double seconds = watch.wallSeconds();
+    double cpu;
     do {
+      cpu = cpuSeconds(watcher);
       output.skipNBytes(output.available());
       Thread.sleep(QUIET_MILLIS);
-    } while (output.available() > 0);
+    } while (output.available() > 0 || cpuSeconds(watcher) - cpu > QUIET_MILLIS / 10_000.0);
     return seconds;
   }
 

@@ -12,6 +12,9 @@ public interface GradingListener {
   /** Parallel jobs have reached a test that has not begun yet. Called on their threads. */
   default void reaches(LessonMethod lesson, int index, int of) {}
 
+  /** A test's verdict is known. Shortening a failure may take another second. */
+  default void decided(LessonResult result) {}
+
   /** A lesson was played; those events of its runs that were kept are still there. */
   default void ended(LessonResult result) {}
 

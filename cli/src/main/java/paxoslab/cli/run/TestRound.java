@@ -33,6 +33,7 @@ import paxoslab.report.Grading;
 import paxoslab.report.GradingListener;
 import paxoslab.report.LastPoints;
 import paxoslab.report.LastResults;
+import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.ResultsFile;
 import paxoslab.report.RunAgain;
@@ -297,6 +298,16 @@ final class TestRound {
     }
 
     @Override
+    public void decided(LessonResult result) {
+      if (request.output() == Output.WATCH && ended == 0) {
+        Palette palette = surroundings.palette();
+        String id = result.lesson().id();
+        show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
+        show("\n\n");
+      }
+    }
+
+    @Override
     public void ended(LessonResult result) {
       write(() -> traces.put(result, request.options().keepTraces()));
       if (request.isGraded()) {
@@ -314,9 +325,7 @@ final class TestRound {
     }
 
     private void showEarly(LessonResult result) {
-      if (request.output() == Output.WATCH && ended == 1 && result.passed()) {
-        show(surroundings.palette().good(result.lesson().id() + " passes.") + "\n\n");
-      } else if (!isJson() && request.isGraded()) {
+      if (!isJson() && request.isGraded()) {
         String failure = firstFailure.of(result, report);
         if (!failure.isEmpty()) {
           boolean hasKeys = request.output() == Output.WATCH && surroundings.outTerminal();
