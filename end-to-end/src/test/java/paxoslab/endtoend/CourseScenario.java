@@ -73,6 +73,7 @@ abstract class CourseScenario {
     Screen maven = student.run("mvn test").exitsWith(1);
 
     assertThat(maven.total()).isEqualTo(new Score(0, pointsOfFirstLab()));
+    assertThat(maven.text()).containsSubsequence("First failure", "BUILD FAILURE");
     assertThat(maven.text()).doesNotContain("Tests run:", "--lab", "X01");
     assertThat(maven.text().lines().filter(line -> !line.startsWith("running: ")))
         .hasSizeLessThanOrEqualTo(TWO_SCREENS);
@@ -88,7 +89,6 @@ abstract class CourseScenario {
     draft = maven.total();
     assertThat(draft.points()).isEqualTo(points);
     assertThat(draft.earned()).isBetween(1, points - 1);
-    assertThat(maven.text()).containsSubsequence("First failure", "BUILD FAILURE");
     assertThat(maven.offeredCommands()).contains("./lab why 1");
     Screen why = student.succeed("./lab why 1");
     failingRun = why.find("\\./lab view \\S+").substring("./lab view ".length());
