@@ -143,7 +143,6 @@ public final class HostCodecs {
           record(Stimulus.Kill.class),
           record(Stimulus.Crash.class),
           record(Stimulus.Restart.class, map(VALUE), list(INT)),
-          record(Stimulus.LowerLimits.class),
           record(Stimulus.FollowTexts.class, list(TEXT)),
           record(Stimulus.AuditTexts.class, BOOL),
           record(Stimulus.CompareTwins.class, BOOL));

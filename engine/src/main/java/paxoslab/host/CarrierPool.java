@@ -21,9 +21,6 @@ public final class CarrierPool implements AutoCloseable {
   /** Enough memory to end a run and report its result. */
   private static final int RESERVE_BYTES = 8 << 20;
 
-  /** The number of runs that may fill the memory before later ones get less of it. */
-  private static final int RUNS_WITH_ALL_MEMORY = 3;
-
   /** So many carriers stay although the last run didn't need them. */
   private static final int SPARE = 100;
 
@@ -40,7 +37,7 @@ public final class CarrierPool implements AutoCloseable {
   private final Console console = new Console();
   private volatile @Nullable TurnBreakpoint breakpoint;
   private volatile boolean filled;
-  private int runsThatFilled;
+  private boolean wasFilled;
   private final ArrayDeque<Worker> idle = new ArrayDeque<>();
 
   /** The idle carriers that nobody has taken since the last run began. */
@@ -148,7 +145,7 @@ public final class CarrierPool implements AutoCloseable {
       FullCollection.run();
     }
     if (filled) {
-      runsThatFilled++;
+      wasFilled = true;
       filled = false;
     }
     if (reserve == null) {
@@ -156,18 +153,9 @@ public final class CarrierPool implements AutoCloseable {
     }
   }
 
-  /**
-   * The bytes that the peers of a run may keep. Most of a run's cost is the memory that it fills,
-   * so peers that fill it again and again are stopped sooner; a lesson that needs no more still
-   * passes.
-   */
-  long mostBytes() {
-    return runsThatFilled < RUNS_WITH_ALL_MEMORY ? HeapWatch.MOST_BYTES : HeapWatch.MOST_BYTES / 5;
-  }
-
   /** True once a run has filled the memory, or has left a stuck task behind. */
   public boolean wasOverloaded() {
-    return filled || runsThatFilled > 0 || abandoned() > 0;
+    return filled || wasFilled || abandoned() > 0;
   }
 
   /** If peers have filled the memory, frees the reserve for the lab. */

@@ -17,10 +17,13 @@ final class HeapWatch {
 
   private final long mostBytes;
   private final String tooMuch;
-  private final long usedBefore;
+  private long usedBefore;
   private long turn = -1;
   private long usedBeforeTurn;
   private volatile @Nullable String excess;
+
+  // Written before the volatile field above, and constant once that is set.
+  private long usedAtLook;
 
   /**
    * A watch over one run.
@@ -53,16 +56,30 @@ final class HeapWatch {
   }
 
   private void measure(long now) {
+    if (excess != null) {
+      return;
+    }
+    usedAtLook = used();
+    // The garbage of earlier runs must not raise this run's limit once it is collected.
+    usedBefore = Math.min(usedBefore, usedAtLook);
     if (now != turn) {
       turn = now;
-      usedBeforeTurn = used();
+      usedBeforeTurn = usedAtLook;
     }
-    if (excess == null && excess(used()) != null) {
+    if (excess(usedAtLook) != null) {
       FullCollection.run();
-      long kept = kept();
-      excess = excess(kept);
-      usedBeforeTurn = Math.min(usedBeforeTurn, kept);
+      usedAtLook = kept();
+      excess = excess(usedAtLook);
+      usedBeforeTurn = Math.min(usedBeforeTurn, usedAtLook);
     }
+  }
+
+  /**
+   * True if tasks that exceed the limit must stop immediately. Until then they may take a few more
+   * steps, which locate their loop.
+   */
+  boolean isOverrun(long now) {
+    return excess != null && (now != turn || used() - usedAtLook > mostBytes / 2);
   }
 
   private @Nullable String excess(long used) {

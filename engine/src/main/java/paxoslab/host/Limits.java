@@ -50,12 +50,6 @@ public final class Limits {
   /** How much that limit rises with each turn, up to {@link #MOST_WAITING}. */
   public static final int WAITING_PER_TURN = 10;
 
-  /**
-   * After {@link Stimulus.LowerLimits}, the limits on a {@linkplain Host turn}'s work are this many
-   * times lower.
-   */
-  public static final int LOWERED = 50;
-
   private Limits() {}
 
   /** The message for peers that have filled this JVM's heap. */

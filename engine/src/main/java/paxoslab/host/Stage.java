@@ -69,7 +69,7 @@ public final class Stage {
         new Watchdog(),
         LOOK_EVERY_NANOS,
         pool.jobs() == 1 ? Limits.MOST_WAITING : MOST_PARALLEL_CARRIERS / pool.jobs(),
-        pool.mostBytes());
+        HeapWatch.MOST_BYTES);
   }
 
   Stage(
@@ -104,6 +104,8 @@ public final class Stage {
     first.hand(carrying);
     awaitBaton(main);
     throwCrash();
+    // A test may consist of steps that are all too short for the periodic check.
+    checkHeap(null);
   }
 
   private void throwCrash() {
@@ -170,6 +172,11 @@ public final class Stage {
     return heap.excess();
   }
 
+  /** True if such peers must not take another step. */
+  public boolean isMemoryOverrun() {
+    return heap.isOverrun(turns.get());
+  }
+
   /** Frees the lab's reserve of memory if a peer's exception shows that none is left. */
   public void makeRoomAfter(Throwable thrown) {
     pool.makeRoomAfter(thrown);
@@ -201,17 +208,22 @@ public final class Stage {
       // Without an active host the lab itself is at work, which may take long but ends. Read first:
       // if a turn begins meanwhile, it has its own number.
       Host host = active;
-      Host.InThisJvm own = host == null ? null : host.inThisJvm();
-      if (heap.look(turns.get()) && own != null) {
-        pool.makeRoom();
-        own.unwindAtOnce();
-      }
+      checkHeap(host == null ? null : host.inThisJvm());
       Watchdog.Alarm alarm = look(suspect);
       if (alarm != null && host != null) {
         lost = true;
         // Every thread that waits on this stage waits for a baton that won't come.
         pool.abandon(held);
         throw StuckTaskException.at(host, alarm.holdsLock(), frames(host, alarm));
+      }
+    }
+  }
+
+  private void checkHeap(Host.@Nullable InThisJvm running) {
+    if (heap.look(turns.get())) {
+      pool.makeRoom();
+      if (running != null) {
+        running.unwindAtOnce();
       }
     }
   }

@@ -95,9 +95,6 @@ public sealed interface Stimulus {
    */
   record Change(int step) implements Stimulus {}
 
-  /** Before its first life: a peer may do much less work in a turn, as {@link Limits} says. */
-  record LowerLimits() implements Stimulus {}
-
   /** Before its first life: the host tells each step that a peer can take otherwise. */
   record Survey() implements Stimulus {}
 

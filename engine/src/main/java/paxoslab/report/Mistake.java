@@ -112,13 +112,6 @@ record Mistake(
   }
 
   @Override
-  public String cost() {
-    long unplayed = lessons.stream().filter(LessonResult::wasSkipped).count();
-    String cost = ScoredBug.super.cost();
-    return unplayed == 0 ? cost : cost + " (%d not run)".formatted(unplayed);
-  }
-
-  @Override
   public List<String> lessonIds() {
     return lessons.stream().map(r -> r.lesson().id()).toList();
   }

@@ -47,10 +47,6 @@ final class Effort {
     explaining += cost;
   }
 
-  boolean hasFailed() {
-    return failing > 0;
-  }
-
   /** True once failing runs have used their budget, and should do only what grading needs. */
   boolean hasFailedMuch() {
     return failing > ALLOWANCE;

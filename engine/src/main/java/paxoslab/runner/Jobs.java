@@ -9,13 +9,10 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
-import paxoslab.host.ClassCopy;
 import paxoslab.host.Processors;
 import paxoslab.host.local.LocalHosts;
-import paxoslab.runner.Shortcuts.MeasuredRun;
 import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Choice;
@@ -27,8 +24,8 @@ import paxoslab.trace.TraceEvent;
  * results don't depend on the number of jobs, for three reasons:
  *
  * <ul>
- *   <li>A run depends only on its test, its seed and the shortcuts on offer, and the runner still
- *       makes every decision, in its own order.
+ *   <li>A run depends only on its test and its seed, and the runner still makes every decision, in
+ *       its own order.
  *   <li>Jobs hand over only passing runs. The runner repeats a run that fails in a job, because
  *       another job may have taken its memory or its threads.
  *   <li>Jobs work in batches, during which the runner waits. So it has the heap to itself whenever
@@ -50,8 +47,6 @@ final class Jobs {
 
   private record Seed(String test, long seed) {}
 
-  private record Key(Seed seed, Map<Shortcut, Long> offered) {}
-
   private final LessonRuns runner;
   private final int count;
   private final RunPlan plan;
@@ -60,7 +55,7 @@ final class Jobs {
   private final List<Solution> solutions = new ArrayList<>();
 
   // During a batch, the jobs use the following fields under this object's lock.
-  private final Map<Key, MeasuredRun> passed = new HashMap<>();
+  private final Map<Seed, MeasuredRun> passed = new HashMap<>();
   private final Set<Seed> failed = new HashSet<>();
   private Iterator<RunPlan.Run> upcoming = Collections.emptyIterator();
   private long batchEnd;
@@ -79,12 +74,19 @@ final class Jobs {
     }
   }
 
-  /**
-   * Runs a batch that begins with this run, unless the run is done or the runner should do it.
-   *
-   * @param offers the shortcuts that the runner would offer to a test now
-   */
-  void prepare(LessonMethod test, long seed, Function<LessonMethod, Map<Shortcut, Long>> offers) {
+  /** The run that counts: a job's if it passed there, or else one on this thread. */
+  MeasuredRun run(LessonMethod test, long seed) {
+    prepare(test, seed);
+    MeasuredRun done = passed.remove(new Seed(test.id(), seed));
+    if (done == null) {
+      done = Shortcuts.confirmed(runner, test, seed);
+    }
+    passedEffort = done.run().passed() ? passedEffort + Effort.of(test, done.run().events()) : 0;
+    return done;
+  }
+
+  /** Runs a batch that begins with this run, unless the run is done or the runner should do it. */
+  private void prepare(LessonMethod test, long seed) {
     Seed wanted = new Seed(test.id(), seed);
     if (failed.remove(wanted)) {
       passedEffort = 0;
@@ -92,7 +94,7 @@ final class Jobs {
     if (passedEffort < WARM_UP
         || stuck
         || runner.pool().wasOverloaded()
-        || passed.containsKey(new Key(wanted, offers.apply(test)))) {
+        || passed.containsKey(wanted)) {
       return;
     }
     upcoming = plan.from(test, seed).iterator();
@@ -100,34 +102,24 @@ final class Jobs {
       passed.clear();
       failed.clear();
       batchEnd = System.nanoTime() + BATCH.toNanos();
-      runBatch(offers);
+      runBatch();
     }
-  }
-
-  /** Removes and returns the run with these shortcuts on offer; null unless it passed in a job. */
-  @Nullable MeasuredRun take(LessonMethod test, long seed, Map<Shortcut, Long> offered) {
-    return passed.remove(new Key(new Seed(test.id(), seed), offered));
   }
 
   /** True if a job has done this run. */
   boolean hasDone(LessonMethod test, long seed) {
     Seed wanted = new Seed(test.id(), seed);
-    return failed.contains(wanted) || passed.keySet().stream().anyMatch(k -> k.seed.equals(wanted));
+    return failed.contains(wanted) || passed.containsKey(wanted);
   }
 
-  /** Counts a seed's final run towards {@link #WARM_UP}; a failure restarts the warm-up. */
-  void ended(LessonMethod test, SeedRun run) {
-    passedEffort = run.passed() ? passedEffort + Effort.of(test, run.events()) : 0;
-  }
-
-  private void runBatch(Function<LessonMethod, Map<Shortcut, Long>> offers) {
+  private void runBatch() {
     List<Thread> threads = new ArrayList<>(count);
     // No job takes a run until all have started, so this thread needs no memory while they work.
     synchronized (this) {
       try {
         while (threads.size() < count) {
           int job = threads.size();
-          Thread thread = new Thread(() -> work(job, offers), "paxoslab-job-" + job);
+          Thread thread = new Thread(() -> work(job), "paxoslab-job-" + job);
           thread.setDaemon(true);
           thread.start();
           threads.add(thread);
@@ -156,7 +148,7 @@ final class Jobs {
     }
   }
 
-  private void work(int job, Function<LessonMethod, Map<Shortcut, Long>> offers) {
+  private void work(int job) {
     Processors.pin(job);
     Solution solution = solutions.get(job);
     // A new pool for each batch, because idle carriers count against the system's limit.
@@ -164,10 +156,7 @@ final class Jobs {
     try (pool) {
       LessonRuns runs = new LessonRuns(solution, pool, new LocalHosts(solution));
       for (RunPlan.Run run = next(); run != null; run = next()) {
-        Map<Key, MeasuredRun> results = attempt(runs, run, offers.apply(run.test()));
-        if (!handOver(run, results)) {
-          break;
-        }
+        handOver(run, attempt(runs, run));
       }
     } catch (RuntimeException | Error e) {
       // The runner repeats the run alone, and throws this itself unless another job caused it.
@@ -188,46 +177,28 @@ final class Jobs {
     return run;
   }
 
-  private synchronized boolean handOver(RunPlan.Run run, Map<Key, MeasuredRun> results) {
-    if (results.isEmpty()) {
+  private synchronized void handOver(RunPlan.Run run, MeasuredRun result) {
+    if (!result.run().passed()) {
       endBatch();
-      return false;
+      return;
     }
-    passed.putAll(results);
-    failed.remove(new Seed(run.test().id(), run.seed()));
-    return true;
+    Seed seed = new Seed(run.test().id(), run.seed());
+    passed.put(seed, result);
+    failed.remove(seed);
   }
 
   private synchronized void endBatch() {
     upcoming = Collections.emptyIterator();
   }
 
-  /** The runs that the runner needs for a seed; empty unless all pass. */
-  private Map<Key, MeasuredRun> attempt(
-      LessonRuns runs, RunPlan.Run run, Map<Shortcut, Long> offer) {
-    Seed seed = new Seed(run.test().id(), run.seed());
-    Map<Key, MeasuredRun> results = new HashMap<>();
-    Shortcuts.SeedRunner seedRunner =
-        (offered, again) -> {
-          MeasuredRun measured =
-              MeasuredRun.of(runs.seeded(run.test(), run.seed(), offered, ClassCopy.ANY));
-          results.put(new Key(seed, Map.copyOf(offered)), measured.with(trimmed(measured.run())));
-          return measured;
-        };
-    SeedRun counted = Shortcuts.first(offer, seedRunner).run();
-    return counted.passed() && (!run.twice() || isRepeatable(runs, run, counted))
-        ? results
-        : Map.of();
-  }
-
-  /** The runner can't compare a run whose events are dropped, so the job does. */
-  private static boolean isRepeatable(LessonRuns runs, RunPlan.Run run, SeedRun first) {
-    if (!SecondRun.isWorthwhile(first)) {
-      return true;
+  private MeasuredRun attempt(LessonRuns runs, RunPlan.Run planned) {
+    MeasuredRun measured = Shortcuts.unconfirmed(runs, planned.test(), planned.seed());
+    SeedRun run = measured.run();
+    // The runner can't compare a run whose events are dropped, so the job does.
+    if (run.passed() && planned.twice()) {
+      run = SecondRun.checked(runs, planned.test(), run);
     }
-    SeedRun again =
-        runs.seeded(run.test(), run.seed(), Shortcuts.in(first), ClassCopy.OTHER).play();
-    return SecondRun.finding(first.trace(), again.trace(), List.of()).isEmpty();
+    return measured.with(trimmed(run));
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.Divergence;
@@ -69,11 +70,6 @@ public record LessonResult(
         .anyMatch(finding -> finding.severity() == Severity.HARD);
   }
 
-  /** True if the runner didn't try it. A lesson that did run may also have no events. */
-  public boolean wasSkipped() {
-    return runs.stream().anyMatch(run -> run.trace().findings().contains(LessonRunner.UNPLAYED));
-  }
-
   /** Each cost that its runs measured: the mean, rounded to a tenth. */
   public List<Measurement> measurements() {
     Map<String, List<Measurement>> byName =
@@ -92,6 +88,13 @@ public record LessonResult(
 
   public int failedRuns() {
     return (int) runs.stream().filter(r -> !r.passed()).count();
+  }
+
+  /** The same result with its {@link #firstFailure} replaced, if it has one. */
+  LessonResult withFirstFailure(UnaryOperator<SeedRun> change) {
+    SeedRun first = firstFailure().orElse(null);
+    return new LessonResult(
+        lesson, runs.stream().map(run -> run == first ? change.apply(run) : run).toList());
   }
 
   /** The trace to show of a failure: its shortened run if there is one, else the run itself. */

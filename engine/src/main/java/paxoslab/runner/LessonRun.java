@@ -42,7 +42,6 @@ import paxoslab.scenario.TwinCheck;
 import paxoslab.sim.Choices;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.sim.RecordedStimulus;
-import paxoslab.sim.Shortcut;
 import paxoslab.sim.World;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.Solution;
@@ -74,7 +73,6 @@ final class LessonRun implements ReplayableRun {
   private boolean randomized;
   private boolean longSleepNoticed;
   private FailureStack stack = FailureStack.NONE;
-  private int longestStall;
   private LongConsumer meter = cost -> {};
 
   /**
@@ -100,10 +98,6 @@ final class LessonRun implements ReplayableRun {
     this.choices = choices;
     this.mostEvents = mostEvents;
     this.copy = copy;
-
-    if (choices.offered(Shortcut.EARLY_STOP) > 0) {
-      changes.add(new Stimulus.LowerLimits());
-    }
   }
 
   /** As {@link LessonInvocation#hasWorked}. */
@@ -125,11 +119,6 @@ final class LessonRun implements ReplayableRun {
   /** As {@link World#wasLongSleepNoticed}. */
   boolean wasLongSleepNoticed() {
     return longSleepNoticed;
-  }
-
-  /** As {@link Supervisor#longestStall}. */
-  int longestStall() {
-    return longestStall;
   }
 
   /** Makes this run report the {@link Effort} of each execution to the consumer. */
@@ -228,7 +217,6 @@ final class LessonRun implements ReplayableRun {
       }
       Finding failure = failure(world, supervisor, hosts);
       longSleepNoticed = world.wasLongSleepNoticed();
-      longestStall = supervisor.longestStall();
       List<Finding> findings = new ArrayList<>(supervisor.findings());
       if (failure != null && !findings.contains(failure)) {
         findings.remove(failure.asAdvice());
@@ -239,9 +227,6 @@ final class LessonRun implements ReplayableRun {
       }
       // Add the evidence last, so that it can't affect which invariant explains a failure.
       findings = findings.stream().map(one -> supervisor.lastRead().addedTo(one, world)).toList();
-      if (supervisor.hasReachedALowerLimit()) {
-        choices.take(Shortcut.EARLY_STOP);
-      }
       Trace trace = new Trace(header, choices.made(), supervisor.events(), findings);
       int printed = world.nextEvent() == world.length() ? 0 : printedLines(supervisor.events());
       SeedRun run =

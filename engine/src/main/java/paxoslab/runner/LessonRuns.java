@@ -26,6 +26,13 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory, Runn
     return of(lesson, seed, Choices.seeded(seed, shortcuts), Integer.MAX_VALUE, copy);
   }
 
+  /** Executes such a run. */
+  MeasuredRun measured(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts) {
+    LessonRun run = seeded(lesson, seed, shortcuts, ClassCopy.ANY);
+    return new MeasuredRun(
+        run.play(), run.wasLongSleepNoticed(), run.hasWorked(), run.isRandomized());
+  }
+
   /** A run with these choices, which is abandoned after {@code mostEvents} events. */
   LessonRun recorded(LessonMethod lesson, long seed, Map<String, Long> values, int mostEvents) {
     return of(lesson, seed, Choices.recorded(values), mostEvents, ClassCopy.ANY);

@@ -41,14 +41,6 @@ public record RunOptions(
     return seeds > 0 || keepTraces;
   }
 
-  /**
-   * True if a run may end at the first sign of a known bug. A course's grades have chosen seeds, so
-   * they never rest on such a run.
-   */
-  boolean isQuick() {
-    return equals(defaults());
-  }
-
   List<Long> seedsOf(LessonMethod lesson) {
     return Optional.ofNullable(chosen.get(lesson.id()))
         .or(() -> Optional.ofNullable(seed).map(List::of))

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.explore.Shrinker;
+import paxoslab.host.ClassCopy;
 import paxoslab.host.StuckTaskException;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
@@ -48,6 +49,22 @@ final class SecondRun {
   private static final int MAX_SUSPECTS = 2;
 
   private SecondRun() {}
+
+  /** The run, with a violation in front if repeating it is worthwhile and gives another run. */
+  static SeedRun checked(LessonRuns runs, LessonMethod test, SeedRun run) {
+    if (!isWorthwhile(run)) {
+      return run;
+    }
+    SeedRun again =
+        runs.quietly(
+            () -> runs.seeded(test, run.seed(), Shortcuts.in(run), ClassCopy.OTHER).play());
+    return again
+        .failure()
+        .filter(failure -> failure.rule().equals(HostRules.PEER_PROCESS.id()))
+        .or(() -> finding(run.trace(), again.trace(), runs.solution().suspects()))
+        .map(run::with)
+        .orElse(run);
+  }
 
   static boolean isWorthwhile(SeedRun run) {
     boolean conclusive =

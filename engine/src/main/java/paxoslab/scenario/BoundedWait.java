@@ -32,31 +32,21 @@ record BoundedWait(
   /** The limit of one wait: far beyond what a decision takes, and reached within seconds. */
   private static final int MAX_EVENTS = 200_000;
 
-  /** The virtual time and the load at which a wait, or its second part, began. */
-  private record Start(long micros, long load) {}
-
   void until(WaitCondition awaited, Duration bound, String rule) {
     long began = world.now();
     int first = world.nextEvent();
-    Stalls stalls = supervisor.stalls();
-    stalls.begin(awaited);
-    Start latest = run(awaited, bound);
-    if (lossy != null && !awaited.getAsBoolean() && !stalls.end(awaited)) {
+    long loadBefore = run(awaited, bound);
+    if (lossy != null && !awaited.getAsBoolean()) {
       Finding slow = slow(awaited, waited(awaited, began), rule);
       world.channel(Channel.reliable());
-      latest = run(awaited, Collections.min(List.of(bound, Bounds.USUAL.decide())));
+      loadBefore = run(awaited, Collections.min(List.of(bound, Bounds.USUAL.decide())));
       world.channel(lossy);
       if (awaited.getAsBoolean()) {
         supervisor.findings().add(slow);
       }
     }
-    if (awaited.getAsBoolean()) {
-      stalls.recovered();
-    } else if (!partial) {
-      // A wait that ended early is busy if it would have reached the limit at the same rate.
-      long load = supervisor.load() - latest.load;
-      long micros = Math.min(Math.max(1, world.now() - latest.micros), MICROSECONDS.convert(bound));
-      boolean busy = load * MICROSECONDS.convert(bound) / micros > MAX_EVENTS;
+    if (!awaited.getAsBoolean() && !partial) {
+      boolean busy = supervisor.load() - loadBefore > MAX_EVENTS;
       if (untried && reachNoMajority(supervisor.events(), first, world.peers())) {
         throw new LessonFailed(
             supervisor.finding(
@@ -76,22 +66,21 @@ record BoundedWait(
   /**
    * Runs until the condition holds, its oldest pending part has exceeded the bound, or there have
    * been too many events.
+   *
+   * @return the load at which it began
    */
-  private Start run(WaitCondition awaited, Duration bound) {
-    Start start = new Start(world.now(), supervisor.load());
-    Stalls stalls = supervisor.stalls();
+  private long run(WaitCondition awaited, Duration bound) {
+    long began = world.now();
+    long loadBefore = supervisor.load();
     BooleanSupplier over =
-        () ->
-            awaited.getAsBoolean()
-                || supervisor.load() - start.load > MAX_EVENTS
-                || stalls.end(awaited);
-    long from = start.micros;
+        () -> awaited.getAsBoolean() || supervisor.load() - loadBefore > MAX_EVENTS;
+    long from = began;
     do {
       world.runUntil(over, from + MICROSECONDS.convert(bound) - world.now());
       supervisor.check();
-      from = Math.max(start.micros, awaited.since());
+      from = Math.max(began, awaited.since());
     } while (!over.getAsBoolean() && world.now() < from + MICROSECONDS.convert(bound));
-    return start;
+    return loadBefore;
   }
 
   private Finding slow(WaitCondition awaited, Duration waited, String rule) {

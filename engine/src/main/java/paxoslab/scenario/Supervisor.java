@@ -58,7 +58,6 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final BaseAllowance base;
   private final List<Host> hosts;
   private @Nullable World world;
-  private @Nullable Stalls stalls;
   private IntPredicate able = peer -> true;
   private final int mostEvents;
   private final Set<String> noted;
@@ -134,27 +133,10 @@ public final class Supervisor implements Consumer<TraceEvent> {
     return lastRead;
   }
 
-  /** The events of the longest stall that ended by itself. */
-  public int longestStall() {
-    return stalls().longest();
-  }
-
   /** Says which world produces the events. */
   public void watch(World watched) {
     world = watched;
     able = watched::reachesMajority;
-    stalls = new Stalls(watched);
-  }
-
-  Stalls stalls() {
-    return Objects.requireNonNull(stalls, "watch says which world");
-  }
-
-  /** True if the run ended at one of the limits that an early stop lowers. */
-  public boolean hasReachedALowerLimit() {
-    PeerFault fault = world().fault();
-    return stalls().haveStopped()
-        || (fault != null && fault.fault().rule().equals(HostRules.BUSY_LOOP.id()));
   }
 
   /**

@@ -183,11 +183,6 @@ public final class Choices {
     return fromRecord(LASTS) - 1;
   }
 
-  /** The value of a shortcut that the run may take; zero if it may not. */
-  public long offered(Shortcut shortcut) {
-    return recorded.getOrDefault(shortcut.key, 0L);
-  }
-
   /** Takes a shortcut if the run may; call it at most once for each. */
   public boolean take(Shortcut shortcut) {
     return fromRecord(shortcut.key) != 0;

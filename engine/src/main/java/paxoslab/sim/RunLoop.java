@@ -9,7 +9,6 @@ import paxoslab.host.Conductor;
 import paxoslab.host.Cue;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
-import paxoslab.host.Limits;
 import paxoslab.host.Stimulus;
 import paxoslab.host.TurnBreakpoint;
 import paxoslab.sim.Traffic.PendingStimulus;
@@ -25,7 +24,7 @@ final class RunLoop implements Conductor {
   private static final int LONGEST_CHAIN = 100_000;
 
   private final World world;
-  private final int longestChain;
+
   private final ArrayDeque<PendingStimulus> immediate = new ArrayDeque<>();
 
   private @Nullable Runnable then;
@@ -50,8 +49,6 @@ final class RunLoop implements Conductor {
 
   RunLoop(World world) {
     this.world = world;
-    boolean early = world.choices.offered(Shortcut.EARLY_STOP) > 0;
-    this.longestChain = early ? LONGEST_CHAIN / Limits.LOWERED : LONGEST_CHAIN;
   }
 
   /** Sets how much of the peers' state is queried at the end of each step from now on. */
@@ -161,7 +158,7 @@ final class RunLoop implements Conductor {
         world.agenda.take(due);
         world.journal.now(due.time());
         world.traffic.chain(due.chain());
-        if (due.chain() > longestChain) {
+        if (due.chain() > LONGEST_CHAIN) {
           fault = PeerFault.timeStandsStill(due.item().peer(), world.journal.latest());
           stopped = true;
           return null;

@@ -13,13 +13,7 @@ public enum Shortcut {
   LONG_SLEEPS(Choices.IDLE),
 
   /** Delays replies that only make their caller retry; see {@link RequestLoops}. */
-  SLOW_LOOPS("loops/all"),
-
-  /**
-   * Stops a run that seems to make no progress. The choice's value is the number of events after
-   * which a wait ends.
-   */
-  EARLY_STOP("stop/all");
+  SLOW_LOOPS("loops/all");
 
   /** The key of its choice. */
   final String key;

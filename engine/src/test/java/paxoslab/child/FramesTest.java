@@ -86,7 +86,6 @@ class FramesTest {
         new Stimulus.Seek(7),
         new Stimulus.Change(17),
         new Stimulus.Survey(),
-        new Stimulus.LowerLimits(),
         new Stimulus.AuditValues(true),
         new Stimulus.FollowTexts(List.of("old")),
         new Stimulus.AuditTexts(true),

@@ -228,7 +228,7 @@ public class StageTest {
   void stuckCodeIsGivenUpAndItsLineNamed() {
     Watchdog impatient = new Watchdog(1_500_000_000L, 100);
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, impatient, 20_000_000L, 100, pool.mostBytes());
+      Stage stage = new Stage(pool, impatient, 20_000_000L, 100, HeapWatch.MOST_BYTES);
       LocalHost host =
           new LocalHost(
               stage,
@@ -266,7 +266,7 @@ public class StageTest {
         }
         """;
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, new Watchdog(), 20_000_000L, 100, pool.mostBytes());
+      Stage stage = new Stage(pool, new Watchdog(), 20_000_000L, 100, HeapWatch.MOST_BYTES);
       LocalHost host = new LocalHost(stage, PeerSource.peer(code), NodeList.peers(1), 0, 1);
       run(stage, host, new Stimulus.Created());
       assertThatThrownBy(() -> run(stage, host, new Stimulus.Start(0, new Value.Text("x"))))
@@ -294,19 +294,6 @@ public class StageTest {
             public void ended(Host ended, List<Effect> effects) {}
           };
       assertThatThrownBy(() -> stage.run(full)).isInstanceOf(OutOfMemoryError.class);
-    }
-  }
-
-  @Test
-  void peersThatFillTheMemoryAgainAndAgainMayKeepLess() {
-    try (CarrierPool pool = new CarrierPool()) {
-      long most = pool.mostBytes();
-      for (int run = 0; run < 3; run++) {
-        assertThat(pool.mostBytes()).isEqualTo(most);
-        pool.makeRoom();
-        pool.setMemoryAside();
-      }
-      assertThat(pool.mostBytes()).isEqualTo(most / 5);
     }
   }
 
@@ -349,7 +336,7 @@ public class StageTest {
   void labsOwnWorkIsNotTakenForAStuckTask() {
     Watchdog impatient = new Watchdog(20_000_000L, 100);
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, impatient, 1_000_000L, 100, pool.mostBytes());
+      Stage stage = new Stage(pool, impatient, 1_000_000L, 100, HeapWatch.MOST_BYTES);
       LocalHost host = new LocalHost(stage, PeerSource.peer(""), NodeList.peers(1), 0, 1);
       Conductor busy =
           new Conductor() {
@@ -384,7 +371,7 @@ public class StageTest {
   @Test
   void tooManyTasksThatWaitEndTheRunAndTheirLineIsNamed() {
     try (CarrierPool pool = new CarrierPool()) {
-      Stage stage = new Stage(pool, new Watchdog(), 1_000_000_000L, 20, pool.mostBytes());
+      Stage stage = new Stage(pool, new Watchdog(), 1_000_000_000L, 20, HeapWatch.MOST_BYTES);
       LocalHost host =
           new LocalHost(
               stage,

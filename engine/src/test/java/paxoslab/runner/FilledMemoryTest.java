@@ -12,10 +12,11 @@ import paxoslab.host.HostFactory;
 import paxoslab.host.PeerSource;
 import paxoslab.host.local.LocalHosts;
 import paxoslab.rules.Cause;
+import paxoslab.rules.Severity;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 
-/** Peers that fill the memory in one lesson after another don't take minutes. */
+/** The memory limit holds, and is the same for every test. */
 @Isolated("fills the heap")
 @Tag("slow")
 class FilledMemoryTest {
@@ -29,23 +30,53 @@ class FilledMemoryTest {
       }
       """;
 
+  @Test
+  void taskThatSleepsBetweenAllocationsIsStoppedAtTheStatedLimit() {
+    String code =
+        """
+        List<long[]> kept = new ArrayList<>();
+        public void start(int seq, Object value) {
+          super.start(seq, value);
+          env.spawn(() -> {
+            while (true) { kept.add(new long[1_000_000]); env.sleep(Duration.ofMillis(1)); } // here
+          });
+        }
+        """;
+    try (CarrierPool pool = new CarrierPool()) {
+      Finding full = play(new LessonRunner(PeerSource.peer(code), pool)).failure().orElseThrow();
+
+      assertThat(full.cause()).isEqualTo(Cause.MEMORY_FILLED.id());
+      assertThat(full.text()).contains(" 500 MB");
+      assertThat(full.where()).endsWith(PeerSource.here(code));
+    }
+  }
+
   @Tag("ci")
   @Test
-  void afterFiveLessonsTheOthersAreNotPlayed() {
+  void testsThatFilledTheMemoryLeaveLaterOnesTheirWholeLimit() {
+    Solution large =
+        PeerSource.peer(
+            """
+            List<byte[]> kept = new ArrayList<>();
+            public void start(int seq, Object value) {
+              super.start(seq, value);
+              env.spawn(() -> {
+                while (kept.size() < 300_000) {
+                  for (int i = 0; i < 1_000; i++) kept.add(new byte[1_000]);
+                  env.sleep(Duration.ofMillis(1));
+                }
+              });
+            }
+            """);
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(PeerSource.peer(FILLS), pool);
-      for (int lesson = 0; lesson < 5; lesson++) {
-        Finding full = play(runner).failure().orElseThrow();
-        assertThat(full.text()).startsWith("the run takes up more than");
-        assertThat(full.where()).endsWith(PeerSource.here(FILLS));
+      for (int test = 0; test < 6; test++) {
+        assertThat(play(runner).failure().orElseThrow().where()).endsWith(PeerSource.here(FILLS));
       }
 
-      LessonResult skipped = runner.run(OneStart.LESSON, RunOptions.defaults());
-      SeedRun unplayed = skipped.runs().get(0);
-
-      assertThat(skipped.wasSkipped()).isTrue();
-      assertThat(unplayed.events()).isZero();
-      assertThat(unplayed.failure().orElseThrow().text()).startsWith("not run:");
+      // This peer decides nothing, so the run lasts until the test stops waiting.
+      assertThat(play(new LessonRunner(large, pool)).failure().map(Finding::severity))
+          .contains(Severity.BOUND);
     }
   }
 

@@ -5,7 +5,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,16 +17,13 @@ import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
-import paxoslab.localize.BugKey;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
-import paxoslab.sim.Channel;
-import paxoslab.sim.Latency;
 import paxoslab.sim.Shortcut;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 
-/** A bug costs its full price once, and shortcuts change no verdict. */
+/** Shortcuts change no verdict. */
 @Tag("slow")
 class ShortcutsTest {
   /** Repeats a request as many times as the value says. */
@@ -105,13 +101,7 @@ class ShortcutsTest {
       cluster.awaitDecided(0, 1);
     }
 
-    @Lesson(id = "T05", points = 1, seeds = 1)
-    void decidesWithLuck(@Peers(2) Cluster cluster) {
-      cluster.channel(new Channel(Latency.uniform(1_000, 2_000), List.of()));
-      decides(cluster);
-    }
-
-    @Lesson(id = "T06", points = 1)
+    @Lesson(id = "T05", points = 1)
     void endlessForLong(@Peers(2) Cluster cluster) {
       endless(cluster);
       cluster.run(ofMinutes(10));
@@ -177,30 +167,22 @@ class ShortcutsTest {
   @Tag("ci")
   @Test
   void endlessLoopStillReachesTheLimitOnEventsAndIsNamed() {
-    Finding failure = runner(CHAINS).run(lesson(6), 1).failure().orElseThrow();
+    Finding failure = runner(CHAINS).run(lesson(5), 1).failure().orElseThrow();
 
     assertThat(failure.rule()).isEqualTo(HostRules.RUN_LIMITS.id());
     assertThat(failure.text()).contains("SeqArgs", "p1");
   }
 
   @Test
-  void knownStallEndsEarlyAndCountsAsTheSameBug() {
+  void stallRunsToItsEndHoweverOftenItHasFailedBefore() {
     LessonRunner runner = runner(STALLS);
-    LessonResult first = runner.run(lesson(4), RunOptions.defaults());
-    LessonResult later = runner.run(lesson(4), RunOptions.defaults());
+    int events = runner.run(lesson(4), 1).events();
 
-    assertThat(first.runs().get(0).events()).isGreaterThan(40_000);
-    for (int i = 0; i < 3; i++) {
-      later = runner.run(lesson(4), RunOptions.defaults());
+    for (int i = 0; i < 5; i++) {
+      assertThat(runner.run(lesson(4), RunOptions.defaults()).runs())
+          .extracting(SeedRun::events)
+          .containsExactly(events);
     }
-    assertThat(later.runs()).singleElement().matches(run -> run.events() < 3_000);
-    assertThat(BugKey.of(failure(later))).isEqualTo(BugKey.of(failure(first)));
-    assertThat(failure(later).text()).contains("--only T04 --seed 1");
-
-    LessonResult graded = runner.run(lesson(4), RunOptions.seeds(Map.of("T04", List.of(1L))));
-    assertThat(graded.runs().get(0).events()).isEqualTo(first.runs().get(0).events());
-    LessonResult random = runner.run(lesson(5), RunOptions.defaults());
-    assertThat(random.runs().get(0).events()).as("luck may end a stall").isGreaterThan(25_000);
   }
 
   @Test

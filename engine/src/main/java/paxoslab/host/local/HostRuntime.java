@@ -209,7 +209,7 @@ final class HostRuntime implements GuardRuntime {
       loopTurn = node.stage.turn();
     }
     int more = loop.look(node.code.stack(Guard.MAX_DEPTH));
-    if (loop.seeks()) {
+    if (loop.seeks() && (full == null || !node.stage.isMemoryOverrun())) {
       node.guard.refuel(more + (full != null ? 0 : FUEL_FOR_A_LOOK));
       return;
     }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.guard.Probe;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
+import paxoslab.host.Limits;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
@@ -76,7 +77,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
     if (node.over()) {
       return;
     }
-    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : node.effects.limits.fuel());
+    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : Limits.MOST_STEPS);
     node.guard.depth(0);
     node.probes.beginTurn();
     TurnBreakpoint breakpoint = node.stage.breakpoint();
@@ -130,8 +131,6 @@ public final class LocalHost implements Host, Host.InThisJvm {
     } else if (stimulus instanceof Stimulus.Kill) {
       node.inline("kill", () -> resident().kill());
       beginStop();
-    } else if (stimulus instanceof Stimulus.LowerLimits) {
-      node.effects.limits.lower();
     } else {
       node.probes.hear(stimulus);
     }

@@ -18,6 +18,7 @@ import paxoslab.api.Request;
 import paxoslab.api.RpcFuture;
 import paxoslab.guard.GuardRuntime;
 import paxoslab.guard.TaskFuture;
+import paxoslab.host.Limits;
 import paxoslab.host.node.MachineHistory;
 import paxoslab.host.node.NodeEnv;
 import paxoslab.rules.Cause;
@@ -56,7 +57,7 @@ final class PeerEnv implements NodeEnv {
   public <T> T muted(String what, Supplier<T> method) {
     node.checkRunning();
     // Each call gets the fuel of a turn, as it had on the server itself.
-    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : node.effects.limits.fuel());
+    node.guard.refuel(node.stage.memoryExcess() != null ? 0 : Limits.MOST_STEPS);
     node.muted = true;
     try {
       return node.alone(what, method);

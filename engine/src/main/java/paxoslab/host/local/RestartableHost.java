@@ -63,9 +63,8 @@ public final class RestartableHost implements Host {
       seed = new SplittableRandom(seed).nextLong();
       life = new LocalHost(stage, solution, cast, me, seed, history, tracer);
       changes.forEach(change -> life.begin(nowMicros, change));
-    } else if (stimulus instanceof Stimulus.Change
-        || stimulus instanceof Stimulus.LowerLimits
-        || stimulus instanceof Stimulus.FollowTexts) {
+    } else if (stimulus instanceof Stimulus.Change || stimulus instanceof Stimulus.FollowTexts) {
+
       changes.add(stimulus);
     }
     life.begin(nowMicros, stimulus);

@@ -15,8 +15,6 @@ final class UsageMeter {
   /** The kinds of this {@linkplain paxoslab.host.Host turn}'s effects, in words. */
   private final Set<String> kinds = new LinkedHashSet<>();
 
-  private long fuel = Limits.MOST_STEPS;
-  private int most = Limits.MOST_EFFECTS;
   private int spawned;
   private long sentAtOnce;
   private long writtenAtOnce;
@@ -26,15 +24,6 @@ final class UsageMeter {
 
   /** A limit that was exceeded, and the rule that this breaks. */
   record Excess(RuleEntry rule, String text) {}
-
-  void lower() {
-    fuel = Limits.MOST_STEPS / Limits.LOWERED;
-    most = Limits.MOST_EFFECTS / Limits.LOWERED;
-  }
-
-  long fuel() {
-    return fuel;
-  }
 
   void newTurn() {
     kinds.clear();
@@ -46,17 +35,20 @@ final class UsageMeter {
 
   @Nullable Excess spawned() {
     spawned++;
-    return spawned > most ? new Excess(HostRules.BUSY_LOOP, tooMany("tasks were spawned")) : null;
+    return spawned > Limits.MOST_EFFECTS
+        ? new Excess(HostRules.BUSY_LOOP, tooMany("tasks were spawned"))
+        : null;
   }
 
   private String tooMany(String what) {
-    return String.format(Locale.ROOT, "more than %,d %s while no time passed", most, what);
+    return String.format(
+        Locale.ROOT, "more than %,d %s while no time passed", Limits.MOST_EFFECTS, what);
   }
 
   /** Counts one more effect, after the given number in this turn. */
   @Nullable Excess effect(Effect effect, int before) {
     kinds.add(kind(effect));
-    if (before >= most) {
+    if (before >= Limits.MOST_EFFECTS) {
       return new Excess(HostRules.BUSY_LOOP, tooMany(String.join(" and ", kinds)));
 
     } else if (effect instanceof Effect.SendRequest send) {

@@ -1,0 +1,93 @@
+package paxoslab.runner;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import paxoslab.lab.InstalledLab;
+import paxoslab.rules.HostRules;
+import paxoslab.trace.Finding;
+
+/**
+ * Decides a test's points. They depend only on the solution, the test and its seeds, so this class
+ * must know nothing of the tests that ran before.
+ */
+final class LessonScorer {
+  /** The violation of a test that only forbids something, and passes because nothing happens. */
+  private static final Finding IDLE =
+      Finding.of(
+          HostRules.NOT_IMPLEMENTED,
+          "not implemented yet: this passes, but no test has shown that the servers work");
+
+  /** The decisions that are left to the caller, because they can't change the points. */
+  interface Schedule {
+    /** The result of {@link Shortcuts#confirmed}, whichever thread computes it. */
+    MeasuredRun run(long seed);
+
+    /** Whether to skip the other seeds; asked only once the test has lost all its points. */
+    boolean endsAfter(SeedRun latest);
+  }
+
+  private final LessonRuns runs;
+
+  /** Caches {@link #showsWork} by the lab's name. */
+  private final Map<String, Boolean> working = new HashMap<>();
+
+  LessonScorer(LessonRuns runs) {
+    this.runs = runs;
+  }
+
+  LessonResult score(LessonMethod test, RunOptions options, Schedule schedule) {
+    List<SeedRun> done = new ArrayList<>();
+    boolean worked = false;
+    for (long seed : options.seedsOf(test)) {
+      MeasuredRun measured = schedule.run(seed);
+      worked |= measured.worked();
+      SeedRun run = measured.run();
+      run = alone(done.isEmpty() && run.passed() ? SecondRun.checked(runs, test, run) : run);
+      done.add(run);
+      LessonResult soFar = new LessonResult(test, done);
+      if (!options.keepTraces()) {
+        // The report shows one failing run; the events of a thousand others would fill the memory.
+        SeedRun shown = soFar.firstFailure().orElse(null);
+        done.replaceAll(one -> one == shown ? one : one.withoutEvents());
+      }
+      if (soFar.isLost() && schedule.endsAfter(run)) {
+        break;
+      }
+    }
+    LessonResult result = new LessonResult(test, done);
+    InstalledLab lab = test.lab();
+    if (lab != null
+        && result.passed()
+        && !worked
+        && !working.computeIfAbsent(lab.name(), name -> showsWork(lab))) {
+      return new LessonResult(test, done.stream().map(run -> run.with(IDLE)).toList());
+    }
+    // A failure that can't be reproduced costs the partial credit.
+    return result.isLost()
+        ? result
+        : result.withFirstFailure(run -> SecondRun.checked(runs, test, run));
+  }
+
+  /** True if the first seed of any of the lab's tests shows that the service works. */
+  private boolean showsWork(InstalledLab lab) {
+    for (LessonMethod test : LessonMethod.of(lab)) {
+      if (runs.quietly(() -> Shortcuts.confirmed(runs, test, 1)).worked()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The run, with a violation in front if a peer behaves differently without the others. */
+  private SeedRun alone(SeedRun run) {
+    if (!run.passed()) {
+      return run;
+    }
+    return runs.factory()
+        .playAlone()
+        .map(difference -> run.with(SoloRun.finding(run.trace(), difference)))
+        .orElse(run);
+  }
+}
