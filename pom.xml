@@ -625,6 +625,19 @@
       </properties>
     </profile>
     <profile>
+      <!-- Only the grade, without the project's own tests: mvn test "-Dlab.grade". -->
+      <id>grade</id>
+      <activation>
+        <property>
+          <name>lab.grade</name>
+        </property>
+      </activation>
+      <properties>
+        <lab.skipHarnessTests>true</lab.skipHarnessTests>
+        <lab.skipOwnTests>true</lab.skipOwnTests>
+      </properties>
+    </profile>
+    <profile>
       <!-- Graded tests by their ids: mvn test "-Dlab.only=A01,B". -->
       <id>only</id>
       <activation>

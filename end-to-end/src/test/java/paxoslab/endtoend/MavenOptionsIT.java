@@ -162,8 +162,9 @@ class MavenOptionsIT {
     assertThat(untouched.text()).containsPattern("graded +the reference");
 
     staff.edit(PEER, START, "");
-    Screen edited = staff.run("mvn test -Dlab.only=A01").exitsWith(1);
-    assertThat(edited.total()).isEqualTo(new Score(0, 5));
+    Screen edited = staff.run("mvn test -Dlab.grade").exitsWith(1);
+    assertThat(edited.total()).isEqualTo(new Score(0, 760));
+    staff.run("test -e engine/target/surefire-reports").exitsWith(1);
     assertThat(edited.text()).doesNotContainPattern("graded +the reference");
   }
 
