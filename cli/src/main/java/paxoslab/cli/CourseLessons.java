@@ -23,7 +23,6 @@ import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
-import paxoslab.runner.OwnLessons;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.jupiter.LabProperties;
 import paxoslab.runner.jupiter.LessonFilter;
@@ -86,10 +85,8 @@ final class CourseLessons {
     CourseFile course = CourseFile.in(root);
     Assignment lab = gradedLab();
     List<String> ids = new ArrayList<>();
-    for (LessonMethod test : OwnLessons.of(root)) {
-      if (!course.grades(test)
-          && belongsTo(lab, test)
-          && !TestSources.isExample(test.method().getDeclaringClass(), root)) {
+    for (LessonMethod test : course.ungraded(lab.lab(), root)) {
+      if (!TestSources.isExample(test.method().getDeclaringClass(), root)) {
         ids.add(test.id());
       }
     }
@@ -118,11 +115,6 @@ final class CourseLessons {
       return labOf(LessonChoice.of(root, only, OptionSyntax.MAVEN).get(0));
     }
     return course.latest(DefaultSolution.STUB, root);
-  }
-
-  /** All parts of Paxos are one solution. */
-  private static boolean belongsTo(Assignment lab, LessonMethod test) {
-    return test.lab() == null ? lab.lab() == null : test.lab().name().equals(lab.name());
   }
 
   private static Assignment labOf(LessonMethod test) {

@@ -185,7 +185,7 @@ public final class MavenReport implements LessonListener {
     Path output = TraceFolder.of(root);
     ResultsFile file = new ResultsFile(root, traces::traceOf);
     write(() -> file.write(output.resolve("results.json"), graded));
-    write(() -> WhyFile.in(output).write(report, graded, why, 0));
+    write(() -> WhyFile.in(output).write(report, graded, why, false));
     write(() -> FailedTests.in(output).update(graded));
     boolean usualSeeds =
         System.getProperty("lab.seeds", System.getProperty("lab.seed", "")).isBlank();

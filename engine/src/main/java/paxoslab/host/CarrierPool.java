@@ -35,6 +35,7 @@ public final class CarrierPool implements AutoCloseable {
   private final int jobs;
   private final Predicate<Thread> starter;
   private final Console console = new Console();
+  private final TestLoopHook testLoops = new TestLoopHook();
   private volatile @Nullable TurnBreakpoint breakpoint;
   private volatile boolean filled;
   private boolean wasFilled;
@@ -91,6 +92,7 @@ public final class CarrierPool implements AutoCloseable {
     @Override
     public void run() {
       bind(Thread.currentThread());
+      pool.testLoops.attach();
       try {
         boolean open = true;
         while (open) {
@@ -112,6 +114,10 @@ public final class CarrierPool implements AutoCloseable {
       }
       return what != CLOSE;
     }
+  }
+
+  public TestLoopHook testLoops() {
+    return testLoops;
   }
 
   Console console() {

@@ -214,6 +214,7 @@ public final class Stage {
         lost = true;
         // Every thread that waits on this stage waits for a baton that won't come.
         pool.abandon(held);
+        StuckThreads.add(suspect);
         throw StuckTaskException.at(host, alarm.holdsLock(), frames(host, alarm));
       }
     }

@@ -211,7 +211,13 @@ public final class HarnessCompiler {
       if (bytes == null) {
         throw new ClassNotFoundException(name);
       }
-      return defineClass(name, bytes, 0, bytes.length);
+      byte[] loaded = rewritten(bytes);
+      return defineClass(name, loaded, 0, loaded.length);
+    }
+
+    /** The class file to load in place of a compiled one. */
+    protected byte[] rewritten(byte[] compiled) {
+      return compiled;
     }
   }
 

@@ -74,10 +74,10 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
     return out.toString();
   }
 
-  /** A bug that has no number yet, because the grading goes on. */
-  String early(Mistake mistake, int lines) {
+  /** A bug without its cost, because the grading continues. Its number may be empty. */
+  String early(Mistake mistake, String number, int lines) {
     StringBuilder out = new StringBuilder(palette.bad("First failure")).append('\n');
-    describe(out, "", mistake, lines);
+    describe(out, number, mistake, lines);
     return out.toString();
   }
 

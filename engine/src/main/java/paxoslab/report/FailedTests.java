@@ -5,53 +5,93 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.SeedRun;
 import paxoslab.trace.WholeFile;
 
 /**
- * Remembers the tests that failed when they last ran, for {@code --failed} and {@code --watch}. The
- * file has a line such as {@code raft/T03} for each, because ids are unique only within a lab.
+ * Remembers failed runs, for {@code --failed} and {@code --watch}, until the same solution passes
+ * that test with that seed. Each line has a test such as {@code raft/T03}, a seed and a solution,
+ * separated by tabs.
  */
 public record FailedTests(Path file) {
+  private static final Pattern LINE = Pattern.compile("([^\t]*)\t(-?\\d+)\t(.*)");
+
+  /** The solution is empty if an earlier version saved only the test. */
+  private record Failure(String test, long seed, String solution) {
+    static Failure parse(String line) {
+      Matcher fields = LINE.matcher(line);
+      return fields.matches()
+          ? new Failure(fields.group(1), Long.parseLong(fields.group(2)), fields.group(3))
+          : new Failure(line, 1, "");
+    }
+
+    String line() {
+      return test + "\t" + seed + "\t" + solution;
+    }
+  }
+
   public static FailedTests in(Path folder) {
     return new FailedTests(folder.resolve("failed.txt"));
   }
 
-  /** Records a grading's results. Tests that it didn't run keep their state. */
+  /** Records a grading's runs. The others keep their state. */
   public void update(Grading grading) throws IOException {
-    Set<String> failed = new LinkedHashSet<>();
-    List<Mistake> mistakes = grading.mistakes();
+    if (grading.refused()) {
+      return;
+    }
     // The tests that the report describes come first, in its order.
-    mistakes.forEach(mistake -> failed.add(key(mistake.first().lesson())));
-    List<String> older = read();
-    for (LessonResult result : grading.results()) {
-      older.remove(key(result.lesson()));
-      if (!result.passed()) {
-        failed.add(key(result.lesson()));
+    List<LessonResult> results = new ArrayList<>();
+    grading.mistakes().forEach(mistake -> results.add(mistake.first()));
+    results.addAll(grading.results());
+    Set<Failure> failed = new LinkedHashSet<>();
+    Set<Failure> older = read();
+    for (LessonResult result : results) {
+      for (SeedRun run : result.runs()) {
+        Failure same = new Failure(key(result.lesson()), run.seed(), grading.solution());
+        older.remove(same);
+        older.remove(new Failure(same.test, same.seed, ""));
+        if (!run.passed()) {
+          failed.add(same);
+        }
       }
     }
     failed.addAll(older);
-    WholeFile.write(file, String.join("\n", failed));
+    WholeFile.write(file, String.join("\n", failed.stream().map(Failure::line).toList()));
   }
 
-  /** Those of these tests that failed, the first problem of the latest report first. */
-  public List<LessonMethod> among(List<LessonMethod> tests) throws IOException {
-    List<LessonMethod> failed = new ArrayList<>();
-    for (String key : read()) {
-      tests.stream().filter(test -> key(test).equals(key)).forEach(failed::add);
+  /**
+   * The seeds with which a solution failed these tests, the first problem of the latest report
+   * first.
+   */
+  public Map<LessonMethod, List<Long>> among(List<LessonMethod> tests, String solution)
+      throws IOException {
+    Map<String, LessonMethod> byKey = new HashMap<>();
+    tests.forEach(test -> byKey.put(key(test), test));
+    Map<LessonMethod, List<Long>> seeds = new LinkedHashMap<>();
+    for (Failure failure : read()) {
+      LessonMethod test = byKey.get(failure.test);
+      if (test != null && (failure.solution.isEmpty() || failure.solution.equals(solution))) {
+        seeds.computeIfAbsent(test, any -> new ArrayList<>()).add(failure.seed);
+      }
     }
-    return failed;
+    return seeds;
   }
 
-  private List<String> read() throws IOException {
+  private Set<Failure> read() throws IOException {
     try {
-      return new ArrayList<>(Files.readAllLines(file));
+      return new LinkedHashSet<>(Files.readAllLines(file).stream().map(Failure::parse).toList());
     } catch (NoSuchFileException e) {
-      return new ArrayList<>();
+      return new LinkedHashSet<>();
     }
   }
 

@@ -1,11 +1,24 @@
 package paxoslab.report;
 
+import java.util.ArrayList;
+import java.util.List;
 import paxoslab.runner.LessonResult;
 
 /** Picks the failure to show while a grading goes on. */
 public final class FirstFailure {
-  private boolean shownStub;
+  private final boolean numbers;
+  private final List<String> shown = new ArrayList<>();
   private boolean shownBug;
+
+  /** With {@code numbers}, a failure gets the number that it keeps in the report. */
+  public FirstFailure(boolean numbers) {
+    this.numbers = numbers;
+  }
+
+  /** The value for {@link Grading#numbered}. */
+  public List<String> numbered() {
+    return numbers ? List.copyOf(shown) : List.of();
+  }
 
   /**
    * The text to show for the latest result, or an empty string. An unimplemented stub doesn't keep
@@ -16,11 +29,11 @@ public final class FirstFailure {
       return "";
     }
     Mistake mistake = Mistake.of(result);
-    if (mistake.isBrief() && (shownStub || !mistake.isUnwritten())) {
+    if (mistake.isBrief() && (!shown.isEmpty() || !mistake.isUnwritten())) {
       return "";
     }
-    shownStub = true;
+    shown.add(result.lesson().id());
     shownBug = !mistake.isUnwritten();
-    return report.early(result);
+    return report.early(result, numbers ? String.valueOf(shown.size()) : "");
   }
 }

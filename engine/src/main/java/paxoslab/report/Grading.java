@@ -1,10 +1,10 @@
 package paxoslab.report;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import paxoslab.host.StuckTaskException;
 import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonResult;
 
@@ -13,10 +13,23 @@ import paxoslab.runner.LessonResult;
  *
  * @param solution its name: {@code skeleton}, {@code reference}, or a path
  * @param results one for each lesson that was played, by stage and id
+ * @param notRun the number of selected tests without a result; unless it is 0, this is no grade
+ * @param numbered the ids of failed tests that the user has seen as problems 1, 2 and so on
  */
-public record Grading(String solution, String sha256, List<LessonResult> results) {
+public record Grading(
+    String solution, String sha256, List<LessonResult> results, int notRun, List<String> numbered) {
   public Grading {
     results = List.copyOf(results);
+    numbered = List.copyOf(numbered);
+  }
+
+  /** A grading in which every selected test ran. */
+  public Grading(String solution, String sha256, List<LessonResult> results) {
+    this(solution, sha256, results, 0, List.of());
+  }
+
+  public boolean isComplete() {
+    return notRun == 0;
   }
 
   public int points() {
@@ -32,24 +45,27 @@ public record Grading(String solution, String sha256, List<LessonResult> results
   }
 
   public boolean allPassed() {
-    return passed() == results.size();
+    return isComplete() && passed() == results.size();
   }
 
   List<Mistake> mistakes() {
-    return Mistake.in(results);
+    List<Mistake> others = new ArrayList<>(Mistake.in(results));
+    List<Mistake> all = new ArrayList<>();
+    for (String id : numbered) {
+      Mistake seen =
+          others.stream().filter(one -> one.lessonIds().contains(id)).findFirst().orElse(null);
+      if (seen != null) {
+        others.removeIf(one -> one == seen);
+        all.add(seen.shownBy(id));
+      }
+    }
+    all.addAll(others);
+    return all;
   }
 
   /** True if code of the solution is refused, so that nothing was played. */
   public boolean refused() {
     return mistakes().stream().anyMatch(m -> m.finding().rule().equals(HostRules.REFUSED.id()));
-  }
-
-  /** True if a thread is stuck in the solution's code, and will be until the process ends. */
-  public boolean leftTaskRunning() {
-    return results.stream()
-        .flatMap(result -> result.runs().stream())
-        .flatMap(run -> run.failure().stream())
-        .anyMatch(failure -> StuckTaskException.isCause(failure.cause()));
   }
 
   Map<String, List<LessonResult>> byTopic() {

@@ -82,6 +82,12 @@ record Mistake(
         first, first.firstFailure().orElseThrow(), told, told.failure().orElseThrow(), lessons);
   }
 
+  /** The same bug, described with the run of another of its tests. */
+  Mistake shownBy(String id) {
+    Mistake one = of(lessons.get(lessonIds().indexOf(id)));
+    return new Mistake(one.first, one.run, one.told, one.finding, lessons);
+  }
+
   private static boolean isUnwritten(LessonResult failed) {
     return failed
         .told()

@@ -69,6 +69,9 @@ public record Report(
    * @param remark lines that each end with a line feed, or empty
    */
   public String text(Grading grading, String remark) {
+    if (!grading.isComplete()) {
+      return incomplete(grading, MOST_MISTAKES, FEWEST_LINES);
+    }
     List<Mistake> mistakes = grading.mistakes();
     GradedFile graded = new GradedFile(again, code);
     if (grading.refused()) {
@@ -99,28 +102,33 @@ public record Report(
   }
 
   /** The report on an incomplete grading. It has no points, so that nobody takes it for a grade. */
-  public String incomplete(Grading grading, int notRun) {
-    return incomplete(grading, notRun, MOST_MISTAKES, FEWEST_LINES);
-  }
-
-  String incomplete(Grading grading, int notRun, int mistakes, int lines) {
+  private String incomplete(Grading grading, int mistakes, int lines) {
     if (grading.refused()) {
       return refusals(grading.mistakes());
     }
     String counts =
         "%d passed, %d failed, %d not run. There is no grade until all tests run."
-            .formatted(grading.passed(), grading.results().size() - grading.passed(), notRun);
+            .formatted(
+                grading.passed(), grading.results().size() - grading.passed(), grading.notRun());
     String text = list().withoutPoints(grading, mistakes, lines) + "\n" + palette.strong(counts);
     return text.stripLeading() + "\n";
   }
 
   /** A failed test's headline and line, to show while the other tests run. */
-  String early(LessonResult result) {
-    return list().early(Mistake.of(result), FEWEST_LINES);
+  String early(LessonResult result, String number) {
+    return list().early(Mistake.of(result), number, FEWEST_LINES);
   }
 
   private String text(Grading grading, List<Mistake> mistakes, String remark, String end) {
-    if (grading.results().size() == 1 || grading.points() == 0) {
+    boolean inFull = grading.results().size() == 1 || grading.points() == 0;
+    if (inFull && !grading.numbered().isEmpty()) {
+      // The details would push the failure off the screen, and its number leads to them.
+      return list().withoutPoints(grading, MOST_MISTAKES, MOST_LINES).stripLeading()
+          + total("Total", grading)
+          + remark
+          + end;
+    }
+    if (inFull) {
       // A user who asks for one lesson wants to know all about it. Without points there is no
       // cost to list, so the reasons are the report.
       return inFull(grading) + total("Total", grading) + remark + end;
@@ -190,6 +198,9 @@ public record Report(
 
   /** Every problem with the tests that it fails, and every warning. */
   public String everything(Grading grading) {
+    if (!grading.isComplete()) {
+      return incomplete(grading, Integer.MAX_VALUE, Integer.MAX_VALUE);
+    }
     return grading.refused()
         ? refusals(grading.mistakes())
         : (list().all(grading) + advice(grading) + total("Total", grading)).stripLeading();

@@ -33,7 +33,8 @@ public record WhyFile(Path file) {
    *
    * @param mistakes in the order of the report
    * @param lessons the failed tests, each with its own run
-   * @param notice why only some tests ran; null if all did
+   * @param notice why only some tests ran, in a file of an earlier version; otherwise null
+   * @param extent null in a file of an earlier version
    * @param ids the ids of the failed tests, by each of their names; null in a file of an earlier
    *     version
    * @param listed the traces whose failing step is shown, by {@link SavedExplanation#lessons}; null
@@ -45,10 +46,13 @@ public record WhyFile(Path file) {
       List<SavedExplanation> mistakes,
       List<SavedExplanation> lessons,
       @Nullable String notice,
+      @Nullable Extent extent,
       @Nullable Map<String, String> ids,
       @Nullable Map<String, String> listed,
       @Nullable Map<String, String> proved) {
-    static final Content NOTHING = new Content("", List.of(), List.of(), null, null, null, null);
+    static Content empty(@Nullable Extent extent) {
+      return new Content("", List.of(), List.of(), null, extent, null, null, null);
+    }
 
     String id(String name) {
       return ids == null ? name : ids.getOrDefault(name.toLowerCase(Locale.ROOT), name);
@@ -92,25 +96,38 @@ public record WhyFile(Path file) {
    */
   public record Steps(List<String> texts, @Nullable List<String> afterEdit) {}
 
+  /**
+   * What the report covers.
+   *
+   * @param ran the ids of the tests that have a result
+   * @param process the id of the process that runs the others; null once the grading has ended
+   */
+  public record Extent(List<String> ran, int notRun, @Nullable Long process) {
+    /** False also if the process was killed before it could say so. */
+    public boolean isRunning() {
+      return process != null && ProcessHandle.of(process).isPresent();
+    }
+  }
+
   public static WhyFile in(Path folder) {
     return new WhyFile(folder.resolve("why.json"));
   }
 
   /** Clears the file when a grading begins, in case the grading ends without a report. */
   public void begin() throws IOException {
-    write(Content.NOTHING);
+    write(Content.empty(new Extent(List.of(), 0, ProcessHandle.current().pid())));
   }
 
   /**
    * Writes the report.
    *
    * @param lessons the hints for each failed test, by id
-   * @param notRun the number of tests that the grading left out
+   * @param running true if this process is still running the other tests
    */
-  public void write(Report report, Grading grading, Map<String, Steps> lessons, int notRun)
+  public void write(Report report, Grading grading, Map<String, Steps> lessons, boolean running)
       throws IOException {
-    int ran = grading.results().size();
-    String notice = "Only %d of %d tests ran last time.".formatted(ran, ran + notRun);
+    List<String> ran = grading.results().stream().map(result -> result.lesson().id()).toList();
+    Long process = running ? ProcessHandle.current().pid() : null;
     Map<String, String> ids = new LinkedHashMap<>();
     List<Mistake> all = new ArrayList<>(grading.mistakes());
     for (LessonResult result : grading.results()) {
@@ -121,12 +138,11 @@ public record WhyFile(Path file) {
     }
     write(
         new Content(
-            notRun == 0
-                ? report.everything(grading)
-                : report.incomplete(grading, notRun, Integer.MAX_VALUE, Integer.MAX_VALUE),
+            ran.isEmpty() ? "" : report.everything(grading),
             explanations(report.steps(grading)),
             explanations(lessons),
-            notRun == 0 ? null : notice,
+            null,
+            new Extent(ran, grading.notRun(), process),
             ids,
             traces(all, report::listed),
             traces(all, report::proved)));
@@ -182,7 +198,7 @@ public record WhyFile(Path file) {
   public Optional<String> next(
       String which, Function<Path, String> failingStep, Predicate<Path> isEdited)
       throws IOException {
-    Content content = read().orElse(Content.NOTHING);
+    Content content = read().orElse(Content.empty(null));
     String id = content.id(which);
     for (int i = 0; i < content.mistakes.size(); i++) {
       SavedExplanation mistake = content.mistakes.get(i);
@@ -223,12 +239,25 @@ public record WhyFile(Path file) {
 
   /** True if the last grading found a bug. */
   public boolean hasMistakes() throws IOException {
-    return !read().orElse(Content.NOTHING).mistakes.isEmpty();
+    return !read().orElse(Content.empty(null)).mistakes.isEmpty();
   }
 
   /** Why the last grading ran only some of its tests; empty if it ran all. */
   public Optional<String> notice() throws IOException {
-    return read().map(Content::notice);
+    Extent extent = extent().orElse(null);
+    if (extent == null || extent.notRun == 0) {
+      return read().map(Content::notice);
+    }
+    int ran = extent.ran.size();
+    return Optional.of(
+        extent.isRunning()
+            ? "The tests are still running."
+            : "Only %d of %d tests ran last time.".formatted(ran, ran + extent.notRun));
+  }
+
+  /** Empty if there is no report, or an earlier version wrote it. */
+  public Optional<Extent> extent() throws IOException {
+    return read().map(Content::extent);
   }
 
   private Optional<Content> read() throws IOException {

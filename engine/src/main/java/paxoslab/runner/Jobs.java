@@ -154,7 +154,8 @@ final class Jobs {
     // A new pool for each batch, because idle carriers count against the system's limit.
     CarrierPool pool = CarrierPool.oneOf(count);
     try (pool) {
-      LessonRuns runs = new LessonRuns(solution, pool, new LocalHosts(solution));
+      LessonRuns runs =
+          new LessonRuns(solution, pool, new LocalHosts(solution), runner.checkpoint());
       for (RunPlan.Run run = next(); run != null; run = next()) {
         handOver(run, attempt(runs, run));
       }

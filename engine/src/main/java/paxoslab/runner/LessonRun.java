@@ -59,6 +59,7 @@ final class LessonRun implements ReplayableRun {
   private final Solution solution;
   private final CarrierPool pool;
   private final HostFactory factory;
+  private final Runnable checkpoint;
   private final LessonMethod lesson;
   private final Header header;
   private final Choices choices;
@@ -82,17 +83,16 @@ final class LessonRun implements ReplayableRun {
    * @param copy the classes that the peers get
    */
   LessonRun(
-      Solution solution,
-      CarrierPool pool,
-      HostFactory factory,
+      LessonRuns runs,
       LessonMethod lesson,
       long seed,
       Choices choices,
       int mostEvents,
       ClassCopy copy) {
-    this.solution = solution;
-    this.pool = pool;
-    this.factory = factory;
+    this.solution = runs.solution();
+    this.pool = runs.pool();
+    this.factory = runs.factory();
+    this.checkpoint = runs.checkpoint();
     this.lesson = lesson.under(seed);
     this.header = header(solution, this.lesson, seed);
     this.choices = choices;
@@ -251,6 +251,7 @@ final class LessonRun implements ReplayableRun {
   /** Runs the test to its end, and keeps the stack of whatever stops it. */
   private void runTest(World world, Supervisor supervisor) {
     ScriptPlayer player = new ScriptPlayer(world, supervisor, lesson.bounds(), lesson.isOwn());
+    pool.testLoops().set(new TestLoopLimit(lesson, world, checkpoint));
     try {
       world.begin();
       supervisor.check();
@@ -268,6 +269,7 @@ final class LessonRun implements ReplayableRun {
       }
       throw e;
     } finally {
+      pool.testLoops().set(null);
       steps = player.taken();
       parts = player.parts();
       randomized = player.isRandomized();
@@ -296,6 +298,8 @@ final class LessonRun implements ReplayableRun {
       return supervisor
           .finding(HostRules.RUN_LIMITS.id(), Limits.fullMemory())
           .because(Cause.MEMORY_FILLED.id());
+    } catch (TestLoopLimit.Exceeded e) {
+      return supervisor.finding(HostRules.RUN_LIMITS.id(), e.getMessage() + lineOfTest(e));
     } catch (LostHostException e) {
       return supervisor.finding(
           HostRules.PEER_PROCESS.id(), String.valueOf(e.getMessage()), e.peer());
@@ -304,6 +308,7 @@ final class LessonRun implements ReplayableRun {
           ? null
           : supervisor.expectationFailed(failed(e, "it failed"));
     } catch (RuntimeException | Error e) {
+      checkpoint.run(); // A cancelled test has not failed.
       // The test may expect an effect of a step that was left out.
       if (choices.isPartial() && e instanceof NoSuchElementException) {
         return null;
@@ -334,13 +339,16 @@ final class LessonRun implements ReplayableRun {
     String message = Objects.toString(e.getMessage(), otherwise).strip();
     String text = e instanceof AssertionError ? "" : e.getClass().getSimpleName();
     text += (text.isEmpty() || message.isEmpty() ? "" : ": ") + message;
+    return text.replaceAll("\\s*\\R\\s*", "; ") + lineOfTest(e);
+  }
+
+  private String lineOfTest(Throwable e) {
     String type = lesson.method().getDeclaringClass().getName();
     Optional<StackTraceElement> line =
         Stream.of(e.getStackTrace())
             .filter(frame -> isWrittenByUser() && frame.getClassName().startsWith(type))
             .findFirst();
-    return text.replaceAll("\\s*\\R\\s*", "; ")
-        + line.map(at -> " (%s:%d)".formatted(at.getFileName(), at.getLineNumber())).orElse("");
+    return line.map(at -> " (%s:%d)".formatted(at.getFileName(), at.getLineNumber())).orElse("");
   }
 
   private static Header header(Solution solution, LessonMethod lesson, long seed) {

@@ -17,10 +17,6 @@ import paxoslab.solution.Solution;
  * @param checkpoint called before each run; it may throw to cancel the work
  */
 record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory, Runnable checkpoint) {
-  LessonRuns(Solution solution, CarrierPool pool, HostFactory factory) {
-    this(solution, pool, factory, () -> {});
-  }
-
   /** A complete run with random choices, which may take these shortcuts. */
   LessonRun seeded(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts, ClassCopy copy) {
     return of(lesson, seed, Choices.seeded(seed, shortcuts), Integer.MAX_VALUE, copy);
@@ -40,7 +36,7 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory, Runn
 
   LessonRun of(LessonMethod lesson, long seed, Choices choices, int mostEvents, ClassCopy copy) {
     checkpoint.run();
-    return new LessonRun(solution, pool, factory, lesson, seed, choices, mostEvents, copy);
+    return new LessonRun(this, lesson, seed, choices, mostEvents, copy);
   }
 
   /** The runs of one seed with other choices. */

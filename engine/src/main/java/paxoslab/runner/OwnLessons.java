@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import paxoslab.host.TestLoopHook;
 import paxoslab.junit.Service;
 import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.HarnessCompiler;
@@ -18,6 +19,7 @@ import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
+import paxoslab.solution.bytecode.LoopInstrumenter;
 
 /**
  * Compiles and loads the tests that students and instructors write in {@code lessons/src}, for any
@@ -130,6 +132,11 @@ public final class OwnLessons {
     OwnLoader(Map<String, byte[]> classes, Map<String, InstalledLab> labs) {
       super(classes);
       this.labs = labs;
+    }
+
+    @Override
+    protected byte[] rewritten(byte[] compiled) {
+      return LoopInstrumenter.calling(TestLoopHook.class, "iterate", compiled);
     }
 
     @Override

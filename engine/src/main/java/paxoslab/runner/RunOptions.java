@@ -1,8 +1,11 @@
 package paxoslab.runner;
 
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +37,24 @@ public record RunOptions(
   /** These seeds for these lessons, by id. */
   public static RunOptions seeds(Map<String, List<Long>> chosen) {
     return new RunOptions(0, null, false, chosen);
+  }
+
+  /** True unless some test runs with other seeds than its own. */
+  public boolean hasDefaultSeeds() {
+    return seeds == 0 && seed == null && chosen.isEmpty();
+  }
+
+  /** These options with further seeds for some tests, after their present ones. */
+  public RunOptions including(Map<LessonMethod, List<Long>> further) {
+    Map<String, List<Long>> changed = new HashMap<>(chosen);
+    further.forEach(
+        (test, more) -> {
+          Set<Long> all = new LinkedHashSet<>(seedsOf(test));
+          if (all.addAll(more)) {
+            changed.put(test.id(), List.copyOf(all));
+          }
+        });
+    return new RunOptions(seeds, seed, keepTraces, changed);
   }
 
   /** True if the user wants to see the seeds after a failing one too. */

@@ -46,7 +46,7 @@ class WhyFileTest {
     for (LessonResult result : results) {
       why.put(result.lesson().id(), report.steps(result));
     }
-    file.write(report, grading(results), why, 0);
+    file.write(report, grading(results), why, false);
   }
 
   @Test

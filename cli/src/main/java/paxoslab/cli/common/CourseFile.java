@@ -20,6 +20,7 @@ import paxoslab.course.rubric.Visibility;
 import paxoslab.course.versions.AttemptDetector;
 import paxoslab.diagnose.Hints;
 import paxoslab.graded.GradedSuite;
+import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
@@ -190,6 +191,20 @@ public record CourseFile(
   /** True if a test is graded, unlike a user's own test that the rubric doesn't name. */
   public boolean grades(LessonMethod lesson) {
     return !lesson.isOwn() || own.stream().anyMatch(one -> one.id().equals(lesson.id()));
+  }
+
+  /**
+   * The user's own, ungraded tests of a lab; null stands for Paxos, whose parts are one solution.
+   */
+  public List<LessonMethod> ungraded(@Nullable InstalledLab lab, Path root) {
+    List<LessonMethod> tests = new ArrayList<>();
+    for (LessonMethod test : OwnLessons.of(root)) {
+      boolean belongs = lab == null ? test.lab() == null : labOf(test).equals(lab.name());
+      if (belongs && !grades(test)) {
+        tests.add(test);
+      }
+    }
+    return tests;
   }
 
   /** The tests of a lab that the course includes, with the course's settings. */

@@ -10,8 +10,10 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -27,17 +29,23 @@ final class SourceWatcher {
   private record Version(FileTime modified, long size, @Nullable Object key) {}
 
   private final List<Path> places;
-  private Map<Path, Version> seen = Map.of();
+  private Map<Path, Version> seen;
   private long lastPoll;
   private boolean changed;
 
   /** Watches files, and the Java sources in directories. They need not exist. */
   SourceWatcher(List<Path> places) {
     this.places = places;
+    seen = versions();
   }
 
-  /** Waits until an editor has finished saving; later changes count from then. */
-  synchronized void settle() throws InterruptedException {
+  /**
+   * Waits until an editor has finished saving; later changes count from then.
+   *
+   * @return the files that were saved or deleted since the previous call
+   */
+  synchronized Set<Path> settle() throws InterruptedException {
+    Map<Path, Version> previous = seen;
     Map<Path, Version> before;
     seen = versions();
     do {
@@ -47,6 +55,10 @@ final class SourceWatcher {
     } while (!seen.equals(before));
     lastPoll = System.nanoTime();
     changed = false;
+    Set<Path> saved = new HashSet<>(previous.keySet());
+    saved.addAll(seen.keySet());
+    saved.removeIf(file -> Objects.equals(previous.get(file), seen.get(file)));
+    return saved;
   }
 
   /** Cheap enough to call before each run. */
@@ -72,7 +84,7 @@ final class SourceWatcher {
 
           @Override
           public FileVisitResult visitFile(Path file, BasicFileAttributes its) {
-            if (places.contains(file) || (file.toString().endsWith(".java") && !isHidden(file))) {
+            if (places.contains(file) || isSource(String.valueOf(file.getFileName()))) {
               versions.put(file, new Version(its.lastModifiedTime(), its.size(), its.fileKey()));
             }
             return FileVisitResult.CONTINUE;
@@ -94,7 +106,11 @@ final class SourceWatcher {
     return versions;
   }
 
-  /** Editors keep their locks and backups under such names. */
+  /** Takes a path with slashes. Editors keep their locks and backups under hidden names. */
+  static boolean isSource(String path) {
+    return path.endsWith(".java") && !path.startsWith(".", path.lastIndexOf('/') + 1);
+  }
+
   private static boolean isHidden(Path path) {
     return String.valueOf(path.getFileName()).startsWith(".");
   }

@@ -13,13 +13,13 @@ import paxoslab.store.Part;
  *
  * @param base the solution on whose consensus protocol the servers run; null for their own
  * @param tests all selected tests, in the order of the report
- * @param order those to run, in the order in which to run them
+ * @param onlyFailed true to run only those that have failed, if there are any
  */
 record TestRequest(
     String solution,
     @Nullable String base,
     List<LessonMethod> tests,
-    List<LessonMethod> order,
+    boolean onlyFailed,
     RunOptions options,
     Hints hints,
     int jobs,
@@ -40,11 +40,6 @@ record TestRequest(
   /** False if only the user's own tests run, which leave the last grading as it is. */
   boolean isGraded() {
     return !tests.stream().allMatch(LessonMethod::isOwn);
-  }
-
-  /** True if its points can be compared with those of the previous grading. */
-  boolean isUsual() {
-    return options.seeds() == 0 && options.seed() == null && base == null;
   }
 
   /**

@@ -5,15 +5,17 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.ChildHosts;
 import paxoslab.child.ChildLimits;
 import paxoslab.child.Jail;
+import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.RootCommand;
@@ -22,6 +24,7 @@ import paxoslab.cli.explore.ExtraSearch;
 import paxoslab.cli.run.TestRequest.Output;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.Processors;
+import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
@@ -44,6 +47,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.PeerOutput;
+import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
@@ -54,16 +58,24 @@ import paxoslab.store.Assignment;
 final class TestRound {
   private static final int MOST_LISTED = 10;
 
+  /** Each stuck task takes 20 s to detect, and then slows down all later tests. */
+  private static final int MOST_STUCK = 3;
+
   private final RootCommand lab;
   private final Surroundings surroundings;
   private final TestRequest request;
   private final Consumer<String> notices;
   private final TraceFolder traces;
-  private final WhyFile why;
+  private final List<WhyFile> why = new ArrayList<>();
   private final LastResults last;
   private final PeerOutput printed = new PeerOutput();
   private final Solution solution;
   private final Report report;
+
+  /** The tests to run, in the order in which to run them. */
+  private final List<LessonMethod> order;
+
+  private final RunOptions options;
 
   /** The first file that could not be written. */
   private @Nullable IOException unwritten;
@@ -72,18 +84,21 @@ final class TestRound {
   private @Nullable LessonResult narrated;
 
   /** Compiles the solution. The previous report goes first, so that it can't outlive an error. */
-  TestRound(RootCommand lab, TestRequest request, Consumer<String> notices) {
+  TestRound(RootCommand lab, TestRequest request, Consumer<String> notices) throws IOException {
     this.lab = lab;
     this.surroundings = lab.surroundings();
     this.request = request;
     this.notices = notices;
     traces = new TraceFolder(TraceFolder.of(surroundings.root()));
-    why = WhyFile.in(surroundings.output());
     last = new LastResults(surroundings.output().resolve("results.json"));
     if (request.isGraded()) {
       write(last::putAside);
-      write(why::delete);
+      why.add(WhyFile.in(surroundings.output()));
     }
+    if (isWatched()) {
+      why.add(WatchLoop.report(surroundings));
+    }
+    why.forEach(file -> write(file::delete));
     Sources sources =
         request
             .assignment()
@@ -99,6 +114,28 @@ final class TestRound {
             test -> unwritten == null ? traces.traceOf(test) : Optional.empty(),
             request.hints(),
             new CodeLines(sources.quoted()));
+    Map<LessonMethod, List<Long>> failures =
+        request.onlyFailed() || isWatched()
+            ? FailedTests.in(surroundings.output()).among(request.tests(), solution.name())
+            : Map.of();
+    order = order(List.copyOf(failures.keySet()));
+    boolean repeatsSeeds = request.onlyFailed() && request.options().hasDefaultSeeds();
+    options = repeatsSeeds ? request.options().including(failures) : request.options();
+  }
+
+  private List<LessonMethod> order(List<LessonMethod> failures) {
+    if (!request.onlyFailed()) {
+      return Stream.concat(failures.stream(), request.tests().stream()).distinct().toList();
+    } else if (failures.isEmpty()) {
+      notices.accept("none of these tests failed last time, so all of them run");
+      return request.tests();
+    }
+    return failures;
+  }
+
+  /** Success only if every test that was to run has passed. */
+  int status(Grading grading) {
+    return grading.passed() == order.size() ? ExitStatus.PASSED : ExitStatus.FAILED;
   }
 
   /**
@@ -108,30 +145,28 @@ final class TestRound {
    * @return the results of the tests that ran
    */
   Grading run(BooleanSupplier cancelled) throws IOException {
-    if (request.isGraded()) {
-      write(why::begin);
-    }
-    int all = request.tests().size();
-    UnfinishedReport soFar = new UnfinishedReport(why, solution, all, report, surroundings.err());
+    why.forEach(file -> write(file::begin));
+    RoundRecord soFar =
+        new RoundRecord(
+            why, solution, request.tests(), report, new FirstFailure(isWatched()), surroundings);
     Progress progress = new Progress(surroundings);
     Listener listener = new Listener(progress, soFar, cancelled);
-    Grading grading;
     try (soFar;
         progress) {
-      grading = inReportOrder(grade(listener));
+      grade(listener);
+    } finally {
+      write(() -> soFar.save(false));
     }
-    int notRun = all - grading.results().size();
-    write(() -> FailedTests.in(surroundings.output()).update(grading));
-    if (request.isGraded() && !grading.results().isEmpty()) {
-      write(() -> why.write(report, grading, soFar.lessons(), notRun));
+    Grading grading = soFar.grading();
+    if (grading.isComplete() || !cancelled.getAsBoolean()) {
+      if (isWatched() && listener.hasShownFailure) {
+        WatchLoop.clearScreen(surroundings); // The report repeats that failure.
+      }
+      print(grading.isComplete() ? complete(grading) : report.text(grading));
     }
-    if (request.output() == Output.WATCH && listener.hasShownFailure && notRun == 0) {
-      WatchLoop.clearScreen(surroundings); // The report repeats that failure.
-    }
-    if (notRun == 0) {
-      print(complete(grading));
-    } else if (!cancelled.getAsBoolean()) {
-      print(report.incomplete(grading, notRun));
+    if (listener.isHopeless && !grading.isComplete() && !isWatched()) {
+      notices.accept(
+          "stopped early, because loops inside the JDK still use the processors; ./lab test --child runs all tests");
     }
     if (unwritten != null) {
       throw unwritten;
@@ -157,23 +192,17 @@ final class TestRound {
     }
   }
 
-  private Grading grade(Listener listener) {
+  private void grade(Listener listener) {
     Processors.pin(0);
     if (request.child()) {
       Jail jail = Jail.best();
       notices.accept(jail.describe());
       try (ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
-        return new Grader(solution, request.options(), hosts).grade(request.order(), listener);
+        new Grader(solution, options, hosts).grade(order, listener);
       }
+    } else {
+      new Grader(solution, options).grade(order, listener, request.jobs());
     }
-    return new Grader(solution, request.options()).grade(request.order(), listener, request.jobs());
-  }
-
-  private Grading inReportOrder(Grading grading) {
-    List<String> ids = request.tests().stream().map(LessonMethod::id).toList();
-    List<LessonResult> results = new ArrayList<>(grading.results());
-    results.sort(Comparator.comparingInt(result -> ids.indexOf(result.lesson().id())));
-    return new Grading(grading.solution(), grading.sha256(), results);
   }
 
   /** Saves the points of a grading in which every selected test ran, and returns its report. */
@@ -183,7 +212,7 @@ final class TestRound {
     if (request.isGraded()) {
       write(() -> last.replace(json));
       Path points = surroundings.output().resolve("points.json");
-      if (request.isUsual()) {
+      if (options.hasDefaultSeeds() && request.base() == null) {
         write(() -> fell.append(new LastPoints(points).update(grading)));
       } else {
         write(() -> Files.deleteIfExists(points)); // The next report can't be compared with this.
@@ -193,7 +222,9 @@ final class TestRound {
       return json;
     }
     String story = narrated == null ? "" : report.story(narrated);
-    return report.text(grading, fell.toString()) + story + peerOutput();
+    String text = report.text(grading, fell.toString());
+    // Under --watch, only the end of a long output stays on the screen.
+    return (isWatched() ? story + text : text + story) + peerOutput();
   }
 
   private String peerOutput() {
@@ -222,6 +253,10 @@ final class TestRound {
     return new RunAgain(surroundings.root(), surroundings.directory(), request.solution());
   }
 
+  private boolean isWatched() {
+    return request.output() == Output.WATCH;
+  }
+
   private boolean isJson() {
     return request.output() == Output.JSON;
   }
@@ -241,7 +276,10 @@ final class TestRound {
   }
 
   /** Lists files of a submission that don't count, or not as they are, with the reasons. */
-  private static void list(List<LeftOut> leftOut, PrintWriter to) {
+  private void list(List<LeftOut> all, PrintWriter to) {
+    // An open editor keeps its swap, lock and backup files beside the sources.
+    List<LeftOut> leftOut =
+        all.stream().filter(file -> !isWatched() || SourceWatcher.isSource(file.path())).toList();
     leftOut.stream()
         .limit(MOST_LISTED)
         .forEach(file -> to.println((file.counts() ? "note      " : "left out  ") + file));
@@ -262,14 +300,15 @@ final class TestRound {
   /** Saves and shows each result as it arrives. */
   private final class Listener implements GradingListener {
     private final Progress progress;
-    private final UnfinishedReport soFar;
+    private final RoundRecord soFar;
     private final BooleanSupplier cancelled;
-    private final FirstFailure firstFailure = new FirstFailure();
+    private final int stuckBefore = StuckThreads.running();
+    private volatile boolean isHopeless;
     private volatile boolean failed;
     private int ended;
     private boolean hasShownFailure;
 
-    Listener(Progress progress, UnfinishedReport soFar, BooleanSupplier cancelled) {
+    Listener(Progress progress, RoundRecord soFar, BooleanSupplier cancelled) {
       this.progress = progress;
       this.soFar = soFar;
       this.cancelled = cancelled;
@@ -288,18 +327,17 @@ final class TestRound {
 
     @Override
     public boolean isUrgent(LessonMethod test) {
-      return request.output() == Output.MAVEN
-          || (request.output() == Output.WATCH && test == request.order().get(0));
+      return request.output() == Output.MAVEN || (isWatched() && test == order.get(0));
     }
 
     @Override
     public boolean stops() {
-      return (failed && request.failFast()) || cancelled.getAsBoolean();
+      return isHopeless || (failed && request.failFast()) || cancelled.getAsBoolean();
     }
 
     @Override
     public void decided(LessonResult result) {
-      if (request.output() == Output.WATCH && ended == 0) {
+      if (isWatched() && ended == 0 && solution.refusals().isEmpty()) {
         Palette palette = surroundings.palette();
         String id = result.lesson().id();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
@@ -310,28 +348,28 @@ final class TestRound {
     @Override
     public void ended(LessonResult result) {
       write(() -> traces.put(result, request.options().keepTraces()));
-      if (request.isGraded()) {
-        soFar.ended(result);
-      }
+      String firstFailure = soFar.add(result);
       printed.add(result);
       boolean isAlone = TestRequest.isOneOwnTest(request.tests());
       narrated = isAlone && (result.passed() || isExpectation(result)) ? result : null;
       failed |= !result.passed();
+      // JSON has no way to say that a test didn't run.
+      isHopeless =
+          !isJson()
+              && !result.passed()
+              && StuckThreads.running() - stuckBefore >= (isWatched() ? 1 : MOST_STUCK);
       ended++;
-      if (ended < request.order().size() && !stops()) {
-        showEarly(result);
+      if (!firstFailure.isEmpty() && ended < order.size() && !stops()) {
+        showEarly(firstFailure);
       }
       lab.results().ended(result, solution, report);
     }
 
-    private void showEarly(LessonResult result) {
+    private void showEarly(String failure) {
+      write(() -> soFar.save(true));
       if (!isJson() && request.isGraded()) {
-        String failure = firstFailure.of(result, report);
-        if (!failure.isEmpty()) {
-          boolean hasKeys = request.output() == Output.WATCH && surroundings.outTerminal();
-          show(failure + (hasKeys ? WatchLoop.WHILE_RUNNING : "") + "\n");
-          hasShownFailure = true;
-        }
+        show(failure + (isWatched() ? WatchLoop.WHILE_RUNNING : "") + "\n");
+        hasShownFailure = true;
       }
     }
 

@@ -1,24 +1,30 @@
 package paxoslab.cli.run;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
+import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
+import paxoslab.course.versions.AttemptDetector;
+import paxoslab.host.StuckThreads;
 import paxoslab.lab.Labs;
+import paxoslab.report.LineWrap;
+import paxoslab.report.Palette;
 import paxoslab.report.WhyFile;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 /** Repeats a round of tests after each save, and explains problems on request. */
 final class WatchLoop {
@@ -26,30 +32,78 @@ final class WatchLoop {
   static final String WHILE_RUNNING = "The other tests are running. 1, Enter: stop, and explain.\n";
 
   private static final String CLEAR_SCREEN = "\033[H\033[2J";
-  private static final String PROMPT = "Watching for saves.";
-  private static final String KEYS = " Enter: run again.%s q, Enter: quit.";
-  private static final String EXPLAIN = " 1, Enter: ./lab why 1.";
+  private static final String HELP =
+      """
+      Type one of these, and Enter:
+        (nothing)    run the tests again
+        1            explain problem 1; a test's id and --code work too
+        only A01,B   run only these tests from now on
+        lab NAME     run another lab or part from now on
+        all          run all graded tests again
+        vars TRACE   the same as ./lab vars
+        q            quit
+      A save in lessons/src runs your own tests, and so do later saves until they
+      pass. To see what your code prints, select one test with "only".""";
 
-  interface Round {
-    /** Reports its own errors, unless no edit can correct them. */
-    void run(BooleanSupplier cancelled) throws Exception;
+  /** The work of {@code ./lab test}. */
+  interface Rounds {
+    /**
+     * Runs tests, and prints their report. With {@code own}, it prefers the user's own tests of
+     * that lab.
+     */
+    Outcome run(TestSelection selection, boolean own, BooleanSupplier cancelled) throws IOException;
+
+    /** Prints an error as the command would, and returns its exit status. */
+    int complain(Exception error) throws Exception;
   }
+
+  /**
+   * The end of a round.
+   *
+   * @param subject what it tested, such as "part B"
+   * @param own true if the user's own tests ran instead of the selected ones
+   */
+  record Outcome(int status, String subject, boolean own, int notRun) {}
 
   private final RootCommand lab;
   private final Surroundings surroundings;
+  private final String solution;
   private final SourceWatcher sources;
-  private final BufferedReader keyboard;
+  private final TypedLines keyboard;
+  private final WhyFile report;
+  private TestSelection selection;
+  private boolean wantsOwnTests;
 
-  WatchLoop(RootCommand lab, String solution, InputStream keyboard) {
+  /** The status of the selected tests with the present code; a failure until they have run. */
+  private int status = ExitStatus.FAILED;
+
+  /** The base is null unless the solution runs on another one. */
+  WatchLoop(RootCommand lab, String solution, @Nullable String base, TestSelection selection) {
     this.lab = lab;
     this.surroundings = lab.surroundings();
-    this.sources = new SourceWatcher(places(solution, surroundings.root()));
-    this.keyboard = new BufferedReader(new InputStreamReader(keyboard, Charset.defaultCharset()));
+    this.solution = solution;
+    this.selection = selection;
+    Path root = surroundings.root();
+    List<Path> places =
+        new ArrayList<>(List.of(root.resolve(OwnLessons.SOURCES), Labs.courseFile(root)));
+    places.addAll(places(solution, root));
+    if (base != null) {
+      places.addAll(places(base, root));
+    }
+    sources = new SourceWatcher(places);
+    keyboard = new TypedLines(System.in, surroundings::tell);
+    report = report(surroundings);
+    report.file().toFile().deleteOnExit();
+  }
+
+  /** The report that is on the screen, which a command in another terminal must not replace. */
+  static WhyFile report(Surroundings surroundings) {
+    return new WhyFile(
+        surroundings.output().resolve("why-" + ProcessHandle.current().pid() + ".json"));
   }
 
   private static List<Path> places(String solution, Path root) {
-    List<Path> places =
-        new ArrayList<>(List.of(root.resolve(OwnLessons.SOURCES), Labs.courseFile(root)));
+    List<Path> places = new ArrayList<>();
     switch (solution) {
       case "skeleton" -> places.add(root.resolve(SolutionFinder.SKELETON_SOURCES));
       case "reference", SolutionFinder.DURABLE -> {
@@ -66,13 +120,51 @@ final class WatchLoop {
     return places;
   }
 
-  /** Runs rounds until the user quits. */
-  void run(Round round) throws Exception {
+  /** Runs rounds until the user quits, and returns the exit status. */
+  int run(Rounds rounds) throws Exception {
+    Outcome outcome = null;
     do {
-      sources.settle();
+      Set<Path> saved = sources.settle();
       clearScreen(surroundings);
-      round.run(this::isInterrupted);
-    } while (awaitNextRound());
+      try {
+        follow(saved);
+        report.delete();
+        outcome = rounds.run(selection, wantsOwnTests, this::isInterrupted);
+        wantsOwnTests = outcome.own && outcome.status != ExitStatus.PASSED;
+      } catch (RuntimeException | IOException e) {
+        if (e instanceof UserError && outcome == null) {
+          throw e; // No edit corrects the command's options.
+        }
+        outcome = new Outcome(rounds.complain(e), "for saves", false, 0);
+      }
+      status = outcome.own ? status : outcome.status;
+    } while (awaitNextRound(outcome));
+    return Math.max(status, outcome.status);
+  }
+
+  /** Selects the tests that the saved files are about. */
+  private void follow(Set<Path> saved) throws IOException {
+    Path root = surroundings.root();
+    for (Path file : saved) {
+      if (file.startsWith(root.resolve(OwnLessons.SOURCES))) {
+        wantsOwnTests = true;
+      } else {
+        status = ExitStatus.FAILED;
+      }
+      if (selection.lab() == null && selection.only().isEmpty() && isUnlistedStore(file)) {
+        selection = new TestSelection(Part.B.name(), List.of());
+      }
+    }
+  }
+
+  /** Without a list of labs, a round would never choose part B by itself. */
+  private boolean isUnlistedStore(Path file) throws IOException {
+    if (!AttemptDetector.STORE.contains(String.valueOf(file.getFileName()))) {
+      return false;
+    }
+    CourseFile course = CourseFile.in(surroundings.root());
+    return course.named().isEmpty()
+        && course.begun(solution, surroundings.root()).contains(Assignment.of(Part.B));
   }
 
   /** Does nothing in a pipe or a plain terminal. */
@@ -84,37 +176,85 @@ final class WatchLoop {
   }
 
   /** Returns false if the user quits. */
-  private boolean awaitNextRound() throws IOException, InterruptedException {
+  private boolean awaitNextRound(Outcome outcome) throws IOException, InterruptedException {
     while (true) {
       if (!isInterrupted()) {
         System.gc(); // Unloads the round's classes now, and not during the next one.
-        String keys =
-            KEYS.formatted(WhyFile.in(surroundings.output()).hasMistakes() ? EXPLAIN : "");
-        String prompt = surroundings.outTerminal() ? PROMPT + keys : PROMPT;
-        surroundings.out().println(surroundings.palette().faint(prompt));
+        prompt(outcome);
       }
       while (!isInterrupted()) {
         Thread.sleep(SourceWatcher.POLL_MILLIS);
       }
-      String line = hasTyped() ? Objects.requireNonNullElse(keyboard.readLine(), "").strip() : "";
-      if (line.isEmpty() || line.equalsIgnoreCase("q")) {
-        return line.isEmpty();
+      String line = keyboard.hasNext() ? keyboard.next() : "";
+      if (line.matches("(?i)q|quit|exit")) {
+        return false;
+      } else if (line.isEmpty() || execute(line)) {
+        return true;
       }
-      // A command that the report offers may be typed in full.
-      String arguments = line.replaceFirst("^(\\S*lab\\s+)?why\\b", "");
-      lab.run(("why " + arguments.strip()).split("\\s+"));
     }
+  }
+
+  private void prompt(Outcome outcome) throws IOException {
+    Palette palette = surroundings.palette();
+    PrintWriter out = surroundings.out();
+    if (StuckThreads.running() > 0) {
+      out.println(
+          palette.bad(
+              "A loop inside the JDK still uses a processor; restart this command to end it."));
+    }
+    if (outcome.own) {
+      out.println(
+          wantsOwnTests
+              ? "Only your own tests run until they pass, or you type \"all\"."
+              : "Only your own tests ran. Enter, or saving your solution, runs the graded ones.");
+    }
+    String prompt =
+        "Watching %s%s. Enter: run again.%s h: help. q: quit."
+            .formatted(
+                outcome.subject,
+                outcome.notRun > 0 ? " (" + outcome.notRun + " not run)" : "",
+                report.hasMistakes() ? " 1: explain." : "");
+    out.println(palette.faint(LineWrap.at(0, prompt)));
+  }
+
+  /** Executes a typed line; true if it asks for a new round. */
+  private boolean execute(String line) {
+    // A command that the report offers may be typed in full.
+    List<String> words =
+        List.of(line.replaceFirst("^\\S*lab\\s+(?=why|vars)", "").split("[\\s,]+", -1));
+    List<String> arguments = words.stream().skip(1).filter(word -> !word.isEmpty()).toList();
+    String command = words.get(0).toLowerCase(Locale.ROOT);
+    if (command.equals("all")) {
+      return select(selection.lab(), List.of());
+    } else if (command.equals("only") && !arguments.isEmpty()) {
+      return select(selection.lab(), arguments);
+    } else if (command.matches("lab|part") && arguments.size() == 1) {
+      return select(arguments.get(0), List.of());
+    } else if (command.equals("vars")) {
+      lab.run(words.toArray(String[]::new));
+    } else if (command.equals("why")) {
+      explain(arguments);
+    } else if (command.matches("[a-z]*\\d+")) {
+      explain(words);
+    } else {
+      surroundings.out().println(HELP);
+    }
+    return false;
+  }
+
+  private boolean select(@Nullable String name, List<String> only) {
+    selection = new TestSelection(name, only);
+    wantsOwnTests = false;
+    return true;
+  }
+
+  private void explain(List<String> arguments) {
+    List<String> command = new ArrayList<>(List.of("why", "--report=" + report.file()));
+    command.addAll(arguments);
+    lab.run(command.toArray(String[]::new));
   }
 
   private boolean isInterrupted() {
-    return sources.hasChanged() || hasTyped();
-  }
-
-  private boolean hasTyped() {
-    try {
-      return keyboard.ready();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return keyboard.hasNext() || sources.hasChanged();
   }
 }

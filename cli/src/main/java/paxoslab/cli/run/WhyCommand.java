@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.LabCommand;
@@ -12,6 +13,7 @@ import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
 import paxoslab.debug.DebugException;
 import paxoslab.diagnose.Hints;
+import paxoslab.report.ScoredBug;
 import paxoslab.report.Shell;
 import paxoslab.report.WhyFile;
 import paxoslab.runner.AnyOperations;
@@ -58,9 +60,13 @@ public final class WhyCommand extends LabCommand {
       description = "Also list the lines that ran at the failure, with their variables.")
   private boolean code;
 
+  @Option(names = "--report", hidden = true, description = "The report of one --watch.")
+  private @Nullable Path report;
+
   @Override
   public Integer call() throws IOException {
-    WhyFile file = WhyFile.in(output());
+    WhyFile file = report == null ? WhyFile.in(output()) : new WhyFile(report);
+    WhyFile.Extent extent = file.extent().orElse(null);
     String everything =
         file.everything()
             .orElseThrow(
@@ -68,7 +74,10 @@ public final class WhyCommand extends LabCommand {
                     new UserError(
                         "there is no report; ./lab test writes one as soon as your code compiles"));
     if (everything.isEmpty()) {
-      throw new UserError("the last grading was interrupted before any test finished");
+      throw new UserError(
+          extent != null && extent.isRunning()
+              ? "the tests are still running, and have reported no problem yet"
+              : "the last grading was interrupted before it reported anything");
     }
     Optional<String> notice = file.notice();
     boolean failed = file.hasMistakes();
@@ -76,7 +85,7 @@ public final class WhyCommand extends LabCommand {
         mistake.isEmpty()
             ? everything
             : file.next(mistake, code ? this::failingStep : this::offer, this::isEdited)
-                .orElseThrow(() -> unknown(failed, notice.isPresent()));
+                .orElseThrow(() -> unknown(failed, extent));
     print(
         notice
             .map(reason -> reason + (mistake.isEmpty() ? "\n\n" : " ") + text.stripLeading())
@@ -140,7 +149,7 @@ public final class WhyCommand extends LabCommand {
     }
   }
 
-  private UserError unknown(boolean failed, boolean interrupted) {
+  private UserError unknown(boolean failed, WhyFile.@Nullable Extent extent) {
     if (Part.find(mistake, root()).filter(LessonMethod::isOwn).isPresent()) {
       return new UserError(
           "no report of your own tests is kept; ./lab test --only %s runs it again"
@@ -150,15 +159,33 @@ public final class WhyCommand extends LabCommand {
       return new UserError(
           "./lab explore made that run, and prints its whole report; ./lab view shows the run");
     }
+    if (extent != null && extent.isRunning()) {
+      return new UserError(
+          "the tests are still running, and have not reported " + mistake + " yet");
+    }
     if (Character.isDigit(mistake.charAt(0))) {
       return new UserError(
-          failed
-              ? "there is no problem " + mistake + "; ./lab why lists all"
-              : "all tests passed in the last grading; your own tests don't count there");
+          "there is no problem "
+              + mistake
+              + "; "
+              + (failed ? "./lab why lists all" : passedTests(extent)));
     }
-    LessonChoice.of(root(), List.of(mistake)); // rejects an unknown test id
+    List<LessonMethod> named = LessonChoice.of(root(), List.of(mistake)); // rejects an unknown id
+    if (named.size() > 1) {
+      return new UserError(
+          mistake + " stands for several tests; name one, such as " + named.get(0).id());
+    }
+    boolean notRun = extent != null && !extent.ran().contains(named.get(0).id());
     return new UserError(
-        "%s didn't fail in the last grading%s; ./lab test --only %1$s runs it"
-            .formatted(mistake, interrupted ? ", which was incomplete" : ""));
+        "%s %s in the last grading; ./lab test --only %1$s runs it"
+            .formatted(mistake, notRun ? "didn't run" : "didn't fail"));
+  }
+
+  private static String passedTests(WhyFile.@Nullable Extent extent) {
+    return extent == null
+        ? "the last grading found none"
+        : "the last grading ran %s, which passed: %s"
+            .formatted(
+                ScoredBug.counted(extent.ran().size(), "test"), ScoredBug.named(extent.ran()));
   }
 }

@@ -1,8 +1,10 @@
 package paxoslab.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -10,6 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.bundle.StubCheck;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
@@ -90,6 +93,48 @@ class StudentLoopTest {
     assertThat(lab.out()).contains("1 passed, 0 failed, 105 not run");
     assertThat(run("test --failed --only A01,A02")).isZero();
     assertThat(lab.out()).contains("10 / 10");
+  }
+
+  @Test
+  void failedRemembersASeedUntilTheSameSolutionPassesIt() throws IOException {
+    write(SILENT, false);
+    run("test --only A01 --seed 77");
+    write("{", false);
+    String other = root.resolve(SolutionFinder.SKELETON_SOURCES).toString();
+    assertThat(lab.run("test", "--only", "A01", "--seed", "77", "--solution", other)).isZero();
+    assertThat(run("test --only A01")).isZero();
+
+    assertThat(run("test --failed --only A01,A02 --trace-all")).isZero();
+
+    assertThat(lab.out()).contains("1 not run");
+    assertThat(root.resolve("target/lab/A01-77.jsonl")).exists();
+    assertThat(root.resolve("target/lab/failed.txt")).isEmptyFile();
+  }
+
+  @Test
+  void whyNamesTheOnlyTestThatRan() throws IOException {
+    write(SILENT, false);
+    assertThat(run("test --only A04")).isZero();
+
+    assertThat(run("why 1")).isEqualTo(ExitStatus.CANNOT_RUN);
+
+    assertThat(lab.err()).contains("1 test", "A04").doesNotContain("all tests");
+  }
+
+  @Test
+  void theHandoutsFirstStepCompilesInTheStubAndAnOlderStubIsStillUntouched() throws IOException {
+    Path project = ProjectRoot.ofProcess();
+    String stub =
+        Files.readString(project.resolve(SolutionFinder.SKELETON_SOURCES + "/PaxosPeer.java"));
+    assumeTrue(StubCheck.isStub(stub), "a student has edited the stub");
+    String pending = "new Status(Fate.PENDING, null)";
+    assertThat(project.resolve("handout.md")).content(StandardCharsets.UTF_8).contains(pending);
+    String begun = stub.replaceFirst("throw .*: status.*", "return " + pending + ";");
+    lab.solution(SolutionFinder.SKELETON_SOURCES, Map.of("PaxosPeer.java", begun));
+
+    assertThat(run("test --only A01")).isEqualTo(ExitStatus.FAILED);
+    assertThat(StubCheck.isStub(begun)).isFalse();
+    assertThat(StubCheck.isStub(stub.replace("import paxoslab.api.Fate;", ""))).isTrue();
   }
 
   @Test

@@ -2,32 +2,29 @@ package paxoslab.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
+import static paxoslab.cli.common.WatchingStudent.IDLE;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PipedInputStream;
-import java.io.PipedOutputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.Queue;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import paxoslab.cli.Main;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.ExitStatus;
-import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.WatchingStudent;
+import paxoslab.config.ProjectRoot;
 import paxoslab.report.QuietPeer;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Part;
 
 /** {@code ./lab test --watch}. The student acts when the command prints something. */
 @Tag("slow")
@@ -35,37 +32,9 @@ import paxoslab.solution.SolutionFinder;
 @Timeout(value = 180, threadMode = SEPARATE_THREAD)
 class WatchLoopTest {
   private static final String START = "max = Math.max(max, seq);";
-  private static final String IDLE = "Watching";
-
-  private interface Action {
-    void run() throws Exception;
-  }
-
-  /** Once this text appears, the student does something. */
-  private record Step(String awaited, Action action) {}
 
   @TempDir private Path root;
-  private final Queue<Step> steps = new ArrayDeque<>();
-  private final PipedOutputStream keys = new PipedOutputStream();
-
-  /** What was printed before each step. */
-  private final List<String> screens = new ArrayList<>();
-
-  private final StringWriter terminal =
-      new StringWriter() {
-        @Override
-        public void flush() {
-          if (!steps.isEmpty() && toString().contains(steps.element().awaited())) {
-            screens.add(toString());
-            getBuffer().setLength(0);
-            try {
-              steps.remove().action().run();
-            } catch (Exception e) {
-              throw new AssertionError(e);
-            }
-          }
-        }
-      };
+  private final WatchingStudent student = new WatchingStudent();
 
   /** Saves as editors do that write another file, and rename it. */
   private void save(String start) throws IOException {
@@ -75,43 +44,44 @@ class WatchLoopTest {
     Files.move(temporary, folder.resolve("PaxosPeer.java"), StandardCopyOption.REPLACE_EXISTING);
   }
 
-  private void type(String line) throws IOException {
-    keys.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+  private void saveInPlace(String file, String text) throws IOException {
+    Files.createDirectories(root.resolve(file).getParent());
+    Files.writeString(root.resolve(file), text);
   }
 
-  private void on(String awaited, Action action) {
-    steps.add(new Step(awaited, action));
+  private void saveOwnTest(String body) throws IOException {
+    saveInPlace(
+        "lessons/src/MyLessons.java",
+        """
+        import paxoslab.junit.*;
+        class MyLessons {
+          @Lesson(id = "X01", title = "Mine")
+          void mine(@Peers(3) Cluster cluster) throws Exception { %s }
+        }
+        """
+            .formatted(body));
   }
 
   private int watch(String only) throws IOException {
-    PrintWriter screen = new PrintWriter(terminal, true);
-    Surroundings surroundings =
-        new Surroundings(root, root, screen, screen, false, false, Map.of(), List.of());
-    InputStream before = System.in;
-    System.setIn(new PipedInputStream(keys));
-    try {
-      return new Main(surroundings).run("test", "--watch", "--seed", "1", "--only", only);
-    } finally {
-      System.setIn(before);
-    }
+    return student.watch(root, "--seed", "1", "--only", only);
   }
 
   @Test
   void survivesACompileErrorAnEndlessLoopAndAFullHeap() throws IOException {
     save("nonsense");
-    on(IDLE, () -> save("while (seq >= 0) {}"));
-    on(IDLE, () -> save("max = new long[Integer.MAX_VALUE][0].length;"));
-    on(IDLE, () -> save("max = seq + 1;"));
-    on(IDLE, () -> type("1"));
-    on(IDLE, () -> type("q"));
+    student.on(IDLE, () -> save("while (seq >= 0) {}"));
+    student.on(IDLE, () -> save("max = new long[Integer.MAX_VALUE][0].length;"));
+    student.on(IDLE, () -> save("max = seq + 1;"));
+    student.types("1");
+    student.types("q");
 
     assertThat(watch("A01,A02")).isEqualTo(ExitStatus.FAILED);
 
-    assertThat(screens.get(0)).contains("error: ");
-    assertThat(screens.get(1)).contains("Total", "loop");
-    assertThat(screens.get(2)).contains("Total", "memory");
-    assertThat(screens.get(3)).contains("Total", "no prepare");
-    assertThat(screens.get(4)).contains("What broke");
+    assertThat(student.screen(0)).contains("error: ");
+    assertThat(student.screen(1)).contains("Total", "loop");
+    assertThat(student.screen(2)).contains("Total", "memory");
+    assertThat(student.screen(3)).contains("Total", "no prepare");
+    assertThat(student.screen(4)).contains("What broke");
   }
 
   @Test
@@ -119,28 +89,152 @@ class WatchLoopTest {
     save(START);
     Files.writeString(
         Files.createDirectories(root.resolve("target/lab")).resolve("failed.txt"), "/A03");
-    on(IDLE, () -> type("q"));
+    student.types("q");
 
     watch("A01,A02,A03");
 
-    assertThat(screens.get(0)).containsSubsequence("A03: ", "FAIL  A01", "FAIL  A02", "FAIL  A03");
-    assertThat(screens.get(0).indexOf("A03")).isLessThan(screens.get(0).indexOf("A01"));
+    assertThat(student.screen(0))
+        .containsSubsequence("A03: ", "FAIL  A01", "FAIL  A02", "FAIL  A03");
+    assertThat(student.screen(0).indexOf("A03")).isLessThan(student.screen(0).indexOf("A01"));
   }
 
   @Test
   void aSaveCancelsTheRoundWithoutAGrade() throws IOException {
     save("max = seq + 1;");
-    on(
+    student.on(
         "First failure",
         () -> {
           save("nonsense");
           Thread.sleep(SourceWatcher.POLL_MILLIS); // The watcher looks no sooner than this.
         });
-    on(IDLE, () -> type("q"));
+    student.types("q");
 
     watch("A");
 
-    assertThat(screens.get(1)).contains("error: ").doesNotContain("Total", "not run");
+    assertThat(student.screen(1)).contains("error: ").doesNotContain("Total", "not run");
+  }
+
+  @Test
+  void seesASaveInPlaceThatKeepsTheSize() throws IOException {
+    save("throw new Error(\"one\");");
+    String file = SolutionFinder.SKELETON_SOURCES + "/PaxosPeer.java";
+    student.on(
+        IDLE,
+        () ->
+            saveInPlace(file, Files.readString(root.resolve(file)).replace("\"one\"", "\"two\"")));
+    student.on(
+        IDLE,
+        () -> saveInPlace("course.json", "{\"lessons\": [{\"id\": \"A01\", \"points\": 77}]}"));
+    student.types("q");
+
+    watch("A01");
+
+    assertThat(student.screen(1)).contains("two");
+    assertThat(student.screen(2)).contains("/ 77");
+  }
+
+  @Test
+  void quittingBeforeAnyTestHasRunIsNoSuccess() throws IOException {
+    save(START);
+    InputStream before = System.in;
+    System.setIn(new ByteArrayInputStream("q\n".getBytes(StandardCharsets.UTF_8)));
+    try {
+      assertThat(new Lab(root).run("test", "--watch")).isEqualTo(ExitStatus.FAILED);
+    } finally {
+      System.setIn(before);
+    }
+  }
+
+  @Test
+  void theFirstFailureKeepsItsNumberWhateverAnotherTerminalRuns() throws IOException {
+    save(START);
+    saveInPlace("target/lab/failed.txt", "/B01");
+    student.on(
+        IDLE,
+        () -> {
+          new Lab(root).run("test", "--only", "A02");
+          student.type("1");
+        });
+    student.types("q");
+
+    watch("A01,A02,B01");
+
+    assertThat(student.screen(0)).containsSubsequence("\n1  B01: ", "\n1  B01: ", "Total");
+    assertThat(student.screen(1)).contains("\nB01  ", "What broke");
+  }
+
+  @Test
+  void hasHelpAndChangesItsFilter() throws IOException {
+    save(START);
+    student.types("?", "only A99", "only a02, A03", "QUIT");
+
+    assertThat(watch("A01")).isEqualTo(ExitStatus.FAILED);
+
+    assertThat(student.screen(1)).contains("only ", "all ").doesNotContain("Total");
+    assertThat(student.screen(2)).contains("no test A99");
+    assertThat(student.screen(3)).contains("A02", "A03").doesNotContain("A01");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"{}", "{\"labs\": \"A B\"}"})
+  void followsTheStudentIntoPartB(String course) throws IOException {
+    save("throw new Error();");
+    saveInPlace("course.json", course);
+    student.on(
+        IDLE,
+        () ->
+            saveInPlace(
+                SolutionFinder.SKELETON_SOURCES + "/KvServer.java",
+                SolutionFinder.sources("skeleton", ProjectRoot.ofProcess())
+                    .files()
+                    .get("KvServer.java")
+                    .replaceFirst("throw new .*", "throw new Error();")));
+    student.types("q");
+
+    student.watch(root, "--fail-fast");
+
+    assertThat(student.screen(0)).startsWith("A01");
+    assertThat(student.screen(1)).startsWith(Part.B.lessons().get(0).id());
+  }
+
+  @Test
+  void runsASavedTestUntilItPassesAndSurvivesItsLoop() throws IOException {
+    save(START);
+    student.on(IDLE, () -> saveOwnTest("while (cluster.size() > 0) {}"));
+    student.types("1");
+    student.on(IDLE, () -> saveOwnTest(""));
+    student.types("", "q");
+
+    assertThat(watch("A01")).isEqualTo(ExitStatus.FAILED);
+
+    assertThat(student.screen(1)).contains("X01 fails", "MyLessons.java:4");
+    assertThat(student.screen(2)).contains("X01", "What broke");
+    assertThat(student.screen(3)).contains("X01 passes");
+    assertThat(student.screen(4)).contains("A01 fails");
+  }
+
+  @Test
+  void aSaveEndsASlowLoopInANetworkRule() throws IOException {
+    saveInPlace(
+        SolutionFinder.SKELETON_SOURCES + "/PaxosPeer.java",
+        Files.readString(ProjectRoot.ofProcess().resolve("cli/src/test/one-round/PaxosPeer.java")));
+    // The loop itself saves a file, so the save can't come too early.
+    String file = root.resolve("lessons/src/MyLessons.java").toUri().toString();
+    saveOwnTest(
+        """
+        cluster.rule((message, choices) -> {
+          new java.io.File(java.net.URI.create("%s")).delete();
+          while (true) java.util.concurrent.locks.LockSupport.parkNanos(1_000_000);
+        });
+        cluster.peer(0).start(0, "x");
+        cluster.awaitDecided(0, 1);
+        """
+            .formatted(file));
+    student.types("q");
+
+    watch("X01");
+
+    assertThat(student.screen(0)).contains("no test X01").doesNotContain("X01 fails");
   }
 
   @Test

@@ -26,7 +26,9 @@ import paxoslab.solution.SolutionException;
  * @param lab null for a part of the Paxos lab
  */
 public record AttemptDetector(String name, @Nullable InstalledLab lab) {
-  private static final List<String> STORE = List.of("KvServer.java", "KvStoreClient.java");
+  /** The files of part B. */
+  public static final List<String> STORE = List.of("KvServer.java", "KvStoreClient.java");
+
   private static final Pattern DISK = Pattern.compile(" disk \\( \\) | : : disk ");
 
   /** What a submission contains for one lab. */

@@ -209,7 +209,9 @@ final class HostRuntime implements GuardRuntime {
       loopTurn = node.stage.turn();
     }
     int more = loop.look(node.code.stack(Guard.MAX_DEPTH));
-    if (loop.seeks() && (full == null || !node.stage.isMemoryOverrun())) {
+    // The simulator's own queries end every turn, and would get the blame for a task's memory.
+    boolean mustStop = full != null && !asking && node.stage.isMemoryOverrun();
+    if (loop.seeks() && !mustStop) {
       node.guard.refuel(more + (full != null ? 0 : FUEL_FOR_A_LOOK));
       return;
     }

@@ -6,15 +6,19 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.Surroundings;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.report.FirstFailure;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
@@ -28,7 +32,7 @@ import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 
 /** The user presses Ctrl-C while lessons are played, and then asks why. */
-class UnfinishedReportTest {
+class RoundRecordTest {
   @TempDir private Path root;
   private final StringWriter err = new StringWriter();
   private final Solution peer = GoodPeer.solution();
@@ -42,10 +46,16 @@ class UnfinishedReportTest {
     lab = new Lab(root);
   }
 
-  private UnfinishedReport unfinished() {
+  private RoundRecord unfinished() {
     Report report =
         new Report(Palette.PLAIN, new RunAgain(root, root, "skeleton"), l -> Optional.empty());
-    return new UnfinishedReport(file, peer, 104, report, new PrintWriter(err));
+    PrintWriter screen = new PrintWriter(err);
+    Surroundings surroundings =
+        new Surroundings(root, root, screen, screen, false, false, Map.of(), List.of());
+    List<LessonMethod> tests =
+        Collections.nCopies(104, LessonMethod.in(List.of(Tiny.class)).get(1));
+    return new RoundRecord(
+        List.of(file), peer, tests, report, new FirstFailure(false), surroundings);
   }
 
   private LessonResult played() {
@@ -59,9 +69,9 @@ class UnfinishedReportTest {
   @Test
   void whyExplainsWhatWasPlayed() {
     LessonResult failed = played();
-    try (UnfinishedReport report = unfinished()) {
-      report.ended(failed);
-      report.write();
+    try (RoundRecord report = unfinished()) {
+      report.add(failed);
+      report.interrupted();
     }
     assertThat(err.toString()).contains("interrupted after 1 of 104 tests; ./lab why reports");
     assertThat(lab.run("why")).isZero();
@@ -72,13 +82,29 @@ class UnfinishedReportTest {
     assertThat(lab.run("why", "1")).isZero();
     assertThat(lab.out()).contains("1 of 104", "What broke");
     assertThat(lab.run("why", "G01")).isEqualTo(ExitStatus.CANNOT_RUN);
-    assertThat(lab.err()).contains("in the last grading, which was incomplete");
+    assertThat(lab.err()).contains("G01 didn't run");
   }
 
   @Test
-  void whySaysThatNothingWasPlayed() {
-    try (UnfinishedReport report = unfinished()) {
-      report.write();
+  void whyExplainsTheFirstFailureWhileTheOtherTestsRun() throws IOException {
+    try (RoundRecord report = unfinished()) {
+      assertThat(lab.run("why", "1")).isEqualTo(ExitStatus.CANNOT_RUN);
+      assertThat(lab.err()).contains("still running");
+
+      report.add(played());
+      report.save(true);
+
+      assertThat(lab.run("why", "1")).isZero();
+      assertThat(lab.out()).contains("still running", "What broke");
+      assertThat(report.grading().isComplete()).isFalse();
+    }
+  }
+
+  @Test
+  void whySaysThatNothingWasPlayed() throws IOException {
+    try (RoundRecord report = unfinished()) {
+      report.save(false);
+      assertThat(report.grading().allPassed()).isFalse();
     }
     assertThat(lab.run("why")).isEqualTo(ExitStatus.CANNOT_RUN);
     assertThat(lab.err()).contains("the last grading was interrupted before");
@@ -86,10 +112,10 @@ class UnfinishedReportTest {
 
   @Test
   void gradingThatEndedKeepsItsOwnReport() throws IOException {
-    UnfinishedReport report = unfinished();
-    report.ended(played());
+    RoundRecord report = unfinished();
+    report.add(played());
     report.close();
-    report.write();
+    report.interrupted();
     assertThat(file.everything()).hasValue("");
     assertThat(err.toString()).isEmpty();
   }

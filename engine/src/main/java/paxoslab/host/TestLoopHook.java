@@ -1,0 +1,34 @@
+package paxoslab.host;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets a run check each loop iteration of a test that the user wrote. The test method has the
+ * runner's thread, but its network rules run on carriers, so all threads of a pool share one hook.
+ */
+public final class TestLoopHook {
+  private static final ThreadLocal<TestLoopHook> CURRENT =
+      ThreadLocal.withInitial(TestLoopHook::new);
+
+  private volatile @Nullable Runnable check;
+
+  TestLoopHook() {}
+
+  /** Called by rewritten tests. */
+  public static void iterate() {
+    Runnable current = CURRENT.get().check;
+    if (current != null) {
+      current.run();
+    }
+  }
+
+  /** Sets or removes the check for this thread and the pool's carriers. It throws to end a loop. */
+  public void set(@Nullable Runnable next) {
+    attach();
+    check = next;
+  }
+
+  void attach() {
+    CURRENT.set(this);
+  }
+}
