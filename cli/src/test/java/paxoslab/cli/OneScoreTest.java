@@ -1,0 +1,226 @@
+package paxoslab.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Timeout.ThreadMode.SEPARATE_THREAD;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.ExitStatus;
+import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.WatchingStudent;
+import paxoslab.cli.run.FaultsCommand;
+import paxoslab.config.ProjectRoot;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultTrial;
+import paxoslab.junit.TestLevel;
+import paxoslab.lab.InstalledLab;
+import paxoslab.report.Grader;
+import paxoslab.report.GradingListener;
+import paxoslab.report.ResultsFile;
+import paxoslab.rules.HostRules;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonResult;
+import paxoslab.runner.RunOptions;
+import paxoslab.store.Assignment;
+import paxoslab.trace.Folders;
+
+/** A buggy solution gets the same points for a test, however and whenever that test is run. */
+@Tag("ci")
+@Isolated("replaces System.in, and fills the heap")
+@Timeout(value = 900, threadMode = SEPARATE_THREAD)
+class OneScoreTest {
+  private static final Path PROJECT = ProjectRoot.ofProcess();
+  private static final long SEED = Long.getLong("lab.random.seed", 1);
+
+  @TempDir private Path root;
+
+  @Test
+  void withPartialCreditAfterManyTimeouts() throws IOException {
+    Map<String, Integer> points =
+        assertOneScore(
+            "A",
+            oneRound(""),
+            List.of("A01", "D01", "D02", "D03", "D04", "D05", "D06", "D07", "D11"));
+
+    assertThat(points.get("D11")).isBetween(1, 9);
+  }
+
+  @Test
+  void withFilledMemory() throws IOException {
+    String fills =
+        "for (List<byte[]> kept = new ArrayList<>(); me >= 0; ) kept.add(new byte[100_000]);";
+    List<String> ids =
+        TestLevel.NIGHTLY
+            ? List.of("A01", "A03", "B01", "B02", "B03", "B04", "B05")
+            : List.of("A01", "A03");
+
+    assertThat(assertOneScore("A", oneRound(fills), ids)).containsEntry("A01", 5);
+    assertThat(root.resolve("target/lab/results.json"))
+        .content()
+        .contains(HostRules.RUN_LIMITS.id());
+  }
+
+  @Test
+  void withLivelock() throws IOException {
+    assertOneScore(
+        "A",
+        seededBugs("A").stream()
+            .filter(bug -> bug.name().equals("proposer-no-backoff"))
+            .findFirst()
+            .orElseThrow(),
+        new Random(SEED));
+  }
+
+  static Stream<Arguments> sample() {
+    List<String> labs =
+        TestLevel.NIGHTLY
+            ? List.of("A", "B", "D", "counter", "backup", "multipaxos", "raft")
+            : List.of("counter", "backup");
+    Random random = new Random(SEED);
+    List<Arguments> cases = new ArrayList<>();
+    for (String lab : labs) {
+      random.longs(TestLevel.NIGHTLY ? 2 : 1).forEach(seed -> cases.add(Arguments.of(lab, seed)));
+    }
+    return cases.stream();
+  }
+
+  @ParameterizedTest
+  @MethodSource("sample")
+  void withASeededBug(String lab, long seed) throws IOException {
+    Random random = new Random(seed);
+    List<FaultFile> bugs = seededBugs(lab);
+
+    assertOneScore(lab, bugs.get(random.nextInt(bugs.size())), random);
+  }
+
+  private static List<FaultFile> seededBugs(String name) {
+    InstalledLab lab = Assignment.of(name, PROJECT).lab();
+    return FaultsCommand.known(lab, PROJECT).stream()
+        .filter(bug -> bug.lesson() != null)
+        .filter(bug -> lab != null || bug.part().equals(name))
+        .toList();
+  }
+
+  /** A beginner's peer, which runs this statement instead of retrying a failed round. */
+  private static Map<String, String> oneRound(String onFailure) throws IOException {
+    String source = Files.readString(PROJECT.resolve("cli/src/test/one-round/PaxosPeer.java"));
+    return Map.of("PaxosPeer.java", source.replace("// gives up", onFailure));
+  }
+
+  /** Uses the test that detects the bug, and some random others. */
+  private void assertOneScore(String name, FaultFile bug, Random random) throws IOException {
+    Assignment lab = Assignment.of(name, PROJECT);
+    List<String> ids = new ArrayList<>(lab.lessons().stream().map(LessonMethod::id).toList());
+    Collections.shuffle(ids, random);
+    Collections.swap(ids, 0, ids.indexOf(bug.lesson()));
+    Map<String, String> correct =
+        lab.lab() == null
+            ? FaultTrial.student(lab.sources("reference", true, PROJECT).files())
+            : lab.lab().referenceAsStudents(PROJECT).files();
+
+    assertOneScore(name, bug.apply(correct), ids.subList(0, TestLevel.NIGHTLY ? 6 : 3));
+  }
+
+  private Map<String, Integer> assertOneScore(
+      String name, Map<String, String> sources, List<String> ids) throws IOException {
+    writeCourse(name, ids);
+    Lab lab = new Lab(root);
+    String folder = lab.solution("submissions/ada", sources).toString();
+    Assignment assignment = Assignment.of(name, root);
+    List<LessonMethod> tests = new ArrayList<>(CourseFile.in(root).taught(assignment));
+    Grader grader = new Grader(assignment.solution(folder, root), RunOptions.defaults());
+    Map<String, Integer> alone = new TreeMap<>();
+    tests.forEach(test -> alone.putAll(points(grader, List.of(test))));
+
+    Collections.shuffle(tests, new Random(SEED));
+    assertThat(points(grader, tests)).as("shuffled").isEqualTo(alone);
+    for (String option : List.of("--jobs=3", "--child")) {
+      assertThat(lab.run("test", "--solution", folder, option)).isEqualTo(ExitStatus.FAILED);
+      assertThat(savedPoints()).as(option).isEqualTo(alone);
+    }
+    CourseRun maven = CourseRun.start(root, List.of("test", "--maven", "--solution", folder));
+    assertThat(maven.outcome().status()).isEqualTo(ExitStatus.FAILED);
+    assertThat(savedPoints()).as("as Maven runs them").isEqualTo(alone);
+    WatchingStudent student = new WatchingStudent();
+    student.types("q");
+    student.watch(root, "--solution", folder, "--jobs=1");
+    assertThat(savedPoints()).as("--watch, with the failures first").isEqualTo(alone);
+    assertThat(gradedPoints(lab)).as("./lab grade").isEqualTo(alone);
+    return alone;
+  }
+
+  /** A course of one lab with only these tests, and without secret seeds. */
+  private void writeCourse(String name, List<String> ids) throws IOException {
+    Assignment lab = Assignment.of(name, PROJECT);
+    if (lab.lab() != null) {
+      for (Path file : Folders.files(lab.lab().folder(), Integer.MAX_VALUE, false)) {
+        Path copy = root.resolve(PROJECT.relativize(file));
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy);
+      }
+    }
+    List<String> others =
+        lab.lessons().stream().map(LessonMethod::id).filter(id -> !ids.contains(id)).toList();
+    // A listed test stays even if the one that it was split from is left out.
+    List<Map<String, String>> kept = ids.stream().map(id -> Map.of("id", id)).toList();
+    Files.writeString(
+        root.resolve("course.json"),
+        ResultsFile.GSON.toJson(
+            Map.of("labs", name, "leaveOut", String.join(" ", others), "lessons", kept)));
+  }
+
+  private static Map<String, Integer> points(Grader grader, List<LessonMethod> tests) {
+    Map<String, Integer> points = new TreeMap<>();
+    for (LessonResult result : grader.score(tests, GradingListener.SILENT).results()) {
+      points.put(result.lesson().id(), result.earned());
+    }
+    return points;
+  }
+
+  private Map<String, Integer> savedPoints() throws IOException {
+    String json = Files.readString(root.resolve("target/lab/results.json"));
+    Map<String, Integer> points = new TreeMap<>();
+    for (JsonElement element :
+        JsonParser.parseString(json).getAsJsonObject().getAsJsonArray("lessons")) {
+      JsonObject test = element.getAsJsonObject();
+      points.put(test.get("id").getAsString(), test.get("earned").getAsInt());
+    }
+    return points;
+  }
+
+  private Map<String, Integer> gradedPoints(Lab lab) throws IOException {
+    assertThat(lab.run("grade", "--in", "submissions", "--out", "results")).as(lab.err()).isZero();
+    Path file =
+        Folders.files(root.resolve("results"), Integer.MAX_VALUE, false).stream()
+            .filter(one -> one.endsWith("result.json"))
+            .findFirst()
+            .orElseThrow();
+    Map<String, Integer> points = new TreeMap<>();
+    ResultFolder.read(file, "ada")
+        .orElseThrow()
+        .parts()
+        .forEach(part -> points.put(part.lesson(), part.earned()));
+    return points;
+  }
+}
