@@ -1,15 +1,23 @@
 package paxoslab.report;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.LineLabel;
 import paxoslab.diagnose.Verdict;
+import paxoslab.runner.LessonMethod;
 import paxoslab.trace.RunIndex;
 import paxoslab.wire.Brief;
 
 /** Formats the first screen of a report: the bugs to fix, and the points that each costs. */
-record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
+record BugList(
+    Palette palette,
+    RunAgain again,
+    Hints hints,
+    CodeLines code,
+    Function<LessonMethod, Optional<String>> notes) {
   private static final int MARGIN = 3;
 
   /** Leaves room for the command at the end of the line. */
@@ -189,6 +197,9 @@ record BugList(Palette palette, RunAgain again, Hints hints, CodeLines code) {
       out.append(String.join("\n" + indent, shown));
     }
     out.append('\n');
+    notes
+        .apply(mistake.first().lesson())
+        .ifPresent(note -> out.append(indent).append(LineWrap.at(MARGIN, note)).append('\n'));
     lines(mistake).forEach(line -> out.append(indent).append(line).append('\n'));
   }
 

@@ -24,13 +24,15 @@ import paxoslab.wire.Brief;
  * @param traces the file with the failing run of a lesson, if it was written
  * @param hints how much to reveal about a failure
  * @param code the student's lines that findings name
+ * @param notes a sentence to show before the line of a failed test
  */
 public record Report(
     Palette palette,
     RunAgain again,
     Function<LessonMethod, Optional<Path>> traces,
     Hints hints,
-    CodeLines code) {
+    CodeLines code,
+    Function<LessonMethod, Optional<String>> notes) {
   /** Longer lines would not fit a terminal of 80 columns. */
   static final int WIDTH = 79;
 
@@ -53,6 +55,16 @@ public record Report(
 
   /** The steps of a run that fit a screen. */
   private static final int MOST_STEPS = 40;
+
+  /** A report without notes. */
+  public Report(
+      Palette palette,
+      RunAgain again,
+      Function<LessonMethod, Optional<Path>> traces,
+      Hints hints,
+      CodeLines code) {
+    this(palette, again, traces, hints, code, test -> Optional.empty());
+  }
 
   /** A report that reveals all, and shows no code. */
   public Report(Palette palette, RunAgain again, Function<LessonMethod, Optional<Path>> traces) {
@@ -180,7 +192,7 @@ public record Report(
   }
 
   private BugList list() {
-    return new BugList(palette, again, hints, code);
+    return new BugList(palette, again, hints, code, notes);
   }
 
   private String advice(Grading grading) {
@@ -252,7 +264,7 @@ public record Report(
     Optional<Path> trace = traces.apply(mistake.first().lesson());
     List<String> steps =
         new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace, edited));
-    steps.set(0, steps.get(0) + partialCredit(List.of(mistake.first())));
+    steps.set(0, noteOn(mistake.first()) + steps.get(0) + partialCredit(List.of(mistake.first())));
     return steps;
   }
 
@@ -338,7 +350,11 @@ public record Report(
     }
     String text = new FailureBlock(again, hints).text(mistake, traces.apply(result.lesson()));
     int head = text.indexOf('\n');
-    return palette.bad(text.substring(0, head)) + text.substring(head);
+    return noteOn(result) + palette.bad(text.substring(0, head)) + text.substring(head);
+  }
+
+  private String noteOn(LessonResult failed) {
+    return notes.apply(failed.lesson()).map(note -> LineWrap.at(0, note) + "\n").orElse("");
   }
 
   public String story(LessonResult result) {

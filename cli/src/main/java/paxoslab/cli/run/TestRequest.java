@@ -12,12 +12,14 @@ import paxoslab.store.Part;
  * What one round of {@code ./lab test} runs, once its options and the course have been resolved.
  *
  * @param base the solution on whose consensus protocol the servers run; null for their own
+ * @param offersReference true if the user has the reference base besides their own
  * @param tests all selected tests, in the order of the report
  * @param onlyFailed true to run only those that have failed, if there are any
  */
 record TestRequest(
     String solution,
     @Nullable String base,
+    boolean offersReference,
     List<LessonMethod> tests,
     boolean onlyFailed,
     RunOptions options,

@@ -28,6 +28,7 @@ import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
+import paxoslab.report.BaseComparison;
 import paxoslab.report.CodeLines;
 import paxoslab.report.FailedTests;
 import paxoslab.report.FirstFailure;
@@ -50,6 +51,7 @@ import paxoslab.runner.PeerOutput;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
@@ -69,6 +71,7 @@ final class TestRound {
   private final List<WhyFile> why = new ArrayList<>();
   private final LastResults last;
   private final PeerOutput printed = new PeerOutput();
+  private final BaseComparison bases = new BaseComparison(this::passesOnReference);
   private final Solution solution;
   private final Report report;
 
@@ -76,6 +79,9 @@ final class TestRound {
   private final List<LessonMethod> order;
 
   private final RunOptions options;
+
+  /** The solution on the reference base, once a test has failed. */
+  private @Nullable Solution onReference;
 
   /** The first file that could not be written. */
   private @Nullable IOException unwritten;
@@ -113,7 +119,8 @@ final class TestRound {
             base == null ? again() : again().onPeersOf(base),
             test -> unwritten == null ? traces.traceOf(test) : Optional.empty(),
             request.hints(),
-            new CodeLines(sources.quoted()));
+            new CodeLines(sources.quoted()),
+            bases::note);
     Map<LessonMethod, List<Long>> failures =
         request.onlyFailed() || isWatched()
             ? FailedTests.in(surroundings.output()).among(request.tests(), solution.name())
@@ -249,6 +256,27 @@ final class TestRound {
     return combined;
   }
 
+  private boolean passesOnReference(LessonMethod test) {
+    // With --child, the code must not run in this process.
+    if (!request.offersReference() || request.base() != null || request.child()) {
+      return false;
+    }
+    if (onReference == null) {
+      Path root = surroundings.root();
+      try {
+        Solution store =
+            SolutionFinder.compile(
+                request.assignment().sources(request.solution(), false, root), root);
+        onReference = store.onPeersOf(Assignment.peers(InstalledLab.REFERENCE, test.lab(), root));
+      } catch (SolutionException e) {
+        return false; // The store is the reference itself, or can't do without its own base.
+      }
+    }
+    return new Grader(onReference, options)
+        .score(List.of(test), GradingListener.SILENT)
+        .allPassed();
+  }
+
   private RunAgain again() {
     return new RunAgain(surroundings.root(), surroundings.directory(), request.solution());
   }
@@ -348,6 +376,7 @@ final class TestRound {
     @Override
     public void ended(LessonResult result) {
       write(() -> traces.put(result, request.options().keepTraces()));
+      bases.add(result);
       String firstFailure = soFar.add(result);
       printed.add(result);
       boolean isAlone = TestRequest.isOneOwnTest(request.tests());

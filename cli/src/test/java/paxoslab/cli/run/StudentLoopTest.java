@@ -16,7 +16,9 @@ import paxoslab.bundle.StubCheck;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
+import paxoslab.faults.FaultTrial;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.trace.Folders;
 
 /** What a student sees between two edits: early failures, partial runs and begun labs. */
 @Tag("slow")
@@ -109,6 +111,31 @@ class StudentLoopTest {
     assertThat(lab.out()).contains("1 not run");
     assertThat(root.resolve("target/lab/A01-77.jsonl")).exists();
     assertThat(root.resolve("target/lab/failed.txt")).isEmptyFile();
+  }
+
+  @Test
+  void aStoreIsNotBlamedForATestThatPassesOnTheReferenceBase() throws IOException {
+    Path project = ProjectRoot.ofProcess();
+    for (Path file :
+        Folders.files(project.resolve("reference-solution/src"), Integer.MAX_VALUE, false)) {
+      Path copy = root.resolve(project.relativize(file));
+      Files.createDirectories(copy.getParent());
+      Files.copy(file, copy);
+    }
+    write(SILENT, true);
+
+    assertThat(run("test --only K01,K02 --seed 1")).isEqualTo(ExitStatus.FAILED);
+    assertThat(lab.out()).containsSubsequence("--base reference", ".java:");
+    run("why 1");
+    assertThat(lab.out()).containsSubsequence("--base reference", "What broke");
+
+    Map<String, String> correct =
+        FaultTrial.student(SolutionFinder.sources("reference", project).files());
+    lab.solution(
+        SolutionFinder.SKELETON_SOURCES,
+        FaultsCommand.named("store-append-replaces", null, project).apply(correct));
+    assertThat(run("test --only K --seed 1")).isEqualTo(ExitStatus.FAILED);
+    assertThat(lab.out()).doesNotContain("--base reference");
   }
 
   @Test
