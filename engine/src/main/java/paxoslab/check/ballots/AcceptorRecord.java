@@ -19,6 +19,9 @@ public final class AcceptorRecord {
   /** Prepare and accept requests that were delivered and not answered yet. */
   public final List<Handling> open = new ArrayList<>(1);
 
+  /** The accepts that it rejected, but may have stored before it promised a higher ballot. */
+  private final List<Handling> unacknowledged = new ArrayList<>(0);
+
   /** The highest ballot that it promised or accepted. */
   public Promised promised() {
     return promised;
@@ -39,9 +42,18 @@ public final class AcceptorRecord {
     return null;
   }
 
-  /** True if an accept of this value is open. */
-  boolean isHandling(int ballot, Value value) {
-    for (Handling h : open) {
+  /** True if it may have stored some proposal without replying ok. */
+  public boolean mayHaveStoredAny() {
+    return !unacknowledged.isEmpty() || open.stream().anyMatch(Handling::isAccept);
+  }
+
+  /** True if it may have stored this proposal without replying ok. */
+  boolean mayHaveStored(int ballot, Value value) {
+    return proposes(open, ballot, value) || proposes(unacknowledged, ballot, value);
+  }
+
+  private static boolean proposes(List<Handling> requests, int ballot, Value value) {
+    for (Handling h : requests) {
       if (h.send.msg() instanceof AcceptArgs a && a.n() == ballot && value.equals(a.v())) {
         return true;
       }
@@ -52,7 +64,14 @@ public final class AcceptorRecord {
   /** Takes in an answer. An old one that is given again says nothing about the state now. */
   void end(Handling handling) {
     open.remove(handling);
-    if (handling.repeatsAnswer || !handling.isYes()) {
+    if (handling.repeatsAnswer) {
+      return;
+    }
+    if (!handling.isYes()) {
+      // To store a proposal and then reject it is as safe as a lost reply.
+      if (handling.isAccept() && handling.keepsPromises()) {
+        unacknowledged.add(handling);
+      }
       return;
     }
     int at = handling.reply().id();

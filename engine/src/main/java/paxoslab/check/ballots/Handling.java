@@ -81,6 +81,11 @@ public final class Handling {
     return (isPrepare() || isAccept()) && !isYes();
   }
 
+  /** For an accept: true if storing its proposal breaks no promise that a reply has shown. */
+  boolean keepsPromises() {
+    return ballot() >= promised.ballot() && overtaken.ballot() < 0;
+  }
+
   public int peer() {
     return send.to();
   }

@@ -82,13 +82,14 @@ public final class InstanceRecord {
   }
 
   /**
-   * True if this acceptor may have accepted that by now: it answered yes, or is still handling it.
+   * True if this acceptor may have accepted that by now: it replied ok, is still handling it, or
+   * was free to store it before it rejected it.
    */
   public boolean mayHaveAccepted(int acceptor, int number, Value value) {
     Ballot ballot = ballots.get(number);
     return ballot != null
         && (ballot.votes(value).containsKey(acceptor)
-            || acceptor(acceptor).isHandling(number, value));
+            || acceptor(acceptor).mayHaveStored(number, value));
   }
 
   /** A peer was told choose with this value, or was seen to have earned it. */

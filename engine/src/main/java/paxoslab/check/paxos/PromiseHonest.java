@@ -19,8 +19,8 @@ import paxoslab.wire.Value;
  *
  * <p>It must report at least what was certainly accepted (answered before the prepare arrived, or
  * answered meanwhile at a lower ballot), and only what may have been: answered, still being
- * handled, or its own proposal, which it may have handed to itself once a majority had promised. A
- * value without a ballot does no harm if it is the chosen one.
+ * handled, stored before a rejection, or its own proposal, which it may have handed to itself once
+ * a majority had promised. A value without a ballot does no harm if it is the chosen one.
  */
 final class PromiseHonest extends Monitor {
   PromiseHonest(Run run) {
@@ -44,10 +44,9 @@ final class PromiseHonest extends Monitor {
     String learned =
         told == TraceEvent.NONE ? "" : "; it had learned that value from a choose message";
     String who = name(handling.peer());
-    // It may have accepted that ballot and crashed before its reply, so don't say that it didn't.
+    // It may have accepted that ballot without replying ok, so don't say that it didn't.
     boolean onlyBallot = owed.ballot() < 0 && va == null;
-    boolean unsure =
-        owed.ballot() < 0 && handling.acceptor().open.stream().anyMatch(Handling::isAccept);
+    boolean unsure = owed.ballot() < 0 && handling.acceptor().mayHaveStoredAny();
     String had =
         unsure
             ? "had acknowledged no accept"

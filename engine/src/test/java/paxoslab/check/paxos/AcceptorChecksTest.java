@@ -259,6 +259,23 @@ class AcceptorChecksTest {
   }
 
   @Test
+  void proposalThatWasStoredAndThenRejectedMayBeReported() {
+    int accept = run.prepare(0, 0, 3).prepare(0, 1, 3).sendAccept(0, 1, 3, "a");
+    int prepare = run.deliver(accept).sendPrepare(2, 1, 5);
+    run.deliver(prepare).refuse(accept, 5).promise(prepare, 3, "a");
+    run.prepare(2, 1, 8, 3, "a");
+    assertThat(run.broken()).isEmpty();
+  }
+
+  @Test
+  void rejectedProposalMayNotBeReportedOnceAHigherPromiseOmittedIt() {
+    int accept = run.prepare(0, 0, 3).prepare(0, 1, 3).sendAccept(0, 1, 3, "a");
+    run.deliver(accept).prepare(2, 1, 5).refuse(accept, 5);
+    run.prepare(2, 1, 8, 3, "a");
+    assertThat(run.broken()).containsExactly("promise-honest");
+  }
+
+  @Test
   void acceptorThatRefusesAFreshBallotIsAdvised() {
     run.prepare(2, 1, 5).prepareRefused(0, 1, 6);
     Finding finding = only("refuses-fresh-ballot");
