@@ -66,6 +66,9 @@ class ForgettingLessons {
     }
     PeerGroup.startEverywhere(cluster, 8, "one more");
     cluster.awaitDecided(8, 5);
+    // The limit on min() applies only once all links work and another instance is decided.
+    cluster.channel(Channel.reliable());
+    PeerGroup.agreeOnOneMore(cluster, 9);
     cluster.awaitMin(6);
   }
 
