@@ -6,6 +6,7 @@ import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.Scope;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
 import paxoslab.runner.AnyOperations;
 import paxoslab.store.LiveCluster;
@@ -80,8 +81,20 @@ public final class ReplayText {
   public static String of(Trace recorded, Trace again) {
     String before = recorded.header().solutionSha256();
     return before == null || before.equals(again.header().solutionSha256())
-        ? compared(recorded, again)
+        ? compared(recorded, again) + versionNote(recorded, again)
         : afterChange(recorded, again);
+  }
+
+  /** Deterministic code repeats its run, unless the test or the simulator has changed. */
+  private static String versionNote(Trace recorded, Trace again) {
+    boolean nondeterministic =
+        recorded.failure().filter(f -> f.rule().equals(HostRules.DETERMINISTIC.id())).isPresent();
+    if (recorded.header().solutionSha256() == null || nondeterministic || isSame(recorded, again)) {
+      return "";
+    }
+    return "\nThe solution is unchanged, so unless it is nondeterministic, this run was"
+        + "\nrecorded with another version of the test or of Paxos Lab.\nNext, "
+        + next(recorded.header());
   }
 
   private static String afterChange(Trace recorded, Trace again) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -207,9 +208,23 @@ class TraceCommandsTest {
     assertThat(ReplayText.of(run(first, second), run(first))).startsWith("the traces differ");
   }
 
+  @Test
+  void anotherRunOfTheSameCodeIsBlamedOnTheVersion() {
+    TraceEvent before = new TraceEvent.Timer(0, 1_000, 0, 4);
+    TraceEvent now = new TraceEvent.Timer(0, 2_000, 0, 4);
+    assertThat(ReplayText.of(runOf("digest", before), runOf("digest", now)))
+        .contains("another version of the test or of Paxos Lab")
+        .endsWith("./lab test --only T");
+    assertThat(ReplayText.of(run(before), run(now))).as("unknown code").doesNotContain("version");
+  }
+
   private static Trace run(TraceEvent... events) {
+    return runOf(null, events);
+  }
+
+  private static Trace runOf(@Nullable String digest, TraceEvent... events) {
     List<Header.Node> nodes = List.of(new Header.Node("p0", Header.Node.PEER));
-    Header header = new Header("T", "t", 1, Map.of(), nodes, null, null, 1);
+    Header header = new Header("T", "t", 1, Map.of(), nodes, null, digest, 1);
     return new Trace(header, List.of(), List.of(events), List.of());
   }
 
