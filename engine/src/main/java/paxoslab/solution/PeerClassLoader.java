@@ -13,6 +13,7 @@ import paxoslab.guard.Guard;
 import paxoslab.guard.GuardControl;
 import paxoslab.guard.LocalFuture;
 import paxoslab.guard.LocalLock;
+import paxoslab.guard.LocalReadWriteLock;
 
 /**
  * Holds one peer's own copy of the student's classes and of the guard's templates.
@@ -29,11 +30,15 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
 
   static {
     registerAsParallelCapable();
-    for (Class<?> template : List.of(Guard.class, LocalFuture.class, LocalLock.class)) {
-      try (InputStream in = template.getResourceAsStream(template.getSimpleName() + ".class")) {
-        TEMPLATES.put(template.getName(), in.readAllBytes());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+    for (Class<?> template :
+        List.of(Guard.class, LocalFuture.class, LocalLock.class, LocalReadWriteLock.class)) {
+      for (Class<?> member : template.getNestMembers()) {
+        String file = "/" + member.getName().replace('.', '/') + ".class";
+        try (InputStream in = member.getResourceAsStream(file)) {
+          TEMPLATES.put(member.getName(), in.readAllBytes());
+        } catch (IOException e) {
+          throw new UncheckedIOException(e);
+        }
       }
     }
   }

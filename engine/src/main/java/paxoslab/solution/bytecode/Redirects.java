@@ -19,6 +19,8 @@ final class Redirects {
           LOCAL_FUTURE,
           "java/util/concurrent/locks/ReentrantLock",
           "paxoslab/guard/LocalLock",
+          "java/util/concurrent/locks/ReentrantReadWriteLock",
+          "paxoslab/guard/LocalReadWriteLock",
           // Hash order depends on identity hashes where keys are enums; insertion order does not.
           "java/util/HashMap",
           "java/util/LinkedHashMap",

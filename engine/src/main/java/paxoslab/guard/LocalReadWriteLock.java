@@ -1,0 +1,156 @@
+package paxoslab.guard;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+/**
+ * A student's read-write lock: two {@link LocalLock}s, which needn't exclude each other because no
+ * task may wait while it holds one. Like them, it is a template.
+ */
+public class LocalReadWriteLock extends ReentrantReadWriteLock {
+  private final Read read = new Read(this);
+  private final Write write = new Write(this);
+
+  public LocalReadWriteLock() {}
+
+  public LocalReadWriteLock(boolean fair) {
+    super(fair);
+  }
+
+  @Override
+  public ReadLock readLock() {
+    return read;
+  }
+
+  @Override
+  public WriteLock writeLock() {
+    return write;
+  }
+
+  @Override
+  public int getReadLockCount() {
+    return read.lock.getHoldCount();
+  }
+
+  @Override
+  public int getReadHoldCount() {
+    return read.lock.getHoldCount();
+  }
+
+  @Override
+  public int getWriteHoldCount() {
+    return write.getHoldCount();
+  }
+
+  @Override
+  public boolean isWriteLocked() {
+    return write.isHeldByCurrentThread();
+  }
+
+  @Override
+  public boolean isWriteLockedByCurrentThread() {
+    return write.isHeldByCurrentThread();
+  }
+
+  @Override
+  public String toString() {
+    return "read " + read + ", write " + write;
+  }
+
+  private static final class Read extends ReadLock {
+    private final LocalLock lock = new LocalLock();
+
+    Read(ReentrantReadWriteLock owner) {
+      super(owner);
+    }
+
+    @Override
+    public void lock() {
+      lock.lock();
+    }
+
+    @Override
+    public void lockInterruptibly() {
+      lock.lock();
+    }
+
+    @Override
+    public boolean tryLock() {
+      return lock.tryLock();
+    }
+
+    @Override
+    public boolean tryLock(long timeout, TimeUnit unit) {
+      return lock.tryLock();
+    }
+
+    @Override
+    public void unlock() {
+      lock.unlock();
+    }
+
+    @Override
+    public Condition newCondition() {
+      return lock.newCondition();
+    }
+
+    @Override
+    public String toString() {
+      return lock.toString();
+    }
+  }
+
+  private static final class Write extends WriteLock {
+    private final LocalLock lock = new LocalLock();
+
+    Write(ReentrantReadWriteLock owner) {
+      super(owner);
+    }
+
+    @Override
+    public void lock() {
+      lock.lock();
+    }
+
+    @Override
+    public void lockInterruptibly() {
+      lock.lock();
+    }
+
+    @Override
+    public boolean tryLock() {
+      return lock.tryLock();
+    }
+
+    @Override
+    public boolean tryLock(long timeout, TimeUnit unit) {
+      return lock.tryLock();
+    }
+
+    @Override
+    public void unlock() {
+      lock.unlock();
+    }
+
+    @Override
+    public Condition newCondition() {
+      return lock.newCondition();
+    }
+
+    @Override
+    public String toString() {
+      return lock.toString();
+    }
+
+    @Override
+    public int getHoldCount() {
+      return lock.getHoldCount();
+    }
+
+    @Override
+    public boolean isHeldByCurrentThread() {
+      return lock.isHeldByCurrentThread();
+    }
+  }
+}
