@@ -66,8 +66,17 @@ final class ClassScan {
       if (line == 0) {
         line = sources.lineOf(file, node.name, shared.field()).orElse(shared.usedAt());
       }
-      refuse(shared.what(), shared.advice());
+      // An instance field is no remedy if the type itself is forbidden.
+      Type type = Type.getType(shared.field().desc);
+      refuse(shared.what(), adviceOnType(type).orElse(shared.advice()));
     }
+  }
+
+  private Optional<String> adviceOnType(Type type) {
+    String name = type.getInternalName();
+    return type.getSort() != Type.OBJECT || student.contains(name) || student.isOfLab(name)
+        ? Optional.empty()
+        : LibraryRules.adviceOnType(name);
   }
 
   private void inherits(String type) {
@@ -111,14 +120,9 @@ final class ClassScan {
           uses(handle.getOwner(), handle.getName(), handle.getDesc());
         }
       }
-    } else if (insn instanceof LdcInsnNode ldc
-        && ldc.cst instanceof Type type
-        && type.getSort() == Type.OBJECT
-        && !student.contains(type.getInternalName())
-        && !student.isOfLab(type.getInternalName())) {
+    } else if (insn instanceof LdcInsnNode ldc && ldc.cst instanceof Type type) {
       String name = type.getInternalName();
-      LibraryRules.adviceOnType(name)
-          .ifPresent(advice -> refuse(Lines.simpleName(name) + ".class", advice));
+      adviceOnType(type).ifPresent(advice -> refuse(Lines.simpleName(name) + ".class", advice));
     }
   }
 
@@ -137,15 +141,14 @@ final class ClassScan {
     // The called method may be inherited: List.parallelStream is Collection's.
     for (String type : isConstructor ? Set.of(owner) : student.supertypes(owner)) {
       Optional<String> advice = LibraryRules.adviceOnMember(type, name, descriptor);
-      if (advice.isPresent()) {
+      if (advice.isPresent() && (type.equals(owner) || student.passesOn(type, name))) {
         // Javac names Object or the receiver's type, depending on its version.
         refuse(inWords(type.equals("java/lang/Object") ? type : owner, name), advice.get());
         return;
       }
     }
-    if (!student.contains(owner) && !student.isOfLab(owner)) {
-      LibraryRules.adviceOnType(owner).ifPresent(advice -> refuse(inWords(owner, name), advice));
-    }
+    adviceOnType(Type.getObjectType(owner))
+        .ifPresent(advice -> refuse(inWords(owner, name), advice));
   }
 
   private static String inWords(String owner, String name) {

@@ -3,6 +3,7 @@ package paxoslab.solution.bytecode;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** The types and members of the JDK that a student may use, and advice on what to use instead. */
 final class LibraryRules {
@@ -12,8 +13,8 @@ final class LibraryRules {
   private static final Set<String> PACKAGES =
       NameTable.names(
           """
-          java/ lang lang/annotation math nio/charset text
-          java/ time time/chrono time/format time/temporal
+          java/ lang lang/annotation math nio nio/charset text
+          java/ time time/chrono time/format time/temporal time/zone
           java/util
           java/util/ concurrent concurrent/atomic concurrent/locks function regex stream
           paxoslab/api
@@ -25,7 +26,14 @@ final class LibraryRules {
           """
           java/io/ ByteArrayInputStream ByteArrayOutputStream Closeable IOException PrintStream
           java/io/ PrintWriter Serializable StringReader StringWriter UncheckedIOException Writer
-          java/util/concurrent/locks/ Lock ReentrantLock
+          java/io/ BufferedInputStream BufferedOutputStream BufferedReader BufferedWriter
+          java/io/ CharArrayReader CharArrayWriter DataInput DataInputStream DataOutput
+          java/io/ DataOutputStream EOFException Flushable InputStream InputStreamReader
+          java/io/ OutputStream OutputStreamWriter Reader UnsupportedEncodingException
+          java/util/concurrent/locks/ Lock ReadWriteLock ReentrantLock ReentrantReadWriteLock
+          java/util/concurrent/locks/ReentrantReadWriteLock$ ReadLock WriteLock
+          java/util/random/RandomGenerator
+          java/util/zip/ Adler32 CRC32 CRC32C Checksum
           """);
 
   /**
@@ -40,28 +48,31 @@ final class LibraryRules {
           use env.spawn(Runnable)
             java/lang/Thread
             java/util/concurrent/ AbstractExecutorService CountedCompleter CompletionService
-            java/util/concurrent/ ExecutorCompletionService ExecutorService Executors Flow ForkJoin
+            java/util/concurrent/ ExecutorCompletionService ExecutorService Executors ForkJoin
             java/util/concurrent/ Recursive RunnableFuture RunnableScheduledFuture
             java/util/concurrent/ ScheduledExecutorService ScheduledFuture
             java/util/concurrent/ ScheduledThreadPoolExecutor StructuredTaskScope
             java/util/concurrent/ SubmissionPublisher ThreadFactory ThreadPoolExecutor
+          use an ArrayDeque or a PriorityQueue; to wait for an element, pass a CompletableFuture to env.await
+            java/util/concurrent/ ArrayBlockingQueue BlockingDeque BlockingQueue DelayQueue
+            java/util/concurrent/ LinkedBlockingDeque LinkedBlockingQueue LinkedTransferQueue
+            java/util/concurrent/ PriorityBlockingQueue SynchronousQueue TransferQueue
+          use a ReentrantReadWriteLock, or no lock: one task of a peer runs at a time
+            java/util/concurrent/locks/StampedLock
           let the task wait for a CompletableFuture with env.await, and complete it elsewhere
-            java/util/concurrent/ ArrayBlockingQueue BlockingDeque BlockingQueue CountDownLatch
-            java/util/concurrent/ CyclicBarrier DelayQueue Exchanger FutureTask LinkedBlockingDeque
-            java/util/concurrent/ LinkedBlockingQueue LinkedTransferQueue Phaser
-            java/util/concurrent/ PriorityBlockingQueue Semaphore SynchronousQueue TransferQueue
+            java/util/concurrent/ CountDownLatch CyclicBarrier Exchanger FutureTask Phaser Semaphore
             java/util/concurrent/locks/
           a peer may reach the outside world only through Env
             java/lang/ Process Runtime. SecurityManager
-            java/util/ Scanner ResourceBundle
+            java/ util/ResourceBundle time/zone/ZoneRulesProvider
           call it directly
             java/lang/ ClassLoader Module StackWalker
             java/util/ServiceLoader
           use env.spawn(Runnable) with env.sleep(Duration) in it
             java/util/Timer
-          use String.format
-            java/util/Formatter.
-          use env.now()
+          use env.log(String, Object...)
+            java/lang/System$Logger
+          use env.now() and java.time
             java/util/ Calendar GregorianCalendar
           use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
             java/util/ IdentityHashMap WeakHashMap
@@ -73,17 +84,21 @@ final class LibraryRules {
   private static final Map<String, String> OTHER_PACKAGES =
       NameTable.advice(
           """
+          copy the fields yourself; env.call and env.disk() take records and lists, and copy them
+            java/io/ Externalizable Object
+          use String.hashCode or java.util.zip.CRC32
+            java/security/MessageDigest
           a peer may reach the outside world only through Env
             java/ io/ nio/ net/ sql/
             javax/
-          hold the object, or let it go
+          use an ordinary reference
             java/lang/ref/
           call it directly
             java/lang/ reflect/ invoke/
           use env.log(String, Object...)
             java/util/logging/
           use env.random()
-            java/ util/random/ security/
+            java/ util/random/ security/SecureRandom
           move the class into the peer's own package: no other package is graded
             paxoslab/student/
           a peer uses paxoslab.api alone
@@ -101,8 +116,7 @@ final class LibraryRules {
           java/lang/Thread. interrupted()Z isInterrupted()Z
           java/util/Set. of()Ljava/util/Set; of(Ljava/lang/Object;)Ljava/util/Set;
           java/util/Map. of()Ljava/util/Map; of(Ljava/lang/Object;Ljava/lang/Object;)Ljava/util/Map;
-          java/io/PrintStream.<init>(Ljava/io/OutputStream;)V
-          java/io/PrintWriter. <init>(Ljava/io/Writer;)V <init>(Ljava/io/Writer;Z)V
+          java/util/Scanner.<init>(Ljava/lang/String;)V
           """);
 
   /** By {@code owner.name}, or by {@code owner.name(descriptor)} where only some are forbidden. */
@@ -122,6 +136,7 @@ final class LibraryRules {
           use env.random()
             java/lang/ Math.random StrictMath.random
             java/util/ Random.<init>()V SplittableRandom.<init>()V UUID.randomUUID
+            java/util/random/RandomGenerator. getDefault of
           use Collections.shuffle(list, env.random())
             java/util/Collections.shuffle(Ljava/util/List;)V
           number the objects yourself: an identity hash differs from run to run
@@ -133,9 +148,11 @@ final class LibraryRules {
             java/lang/Class.hashCode
           leave out "parallel": one task of a peer runs at a time
             java/util/ Collection.parallelStream stream/BaseStream.parallel
-            java/util/Arrays. parallelSort parallelPrefix parallelSetAll
+            java/util/Arrays. parallelSort parallelSetAll
+          use a loop
+            java/util/Arrays.parallelPrefix
           give false for "parallel"
-            java/util/stream/StreamSupport.stream
+            java/util/stream/StreamSupport. stream doubleStream intStream longStream
           use env.spawn(Runnable)
             java/util/concurrent/CompletableFuture.supplyAsync(Ljava/util/function/Supplier;)Ljava/util/concurrent/CompletableFuture;
             java/util/concurrent/CompletableFuture.runAsync(Ljava/lang/Runnable;)Ljava/util/concurrent/CompletableFuture;
@@ -145,16 +162,33 @@ final class LibraryRules {
           use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
             java/util/ Set.of Set.copyOf Map.of Map.ofEntries Map.copyOf
             java/util/stream/Collectors. toUnmodifiableSet toUnmodifiableMap
-          a peer may reach the outside world only through Env
+          use a static final constant
             java/lang/ Integer.getInteger Long.getLong Boolean.getBoolean
-            java/io/ PrintStream.<init> PrintWriter.<init>
-            java/util/ Locale.setDefault TimeZone.getDefault TimeZone.setDefault
+            java/lang/System. getenv getProperty getProperties
+          use env.log(String, Object...)
+            java/lang/System.getLogger
+          throw an exception
+            java/lang/System.exit
+          leave it out: it is enough to drop all references to an object
+            java/lang/System. gc runFinalization
+          use ByteBuffer.allocate
+            java/nio/ByteBuffer.allocateDirect
+          use ByteOrder.BIG_ENDIAN
+            java/nio/ByteOrder.nativeOrder
+          use ZoneOffset.UTC
+            java/util/TimeZone. getDefault setDefault
             java/time/ZoneId.systemDefault
           use Locale.ROOT
-            java/util/Locale.getDefault
+            java/util/Locale. getDefault setDefault
           use StandardCharsets.UTF_8
             java/nio/charset/Charset.defaultCharset
           """);
+
+  /** The constructors that open a file, which is their first parameter. */
+  private static final Pattern OPENS_FILE =
+      Pattern.compile(
+          "java/(io/PrintStream|io/PrintWriter|util/Formatter|util/Scanner)\\.<init>"
+              + "\\(Ljava/(lang/String|io/File|nio/file/Path);");
 
   private static final String ONLY = "use only paxoslab.api, java.util and java.time";
   private static final String OR_MOVE =
@@ -167,8 +201,8 @@ final class LibraryRules {
       NameTable.names(
           """
           as Subclass
-          get ComponentType EnumConstants Name PackageName SimpleName Superclass TypeName
-          is Array AssignableFrom Enum Instance Interface Record
+          get CanonicalName ComponentType EnumConstants Name PackageName SimpleName Superclass TypeName
+          is AnonymousClass Array AssignableFrom Enum Instance Interface Primitive Record Sealed
           cast
           componentType
           desiredAssertionStatus
@@ -217,12 +251,14 @@ final class LibraryRules {
     String listed = REFUSED_MEMBERS.getOrDefault(member, REFUSED_MEMBERS.get(member + descriptor));
     if (listed != null) {
       return Optional.of(listed);
-    } else if (owner.equals("java/lang/System") && !SYSTEM.contains(name)) {
+    } else if (OPENS_FILE.matcher(member + descriptor).lookingAt()
+        || (owner.equals("java/lang/System") && !SYSTEM.contains(name))) {
       return Optional.of(OUTSIDE);
     } else if (owner.equals("java/lang/Class") && !CLASS.contains(name)) {
       return Optional.of("call it directly");
     } else if (owner.startsWith("java/time/") && (name.equals("now") || name.equals("dateNow"))) {
-      return Optional.of(TIME);
+      // The system's clocks are forbidden where they are made.
+      return descriptor.startsWith("(Ljava/time/Clock;)") ? Optional.empty() : Optional.of(TIME);
     } else if (owner.equals("java/lang/Thread")
         && name.matches("(get|set|is|holds|dump|active).*")) {
       return Optional.of("leave it out: the thread belongs to the simulator");

@@ -71,7 +71,8 @@ final class StaticState {
         types.isValue(type)
             || (types.mayHoldValues(type) && (!isStatic || setToValue(node, field)));
     if (!frozen) {
-      return " of mutable type " + type.getClassName().replaceAll(".*[.$]", "");
+      boolean constant = isStatic && new ConstantTables(student, types).isConstant(node, field);
+      return constant ? null : " of mutable type " + type.getClassName().replaceAll(".*[.$]", "");
     }
     return mutableContent(node, field)
         .map(held -> " with " + article(held) + " in it")
@@ -142,8 +143,12 @@ final class StaticState {
   }
 
   private String advice(ClassNode owner, FieldNode field) {
-    return lacksOnlyFinal(owner, field)
-        ? "make it final"
+    if (lacksOnlyFinal(owner, field)) {
+      return "make it final";
+    }
+    // An object of an ordinary class remembers its hash code, even if its own fields are final.
+    return (field.access & Opcodes.ACC_FINAL) != 0 && types.couldBeRecord(Type.getType(field.desc))
+        ? "make its class a record or an enum"
         : "make it an instance field: each peer has its own";
   }
 

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.MethodNode;
@@ -140,6 +141,14 @@ final class StudentClasses {
   /** True if a class that is not the student's declares a method of this name. */
   boolean declares(String internalName, String method) {
     return foreign(internalName).methods.stream().anyMatch(each -> each.name.equals(method));
+  }
+
+  /** False for a static method of a JDK interface: {@code EnumSet.of} is not {@code Set.of}. */
+  boolean passesOn(String internalName, String method) {
+    ClassNode node = foreign(internalName);
+    return (node.access & Opcodes.ACC_INTERFACE) == 0
+        || node.methods.stream()
+            .noneMatch(each -> each.name.equals(method) && (each.access & Opcodes.ACC_STATIC) != 0);
   }
 
   /** A class of the JDK or the student API without its code; an empty one if there is none. */

@@ -85,6 +85,17 @@ record ValueTypes(StudentClasses student) {
         || (node.fields.stream().allMatch(ValueTypes::isStatic) && isStateless(node.superName));
   }
 
+  /** True for a student's class without a superclass, whose fields are final and hold values. */
+  boolean couldBeRecord(Type type) {
+    return student.find(type.getInternalName()).stream()
+        .filter(node -> !isInterface(node) && node.superName.equals("java/lang/Object"))
+        .anyMatch(node -> node.fields.stream().allMatch(f -> isStatic(f) || isFinalValue(f)));
+  }
+
+  private boolean isFinalValue(FieldNode field) {
+    return (field.access & Opcodes.ACC_FINAL) != 0 && isValue(Type.getType(field.desc));
+  }
+
   private static boolean isStatic(FieldNode field) {
     return (field.access & Opcodes.ACC_STATIC) != 0;
   }

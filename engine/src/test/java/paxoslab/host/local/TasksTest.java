@@ -280,6 +280,29 @@ class TasksTest {
   }
 
   @Test
+  void readWriteLockCountsItsTwoLocksSeparately() {
+    assertThat(
+            play(
+                1,
+                """
+                final ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
+                public void start(int seq, Object value) {
+                  env.spawn(() -> {
+                    lock.writeLock().lock();
+                    lock.readLock().lock();
+                    env.log("%s %d", lock.isWriteLocked(), lock.getReadHoldCount());
+                    lock.writeLock().unlock();
+                    env.log("%s %d", lock.isWriteLocked(), lock.getReadHoldCount());
+                    lock.readLock().unlock();
+                    env.sleep(Duration.ofMillis(1));
+                    env.log("%s", lock);
+                  });
+                }
+                """))
+        .containsExactly("true 1", "false 1", "read lock (free), write lock (free)");
+  }
+
+  @Test
   void lockIsKnownAgainThoughItsHashCodeHasChanged() {
     assertThat(
             play(

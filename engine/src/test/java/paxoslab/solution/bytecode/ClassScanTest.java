@@ -42,12 +42,12 @@ class ClassScanTest {
       new Date()                                   | new Date | env.now
       Calendar.getInstance()                       | Calendar.getInstance | env.now
       TimeUnit.SECONDS.sleep(1)                    | TimeUnit.sleep | env.sleep
-      System.exit(1)                               | System.exit | Env
-      System.getenv("x")                           | System.getenv | Env
-      System.getProperty("x")                      | System.getProperty | Env
+      System.exit(1)                               | System.exit | throw
+      System.getenv("x")                           | System.getenv | constant
+      System.getProperty("x")                      | System.getProperty | constant
       System.in.read()                             | System.in | Env
       System.identityHashCode(l)                   | System.identityHashCode | number
-      Integer.getInteger("x")                      | Integer.getInteger | Env
+      Integer.getInteger("x")                      | Integer.getInteger | constant
       Math.random()                                | Math.random | env.random
       new Random()                                 | new Random | env.random
       ThreadLocalRandom.current().nextInt()        | ThreadLocalRandom.current | env.random
@@ -65,8 +65,8 @@ class ClassScanTest {
       Class.forName("x")                           | Class.forName | directly
       l.getClass().getMethods()                    | Class.getMethods | directly
       java.lang.invoke.MethodHandles.lookup()      | MethodHandles.lookup | directly
-      new java.lang.ref.WeakReference<>(l)         | new WeakReference | hold
-      new java.io.ObjectOutputStream(null)         | new ObjectOutputStream | Env
+      new java.lang.ref.WeakReference<>(l)         | new WeakReference | ordinary
+      new java.io.ObjectOutputStream(null)         | new ObjectOutputStream | copy
       l.wait()                                     | Object.wait | env.await
       l.notifyAll()                                | Object.notifyAll | env.await
       new Semaphore(1)                             | new Semaphore | env.await
@@ -76,8 +76,8 @@ class ClassScanTest {
       new CyclicBarrier(1)                         | new CyclicBarrier | env.await
       new FutureTask<>(() -> 1)                    | new FutureTask | env.await
       new ReentrantLock().newCondition()           | ReentrantLock.newCondition | env.await
-      new ReentrantReadWriteLock()                 | new ReentrantReadWriteLock | env.await
-      new StampedLock()                            | new StampedLock | env.await
+      new ReentrantReadWriteLock().writeLock().newCondition() | newCondition | env.await
+      new StampedLock()                            | new StampedLock | ReentrantReadWriteLock
       LockSupport.park()                           | LockSupport.park | env.await
       Set.of(1, 2)                                 | Set.of | LinkedHashSet
       Map.of(1, 2, 3, 4)                           | Map.of | LinkedHashMap
@@ -86,7 +86,18 @@ class ClassScanTest {
       new IdentityHashMap<>()                      | new IdentityHashMap | LinkedHashMap
       Fate.CHOSEN.hashCode()                       | Fate.hashCode | number
       java.util.logging.Logger.getLogger("x")      | Logger.getLogger | env.log
-      new Scanner("x")                             | new Scanner | Env
+      new Scanner((java.io.File) null)             | new Scanner | Env
+      new Formatter("x")                           | new Formatter | Env
+      new java.io.PrintStream("x", "UTF-8")        | new PrintStream | Env
+      java.nio.ByteBuffer.allocateDirect(1)        | ByteBuffer.allocateDirect | allocate
+      java.nio.ByteOrder.nativeOrder()             | ByteOrder.nativeOrder | BIG_ENDIAN
+      java.util.random.RandomGenerator.of("x")     | RandomGenerator.of | env.random
+      java.util.random.RandomGenerator.JumpableGenerator.of("x") | JumpableGenerator.of | env.random
+      StreamSupport.intStream(null, true)          | StreamSupport.intStream | parallel
+      LocalDate.now(ZoneOffset.UTC)                | LocalDate.now | env.now
+      ZoneId.systemDefault()                       | ZoneId.systemDefault | ZoneOffset.UTC
+      System.getLogger("x").getName()              | System.getLogger | env.log
+      java.security.MessageDigest.getInstance("x") | MessageDigest.getInstance | CRC32
       javax.crypto.Cipher.getInstance("x")         | Cipher.getInstance | Env
       Supplier<Long> s = System::nanoTime          | System.nanoTime | env.now
       Supplier<Random> s = Random::new             | new Random | env.random
@@ -102,9 +113,9 @@ class ClassScanTest {
       class Code { protected void finalize() {} }         | finalize
       class Code { static int next; }                     | static field next that isn't final
       class Code { int f() { return next++; } static int next = 3; } | static field next
-      class Code { static final int[] A = {1}; }          | static field A of mutable type int[]
-      class Code { static final Map<String, String> M = new TreeMap<>(); } | type Map
-      class Code { static final List<String> L = Arrays.asList("a"); } | type List
+      class Code { static final int[] A = {1}; void f() { A[0]++; } } | static field A of mutable type int[]
+      class Code { static final Map<String, String> M = new TreeMap<>(); void f() { M.clear(); } } | type Map
+      class Code { static final List<String> L = Arrays.asList("a"); void f() { L.sort(null); } } | type List
       class Code { static final AtomicInteger N = new AtomicInteger(); } | AtomicInteger
       class Code { static final StringBuilder B = new StringBuilder(); } | StringBuilder
       class Code { int n; static final Code C = new Code(); } | static field C of mutable type Code

@@ -26,7 +26,7 @@ class StudentHabitsTest {
       """
       class Code { static boolean DEBUG = true; } | static field DEBUG that isn't final is forbidden; make it final
       class Code { static List<String> L = List.of("a"); } | static field L that isn't final is forbidden; make it final
-      class Code { static List<String> L = new ArrayList<>(); } | static field L that isn't final is forbidden; make it an instance field: each peer has its own
+      class Code { static List<String> L = new ArrayList<>(); void f() { L.clear(); } } | static field L that isn't final is forbidden; make it an instance field: each peer has its own
       class Code { static int n = 1; static class In extends Code { void f() { In.n++; } } } | static field n that isn't final is forbidden; make it an instance field: each peer has its own
       class Code { static class In { static int counter; } } | static field counter that isn't final is forbidden; make it an instance field: each peer has its own
       class Code { static Code one; static Code get() { if (one == null) one = new Code(); return one; } } | static field one that isn't final is forbidden; make it an instance field: each peer has its own
@@ -37,9 +37,9 @@ class StudentHabitsTest {
       class Code { static final List<List<Integer>> L = List.of(new ArrayList<>()); } | static field L with an ArrayList in it is forbidden; make it an instance field: each peer has its own
       class Code { static final Map<String, AtomicInteger> M = Map.of("a", new AtomicInteger()); } | static field M with an AtomicInteger in it is forbidden; make it an instance field: each peer has its own
       class Code { static { System.setProperty("a", "b"); } } | System.setProperty is forbidden; a peer may reach the outside world only through Env
-      interface Code { List<String> SHARED = new ArrayList<>(); } | static field SHARED of mutable type List is forbidden; make it an instance field: each peer has its own
-      interface Code { int[] SHARED = {1}; } | static field SHARED of mutable type int[] is forbidden; make it an instance field: each peer has its own
-      record Code(int n) { static final Map<Integer, Code> CACHE = new HashMap<>(); } | static field CACHE of mutable type Map is forbidden; make it an instance field: each peer has its own
+      interface Code { List<String> SHARED = new ArrayList<>(); static void f() { SHARED.clear(); } } | static field SHARED of mutable type List is forbidden; make it an instance field: each peer has its own
+      interface Code { int[] SHARED = {1}; static void f() { SHARED[0] = 2; } } | static field SHARED of mutable type int[] is forbidden; make it an instance field: each peer has its own
+      record Code(int n) { static final Map<Integer, Code> CACHE = new HashMap<>(); void f() { CACHE.put(n, this); } } | static field CACHE of mutable type Map is forbidden; make it an instance field: each peer has its own
       record Code(int n) { static Code last; } | static field last that isn't final is forbidden; make it an instance field: each peer has its own
       record Code(Map<Integer, Integer> seen) { static final Code ONE = new Code(new HashMap<>()); } | static field ONE with a HashMap in it is forbidden; make it an instance field: each peer has its own
       sealed interface Code { record A() implements Code { static int n; } } | static field n that isn't final is forbidden; make it an instance field: each peer has its own
@@ -56,6 +56,8 @@ class StudentHabitsTest {
       record Code(List<Integer> seen) { static final Code NONE = new Code(List.of()); } | allowed
       class Code { static final Optional<String> O = Optional.of("a"); static final OptionalInt N = OptionalInt.empty(); } | allowed
       class Code { static final Optional<List<Integer>> O = Optional.of(new ArrayList<>()); } | static field O with an ArrayList in it is forbidden; make it an instance field: each peer has its own
+      class Code { final int n = 1; static final Code NONE = new Code(); } | static field NONE of mutable type Code is forbidden; make its class a record or an enum
+      class Code { static final java.util.logging.Logger LOG = java.util.logging.Logger.getGlobal(); } | Logger.getGlobal is forbidden; use env.log(String, Object...)
       class Code implements Runnable { public void run() {} } | allowed
       class Code extends CompletableFuture<Integer> { } | rewritten: paxoslab/guard/LocalFuture
       class Code extends ReentrantLock { } | rewritten: paxoslab/guard/LocalLock
@@ -88,19 +90,30 @@ class StudentHabitsTest {
       notify() | Object.notify is forbidden; let the task wait for a CompletableFuture with env.await, and complete it elsewhere
       Runnable r = o::notifyAll | Object.notifyAll is forbidden; let the task wait for a CompletableFuture with env.await, and complete it elsewhere
       Lock k = new ReentrantLock(); k.newCondition() | Lock.newCondition is forbidden; let the task wait for a CompletableFuture with env.await, and complete it elsewhere
-      BlockingQueue<Object> q = null; q.take() | BlockingQueue.take is forbidden; let the task wait for a CompletableFuture with env.await, and complete it elsewhere
+      BlockingQueue<Object> q = null; q.take() | BlockingQueue.take is forbidden; use an ArrayDeque or a PriorityQueue; to wait for an element, pass a CompletableFuture to env.await
       Runtime.getRuntime().availableProcessors() | Runtime.getRuntime is forbidden; a peer may reach the outside world only through Env
-      Runnable r = () -> System.exit(1) | System.exit is forbidden; a peer may reach the outside world only through Env
+      Runnable r = () -> System.exit(1) | System.exit is forbidden; throw an exception
       new java.net.ServerSocket(1) | new ServerSocket is forbidden; a peer may reach the outside world only through Env
       java.lang.reflect.Proxy.newProxyInstance(null, null, null) | Proxy.newProxyInstance is forbidden; call it directly
       o.getClass().getDeclaredField("x").setAccessible(true) | Class.getDeclaredField is forbidden; call it directly
       ThreadLocal.withInitial(() -> 1) | ThreadLocal.withInitial is forbidden; use a field: one task of a peer runs at a time
-      java.lang.ref.Cleaner.create() | Cleaner.create is forbidden; hold the object, or let it go
+      java.lang.ref.Cleaner.create() | Cleaner.create is forbidden; use an ordinary reference
       new WeakHashMap<>() | new WeakHashMap is forbidden; use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
       for (Object x : Set.of(1, 2)) { } | Set.of is forbidden; use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
       Function<List<Object>, Set<Object>> f = Set::copyOf | Set.copyOf is forbidden; use a LinkedHashSet, LinkedHashMap or TreeMap, whose order is the same in each run
       Function<Object, Integer> f = System::identityHashCode | System.identityHashCode is forbidden; number the objects yourself: an identity hash differs from run to run
       new Random(3).nextInt() | allowed
+      EnumSet.copyOf(EnumSet.of(Fate.CHOSEN, Fate.PENDING)) | allowed
+      java.util.random.RandomGenerator g = env.random(); g.nextLong(1, 5) | allowed
+      new java.util.zip.CRC32().update(java.nio.ByteBuffer.allocate(4).putInt(1).flip()) | allowed
+      new java.io.DataOutputStream(new java.io.ByteArrayOutputStream()).writeInt(1) | allowed
+      new java.io.BufferedReader(new java.io.StringReader("a")).readLine() | allowed
+      new java.io.PrintWriter(System.out, true).println(new Scanner("1 2").nextInt()) | allowed
+      new Formatter(new StringBuilder()).format("%s", o.getClass().getCanonicalName()) | allowed
+      Instant.now(Clock.fixed(Instant.EPOCH.plus(env.now()), ZoneOffset.UTC)) | allowed
+      ZoneOffset.UTC.getRules().isFixedOffset() | allowed
+      Flow.Subscriber<Object> s = null; s.onNext(o) | allowed
+      new ReentrantReadWriteLock().readLock().lock() | rewritten: paxoslab/guard/LocalReadWriteLock
       new ConcurrentLinkedQueue<>().poll() | allowed
       new EnumMap<Fate, Integer>(Fate.class) | allowed
       System.out.println(o) | allowed

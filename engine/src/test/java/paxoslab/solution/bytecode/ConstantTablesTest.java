@@ -1,0 +1,90 @@
+package paxoslab.solution.bytecode;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ConstantTablesTest {
+  private static String classWith(String statements, int number) {
+    return """
+      class C%d { static final int[] A = {1}; static final long[][] G = {{1}}; \
+      static final Set<Fate> S = EnumSet.of(Fate.CHOSEN); \
+      static final Map<String, Integer> M = new HashMap<>(); static { M.put("a", 1); } \
+      Object kept; static void keep(Object o) {} void f(int i, int[] own) { %s } }
+      """
+        .formatted(number, statements);
+  }
+
+  /** The rows that the scan rejects. They share one file, because javac is slow to start. */
+  private static List<String> rejected(String table) {
+    List<String> rows = table.lines().toList();
+    String code =
+        IntStream.range(0, rows.size())
+            .mapToObj(i -> classWith(rows.get(i), i))
+            .collect(Collectors.joining());
+    List<String> lines = Peers.solution(code).refusals().stream().map(Refusal::at).toList();
+    return IntStream.range(0, rows.size())
+        .filter(i -> lines.contains("Code.java:" + (i + 2)))
+        .mapToObj(rows::get)
+        .toList();
+  }
+
+  @Test
+  void tableThatIsOnlyReadIsAConstant() {
+    String reads =
+        """
+        i = A[Math.min(i, A.length - 1)];
+        own[A[0]] = A[i < 1 ? i++ : 0];
+        i = A[i > 0 && own != null ? 1 : 0] + A[this.kept.hashCode() % 2];
+        kept = G[0][i] + G[i].length;
+        for (int a : A) { i += a; } int[] other = own; other[0] = 1;
+        for (long[] row : G) { for (long g : row) { kept = g; } }
+        kept = A.clone(); kept = Arrays.stream(A); kept = Arrays.copyOf(A, 2);
+        kept = S.contains(Fate.PENDING) ? M.get("a" + i) : M.getOrDefault("b", 0);
+        for (Fate fate : S) { kept = fate; }
+        for (var entry : M.entrySet()) { kept = entry.getValue(); }
+        kept = new TreeMap<>(M); M.keySet().forEach(key -> keep(key));
+        """;
+    assertThat(rejected(reads)).isEmpty();
+  }
+
+  @Test
+  void tableThatMayChangeIsRejected() {
+    String writes =
+        """
+        A[0] = 1;
+        A[A[0]] += A[0];
+        G[0][0]++;
+        kept = A;
+        kept = G[0];
+        kept = G.clone();
+        kept = new Object[] {A};
+        keep(A);
+        Arrays.fill(A, 1);
+        System.arraycopy(own, 0, A, 0, 1);
+        (i > 0 ? A : own)[0] = 1;
+        (i > 0 ? own : A)[0] = 1;
+        i = (own = A)[0]; own[0] = 1;
+        while (i++ < 2) { own[0] = 1; own = A; }
+        try { own = A; i /= i; own = null; } catch (RuntimeException e) { own[0] = 1; }
+        int[] a = A; Runnable r = () -> a[0]++;
+        Supplier<int[]> s = () -> A;
+        Runnable r = M::clear;
+        M.keySet().clear();
+        S.iterator().remove();
+        for (var entry : M.entrySet()) { entry.setValue(2); }
+        M.entrySet().forEach(entry -> entry.setValue(2));
+        kept = new HashMap<Object, Object>().getOrDefault(1, A);
+        kept = List.of(A);
+        class Base { static final int[] B = {1}; } class Sub extends Base { { B[0] = 2; } }
+        class Later { static { A[0] = 2; } }
+        class Deep { static final AtomicInteger[] N = {new AtomicInteger()}; }
+        class Deep { static final Map<String, int[]> N = new HashMap<>(); }
+        class Deep { static final Map<String, List<String>> N = new HashMap<>(); }
+        """;
+    assertThat(rejected(writes)).isEqualTo(writes.lines().toList());
+  }
+}
