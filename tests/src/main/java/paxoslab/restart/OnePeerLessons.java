@@ -83,6 +83,7 @@ class OnePeerLessons {
     cluster.partition("0 1 | 2");
     cluster.run(millis(30));
     cluster.clearRules();
+    cluster.peer(0).restart(); // A slow proposer may still be down, and would miss the start.
     cluster.partition("0 2 | 1"); // p1, which accepted "a", is cut off
     cluster.peer(0).start(0, "b");
     cluster.awaitDecided(0, 2);
@@ -168,6 +169,7 @@ class OnePeerLessons {
     cluster.peer(2).start(seq, "c");
     cluster.run(millis(150));
     cluster.clearRules();
+    cluster.peer(1).restart(); // It may still be down, and would miss the start.
     CrashGroup.startEverywhere(cluster, seq, "v");
     cluster.awaitDecided(seq, 3);
   }
