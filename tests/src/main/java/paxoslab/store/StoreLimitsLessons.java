@@ -23,7 +23,16 @@ class StoreLimitsLessons {
       store.client(0).append("k", ClientGroup.mark(0, i));
     }
     store.await();
-    store.awaitMin(store.highestInstance() - 2);
+    int highest = store.highestInstance();
+    readAfterAPause(store);
+    store.awaitMin(highest - 2);
+  }
+
+  /** Idle servers need time to call done, and their peers may send it with the next decision. */
+  private static void readAfterAPause(Store store) {
+    store.run(seconds(12));
+    store.client(0).get("k");
+    store.await();
   }
 
   @Lesson(id = "O02")
@@ -38,6 +47,7 @@ class StoreLimitsLessons {
       store.client(i % 2).put("k" + i % 4, "small");
     }
     store.await();
+    readAfterAPause(store);
     store.run(seconds(12));
     store.expectTextsReleased();
   }
@@ -54,6 +64,7 @@ class StoreLimitsLessons {
     client.put("k", "small");
     client.get("k");
     store.await();
+    readAfterAPause(store);
     store.run(seconds(12));
     store.expectTextsReleased();
   }
