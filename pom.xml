@@ -444,6 +444,7 @@
                   <include>src/main/java/**/*.java</include>
                   <include>src/test/java/**/*.java</include>
                   <include>src/test/peers/**/*.java</include>
+                  <include>src/test/generated/*.java</include>
                 </includes>
                 <excludes>
                   <exclude>src/main/java/paxoslab/student/**</exclude>

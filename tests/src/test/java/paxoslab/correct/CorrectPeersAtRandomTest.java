@@ -2,6 +2,7 @@ package paxoslab.correct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,9 +78,11 @@ class CorrectPeersAtRandomTest {
 
   /** Without this, runs in which nothing happens would raise no alarm either. */
   @Test
-  void randomRunsFindAnAcceptorThatBreaksItsPromise() {
+  void randomRunsFindAnAcceptorThatBreaksItsPromise() throws IOException {
     Map<String, String> broken =
-        Styles.sources("selfcall", "if (args.n() < promised) {", "if (args.n() < -1) {");
+        Combination.of(Freedom.CALLS_ITSELF_DIRECTLY, Freedom.FINISHES_ITS_ROUND).sources();
+    broken.computeIfPresent(
+        "Acceptor.java", (file, text) -> text.replace(" && n >= instance.promised", ""));
     Solution solution = SolutionCompiler.compile("broken", broken);
     assertThat(LongStream.rangeClosed(1, 300).boxed())
         .flatMap(seed -> RandomRun.play(solution, pool, seed))

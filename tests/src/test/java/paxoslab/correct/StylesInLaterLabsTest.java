@@ -92,7 +92,7 @@ class StylesInLaterLabsTest {
   }
 
   static List<String> durablePeers() {
-    return TestLevel.NIGHTLY ? Styles.durable() : List.of("direct", "whole");
+    return TestLevel.NIGHTLY ? Styles.durable() : List.of("whole");
   }
 
   @ParameterizedTest
