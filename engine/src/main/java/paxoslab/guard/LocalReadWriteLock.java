@@ -9,7 +9,11 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
  * task may wait while it holds one. Like them, it is a template.
  */
 public class LocalReadWriteLock extends ReentrantReadWriteLock {
+
+  @SuppressWarnings("this-escape") // Its constructor reads only a field of the superclass.
   private final Read read = new Read(this);
+
+  @SuppressWarnings("this-escape") // Its constructor reads only a field of the superclass.
   private final Write write = new Write(this);
 
   public LocalReadWriteLock() {}
