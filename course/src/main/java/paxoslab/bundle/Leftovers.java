@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -36,7 +37,8 @@ public final class Leftovers {
         Files.newDirectoryStream(root.resolve(LabJars.LIB), "{lab,javafx}-*")) {
       for (Path folder : folders) {
         if (!used.contains(folder.getFileName().toString())) {
-          delete(folder, all -> true);
+          Set<Path> own = TreeUpdate.touched(root);
+          delete(folder, path -> own.stream().anyMatch(file -> file.startsWith(path)));
         }
       }
     }

@@ -279,6 +279,22 @@ public final class TreeUpdate {
     }
   }
 
+  /** The files that updates, or undoing them, have written or removed. */
+  static Set<Path> touched(Path tree) throws IOException {
+    Set<Path> paths = new TreeSet<>();
+    for (String name : List.of(UPDATE, UNDO)) {
+      for (int number = count(tree, name); number > 0; number--) {
+        try (FileSystem kept = FileSystems.newFileSystem(zip(tree, name, number))) {
+          LabFiles.read(kept.getPath(WRITTEN))
+              .sums()
+              .keySet()
+              .forEach(path -> paths.add(tree.resolve(path)));
+        }
+      }
+    }
+    return paths;
+  }
+
   /** The number of changes of this name, even if the last one was interrupted. */
   private static int count(Path tree, String name) {
     int count = 0;

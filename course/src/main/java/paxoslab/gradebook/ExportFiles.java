@@ -7,12 +7,15 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.trace.Folders;
 import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WrittenFiles;
 
 /** Writes exported files and folders into a results folder, never leaving one half-written. */
 record ExportFiles(ResultFolder results) {
@@ -81,23 +84,41 @@ record ExportFiles(ResultFolder results) {
     return file;
   }
 
-  /** Writes a folder under a temporary name and then replaces the existing one. */
+  /** Replaces the files that an earlier export wrote into a folder. */
   Path folder(String name, Map<String, byte[]> contents) throws IOException {
-    Path folder = results.root().resolve(name);
-    Path partial = results.root().resolve("." + name + ".partial");
-    Folders.delete(partial);
-    try {
-      Files.createDirectories(partial);
-      for (Map.Entry<String, byte[]> content : contents.entrySet()) {
-        Path file = partial.resolve(content.getKey());
-        Files.createDirectories(file.getParent());
-        Files.write(file, content.getValue());
-      }
-      Folders.delete(folder);
-      return Files.move(partial, folder);
-    } finally {
-      // Free the space, in case the disk is full.
-      Folders.delete(partial);
+    Path folder = Files.createDirectories(results.root().resolve(name));
+    WrittenFiles written = new WrittenFiles(results.root(), name);
+    if (!written.hasManifest()) {
+      written.keepOnly(unlistedExports(folder, contents.keySet()));
     }
+    written.replace(folder, contents);
+    // An export without files still has its folder.
+    return Files.createDirectories(folder);
+  }
+
+  /**
+   * Recognizes the exports of a version without manifests: those that are written again, and those
+   * that differ from one of them only in the submission's name.
+   */
+  private List<Path> unlistedExports(Path folder, Set<String> paths) throws IOException {
+    List<String> submissions = results.names();
+    Set<String> patterns =
+        paths.stream().map(path -> withoutName(path, submissions)).collect(Collectors.toSet());
+    return Folders.files(folder, Integer.MAX_VALUE, false).stream()
+        .filter(Files::isRegularFile)
+        .filter(
+            file ->
+                patterns.contains(
+                    withoutName(
+                        folder.relativize(file).toString().replace('\\', '/'), submissions)))
+        .toList();
+  }
+
+  private static String withoutName(String path, List<String> submissions) {
+    int begin = path.lastIndexOf('/') + 1;
+    int end = Math.max(begin, path.lastIndexOf('.'));
+    return submissions.contains(path.substring(begin, end))
+        ? path.substring(0, begin) + "*" + path.substring(end)
+        : path;
   }
 }

@@ -261,8 +261,8 @@ class PagesOfGradesTest {
 
   @Test
   void pagesOfSubmissionsThatAreGoneGoToo() throws IOException {
-    Files.createDirectories(root.resolve("html/students"));
-    Path stale = Files.writeString(root.resolve("html/students/zoe.html"), "old");
+    new ExportFiles(results).folder("html", Map.of("students/zoe.html", new byte[1]));
+    Path stale = root.resolve("html/students/zoe.html");
 
     write(Hints.FULL, before(), false);
 
@@ -298,7 +298,8 @@ class PagesOfGradesTest {
     assertThatThrownBy(() -> new ExportFiles(results).folder("html", pages))
         .isInstanceOf(IOException.class);
     assertThat(root.resolve("html/index.html")).exists();
-    assertThat(root.resolve(".html.partial")).doesNotExist();
+    assertThat(root.resolve("html/a")).doesNotExist();
+    assertThat(root.resolve(".written")).isDirectoryNotContaining("glob:**.partial");
   }
 
   /** Of 15 points, of 4, and of 2: points of one are no measure for another. */

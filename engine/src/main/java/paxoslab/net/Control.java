@@ -21,7 +21,7 @@ import java.util.List;
  * its owner can read, holds the port and the run's token.
  */
 public final class Control implements Closeable {
-  private static final String FILE = "control";
+  static final String FILE = "control";
   private static final int REPLY_TIMEOUT_MILLIS = 60_000;
   private static final int COMMAND_TIMEOUT_MILLIS = 5_000;
 

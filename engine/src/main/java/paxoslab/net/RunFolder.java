@@ -2,13 +2,16 @@ package paxoslab.net;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.child.BrokenFrameException;
 import paxoslab.child.HostCodecs;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Folders;
 
 /** Locates and reads the files of one run. */
 public final class RunFolder {
@@ -24,6 +27,24 @@ public final class RunFolder {
   /** The file with the classes that ran. */
   public static Path solution(Path folder) {
     return folder.resolve("solution");
+  }
+
+  /** Deletes a run, unless a user has added a file, such as notes that need the trace. */
+  public static void deleteIfUntouched(Path folder) throws IOException {
+    if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
+      return;
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      if (!files.allMatch(file -> isOfRun(file, folder))) {
+        return;
+      }
+    }
+    Folders.delete(folder);
+  }
+
+  private static boolean isOfRun(Path file, Path folder) {
+    return List.of(trace(folder), solution(folder), folder.resolve(Control.FILE)).contains(file)
+        || file.getFileName().toString().matches("\\d+" + Pattern.quote(TURNS));
   }
 
   /** False if another version of Paxos Lab recorded the run in a different format. */

@@ -17,6 +17,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.trace.OutputFolder;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
+import paxoslab.trace.files.WrittenFiles;
 
 /**
  * The traces that a grading leaves behind, named {@code A07-42.jsonl} for lesson and seed: the
@@ -77,7 +78,8 @@ public final class TraceFolder {
         }
       }
     }
-    removeStale(result.lesson(), fresh);
+    new WrittenFiles(directory, result.lesson().id()).keepOnly(fresh);
+    removePartial(result.lesson());
   }
 
   private void write(Path file, Trace trace) throws IOException {
@@ -93,17 +95,17 @@ public final class TraceFolder {
     return Optional.ofNullable(written.get(lesson.id()));
   }
 
-  private void removeStale(LessonMethod lesson, Set<Path> fresh) throws IOException {
+  /** Removes the temporary files that a killed run left behind. */
+  private void removePartial(LessonMethod lesson) throws IOException {
     if (!Files.isDirectory(directory)) {
       return;
     }
-    // An interrupted run left the partial file behind.
-    Pattern stale =
+    Pattern partial =
         Pattern.compile(
-            "\\.?" + Pattern.quote(lesson.id()) + "-{1,2}\\d+(-whole)?\\.jsonl(\\..*\\.partial)?");
+            "\\." + Pattern.quote(lesson.id()) + "-{1,2}\\d+(-whole)?\\.jsonl\\..*\\.partial");
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path file : files) {
-        if (!fresh.contains(file) && stale.matcher(file.getFileName().toString()).matches()) {
+        if (partial.matcher(file.getFileName().toString()).matches()) {
           Files.deleteIfExists(file);
         }
       }

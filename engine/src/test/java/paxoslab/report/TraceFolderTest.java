@@ -29,7 +29,11 @@ class TraceFolderTest {
 
   private List<String> names() throws IOException {
     try (Stream<Path> files = Files.list(directory)) {
-      return files.map(f -> f.getFileName().toString()).sorted().toList();
+      return files
+          .filter(Files::isRegularFile)
+          .map(f -> f.getFileName().toString())
+          .sorted()
+          .toList();
     }
   }
 
@@ -84,9 +88,8 @@ class TraceFolderTest {
 
   @Test
   void removesWhatEarlierRunsOfTheLessonLeft() throws IOException {
-    for (String name :
-        List.of(
-            "A01-7.jsonl", "A01--3.jsonl", ".A01-2.jsonl.77.partial", "A011-1.jsonl", "my.jsonl")) {
+    new TraceFolder(directory).put(passed(lesson), true);
+    for (String name : List.of(".A01-2.jsonl.77.partial", "A011-1.jsonl", "my.jsonl")) {
       Files.createFile(directory.resolve(name));
     }
 
@@ -97,7 +100,8 @@ class TraceFolderTest {
 
   @Test
   void keepsTheEarlierRunIfTheNewOneCannotBeWritten() throws IOException {
-    Files.createFile(directory.resolve("A01-7.jsonl"));
+    new TraceFolder(directory).put(passed(lesson), true);
+    Files.delete(directory.resolve("A01-2.jsonl"));
     // A file can't replace a folder that holds something.
     Files.createDirectories(directory.resolve("A01-2.jsonl/full"));
 
@@ -105,6 +109,6 @@ class TraceFolderTest {
     assertThatThrownBy(() -> new TraceFolder(directory).put(result, false))
         .isInstanceOf(IOException.class);
 
-    assertThat(directory.resolve("A01-7.jsonl")).exists();
+    assertThat(directory.resolve("A01-1.jsonl")).exists();
   }
 }

@@ -2,6 +2,7 @@ package paxoslab.cli.run;
 
 import com.google.gson.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -35,6 +37,7 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Folders;
+import paxoslab.trace.files.WrittenFiles;
 import paxoslab.wire.Brief;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -168,23 +171,40 @@ public final class FaultsCommand extends LabCommand {
       throws IOException {
     Path root = surroundings.root();
     FaultFile fault = named(name, lab, root);
-    Path folder = surroundings.output().resolve("faults").resolve(name);
-    // The reference may have had other files when the fault was written there before.
-    Folders.delete(folder);
+    Path all = surroundings.output().resolve("faults");
+    Path folder = all.resolve(name);
+    Map<String, byte[]> contents = new TreeMap<>();
+    withFault(fault, lab, root)
+        .forEach((path, text) -> contents.put(path, text.getBytes(StandardCharsets.UTF_8)));
+    new WrittenFiles(all, name).replace(folder, contents);
+    // Any other source would be graded together with the bug.
+    List<Path> own = contents.keySet().stream().map(folder::resolve).toList();
+    for (Path file : Folders.files(folder, Integer.MAX_VALUE, false)) {
+      if (file.toString().endsWith(".java") && !own.contains(file)) {
+        WrittenFiles.setAside(file);
+      }
+    }
+    return folder;
+  }
+
+  /** The reference's sources with a seeded bug, by path. */
+  private static Map<String, String> withFault(
+      FaultFile fault, @Nullable InstalledLab lab, Path root) {
     if (lab == null) {
-      return write(folder, fault.apply(correct(Part.valueOf(fault.part()), root)));
+      return fault.apply(correct(Part.valueOf(fault.part()), root));
     }
     Sources correct = lab.referenceAsStudents(root);
+    Map<String, String> sources = new TreeMap<>(fault.apply(correct.files()));
     Sources peers = correct.peers();
     if (peers != null) {
-      // In a folder of its own, because the lab may have files of the same names.
-      write(
-          folder.resolve("partA"),
+      Map<String, String> base =
           lab.below() == null
               ? FaultTrial.student(peers.files())
-              : lab.below().referenceAsStudents(root).files());
+              : lab.below().referenceAsStudents(root).files();
+      // In a separate folder, because the lab may have files of the same names.
+      base.forEach((file, text) -> sources.put("partA/" + file, text));
     }
-    return write(folder, fault.apply(correct.files()));
+    return sources;
   }
 
   /** Writes sources into a folder, which can then be graded. */

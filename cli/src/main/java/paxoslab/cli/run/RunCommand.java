@@ -37,7 +37,6 @@ import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Folders;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
@@ -208,7 +207,7 @@ public final class RunCommand extends LabCommand {
     List<Path> before = runs(runs);
     for (Path old : before.subList(0, Math.max(0, before.size() - KEPT_RUNS + 1))) {
       if (!Control.isOpen(old)) {
-        Folders.delete(old);
+        RunFolder.deleteIfUntouched(old);
       }
     }
     int last = before.isEmpty() ? 0 : number(before.get(before.size() - 1));

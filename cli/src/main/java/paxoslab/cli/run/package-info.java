@@ -6,6 +6,6 @@
  * config}, {@code course.rubric}, {@code course.versions}, {@code debug}, {@code diagnose}, {@code
  * explore}, {@code faults}, {@code graded}, {@code history}, {@code host}, {@code host.local},
  * {@code intake}, {@code junit}, {@code lab}, {@code net}, {@code report}, {@code rules}, {@code
- * runner}, {@code solution}, {@code store}, {@code trace}, {@code wire}.
+ * runner}, {@code solution}, {@code store}, {@code trace}, {@code trace.files}, {@code wire}.
  */
 package paxoslab.cli.run;

@@ -29,6 +29,7 @@ import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
 import paxoslab.report.ScoredBug;
 import paxoslab.trace.Folders;
+import paxoslab.trace.files.WrittenFiles;
 
 /**
  * Splits a learning platform's download into one submission per student or group. Names and
@@ -327,9 +328,14 @@ final class UnpackedDownload {
   private Path settle(String name, Path fresh, Path folder) throws IOException {
     Path place = folder.resolve(String.valueOf(fresh.getFileName()));
     Path repaired = folder.resolve(name);
+    WrittenFiles archive = new WrittenFiles(folder, name);
+    if (!archive.hasManifest() && Files.isRegularFile(place)) {
+      // A version without manifests unpacked it.
+      archive.keepOnly(List.of(place));
+    }
     if (Files.isDirectory(repaired)) {
       if (!Files.exists(place) || Files.mismatch(place, fresh) < 0) {
-        Files.move(fresh, place, StandardCopyOption.REPLACE_EXISTING);
+        archive.moveIn(Map.of(place, fresh));
         return repaired;
       }
       Path aside = Files.createDirectories(folder.resolve(".mended")).resolve(name);
@@ -340,10 +346,8 @@ final class UnpackedDownload {
       resubmissionNotes.add(
           "%s has handed in a new version; the repaired version is in %s".formatted(name, aside));
     }
-    for (String suffix : Submissions.SUFFIXES) {
-      Files.deleteIfExists(folder.resolve(name + suffix));
-    }
-    return Files.move(fresh, place);
+    archive.moveIn(Map.of(place, fresh));
+    return place;
   }
 
   private SortedMap<String, Download.Content> files(List<String> names, Download download) {

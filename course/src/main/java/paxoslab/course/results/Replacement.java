@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.Optional;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.trace.Folders;
+import paxoslab.trace.files.WrittenFiles;
 
 /**
  * Moves each new result into a results folder once it is complete, and keeps the result that it
@@ -61,10 +62,26 @@ public final class Replacement implements AutoCloseable {
       Files.createDirectories(earlier.of(submission).getParent());
       Files.move(place, earlier.of(submission));
       kept = true;
+    } else if (Files.isDirectory(place)) {
+      clearUnfinished(submission);
     }
-    Folders.delete(place);
     Files.createDirectories(place.getParent());
     Files.move(made, place);
+  }
+
+  /** Removes a crashed or damaged result. Other files may be the staff's, so they are moved. */
+  private void clearUnfinished(String submission) throws IOException {
+    Path place = results.of(submission);
+    Path result = results.file(submission);
+    if (Folders.files(place, 1, true).stream().allMatch(result::equals)) {
+      Folders.delete(place);
+      return;
+    }
+    Path aside = Files.createDirectories(results.root().resolve("unfinished")).resolve(submission);
+    if (Files.exists(aside)) {
+      WrittenFiles.setAside(aside);
+    }
+    Files.move(place, aside);
   }
 
   private boolean isTheSame(String submission) throws IOException {

@@ -550,7 +550,9 @@ class UnpackedDownloadTest {
     zip.unpack(dir.resolve("handed-in"));
 
     try (Stream<Path> all = Files.list(dir.resolve("handed-in"))) {
-      assertThat(all).containsExactly(dir.resolve("handed-in/a_b_2.zip"));
+      assertThat(all)
+          .containsExactlyInAnyOrder(
+              dir.resolve("handed-in/a_b_2.zip"), dir.resolve("handed-in/.written"));
     }
     assertThat(dir.resolve("handed-in/a_b_2.zip")).hasBinaryContent(first);
   }

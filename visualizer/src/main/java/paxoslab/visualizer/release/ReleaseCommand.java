@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import paxoslab.bundle.Problem;
 import paxoslab.bundle.ProjectCopy;
@@ -44,10 +45,14 @@ public final class ReleaseCommand extends LabCommand {
   @Parameters(paramLabel = "FOLDER", description = "The folder to write.")
   private Path named;
 
-  @Option(names = "--force", description = "Replace an earlier release in that folder.")
+  @Option(
+      names = "--force",
+      description = "Replace an earlier release in that folder. Your own files stay.")
   private boolean force;
 
-  @Option(names = "--site-only", description = "Don't build the staff's package.")
+  @Option(
+      names = "--site-only",
+      description = "Don't build the staff's package; an earlier one stays.")
   private boolean siteOnly;
 
   @Override
@@ -79,8 +84,7 @@ public final class ReleaseCommand extends LabCommand {
       return status;
     }
     StudentsZip students = StudentsZip.unpack(zip, work.resolve("students"));
-    Path built = work.resolve("release");
-    Path site = built.resolve(ReleaseFolder.SITE);
+    Path site = work.resolve(ReleaseFolder.SITE);
     String staffZip = "";
     try (Progress progress = progress()) {
       List<Site.Chapter> chapters = new Site(students, project, site).write(progress::now);
@@ -94,14 +98,20 @@ public final class ReleaseCommand extends LabCommand {
       }
       // The bundle's own check has searched the zip.
       Files.copy(zip, site.resolve(students.name()));
+      List<Path> kept = new ArrayList<>();
       if (!siteOnly) {
         progress.now("packing the staff's package");
         StaffPackage staff = StaffPackage.of(root(), surroundings().classPath(), toolkit);
         staffZip = staff.folder() + ".zip";
-        Files.write(built.resolve(staffZip), staff.zip());
+        kept.addAll(folder.replaceStaffZip(staffZip, staff.zip()));
       }
-      folder.replaceWith(built);
+      kept.addAll(folder.replaceSite(site));
       progress.clear();
+      kept.forEach(
+          file ->
+              tell(
+                  "warning: the release needs the name of a file that you added or edited; yours is now "
+                      + file));
       printSummary(chapters, students.name(), staffZip);
     }
     return ExitStatus.PASSED;

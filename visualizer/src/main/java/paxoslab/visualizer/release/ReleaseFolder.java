@@ -4,74 +4,56 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.regex.Pattern;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
 import paxoslab.trace.Folders;
+import paxoslab.trace.files.WrittenFiles;
 
-/** The folder that receives a release. Only an earlier release in it is ever deleted. */
+/** The folder that receives a release. It may also hold the instructor's own files. */
 record ReleaseFolder(Path path) {
   static final String SITE = "site";
-
-  private static final Pattern STAFF_ZIP = Pattern.compile("paxos-lab-staff-.*\\.zip");
 
   /**
    * Checks the folder before the work begins.
    *
-   * @param replace true if it may hold an earlier release
-   * @throws UserError if it holds anything else
+   * @param force true if it need not be empty
    */
-  static ReleaseFolder writable(Path path, boolean replace) throws IOException {
+  static ReleaseFolder writable(Path path, boolean force) throws IOException {
     if (Files.exists(path) && !Files.isDirectory(path)) {
       throw new UserError(path + " is a file; name a folder");
     }
-    ReleaseFolder folder = new ReleaseFolder(path);
-    List<Path> entries = folder.entries();
-    for (Path entry : entries) {
-      if (!isReleased(entry)) {
-        throw new UserError(entry + " is not part of a release; name a new or empty folder");
+    if (!force && Files.exists(path)) {
+      try (Stream<Path> entries = Files.list(path)) {
+        if (entries.anyMatch(entry -> !entry.getFileName().toString().startsWith("."))) {
+          throw new UserError(
+              path + " isn't empty; --force replaces an earlier release, and keeps other files");
+        }
       }
     }
-    if (!entries.isEmpty() && !replace) {
-      throw new UserError(path + " holds a release; --force replaces it");
-    }
-    return folder;
+    return new ReleaseFolder(path);
   }
 
-  private static boolean isReleased(Path entry) {
-    String name = entry.getFileName().toString();
-    return name.equals(SITE) ? Site.isIn(entry) : STAFF_ZIP.matcher(name).matches();
+  /** Installs a site, and returns the new names of the instructor's files that were in the way. */
+  List<Path> replaceSite(Path built) throws IOException {
+    Map<String, byte[]> contents = new TreeMap<>();
+    for (Path file : Folders.files(built, Integer.MAX_VALUE, false)) {
+      contents.put(built.relativize(file).toString(), Files.readAllBytes(file));
+    }
+    WrittenFiles site = new WrittenFiles(path, SITE);
+    if (!site.hasManifest()) {
+      site.keepOnly(UnlistedRelease.siteFiles(path.resolve(SITE)));
+    }
+    return site.replace(path.resolve(SITE), contents);
   }
 
-  private List<Path> entries() throws IOException {
-    if (!Files.exists(path)) {
-      return List.of();
+  /** The same for the staff's package. */
+  List<Path> replaceStaffZip(String name, byte[] zip) throws IOException {
+    WrittenFiles staff = new WrittenFiles(path, "staff");
+    if (!staff.hasManifest()) {
+      staff.keepOnly(UnlistedRelease.staffZips(path));
     }
-    try (Stream<Path> entries = Files.list(path)) {
-      return entries.sorted().toList();
-    }
-  }
-
-  /** Installs a finished release. The earlier one stays until the new one is on the same disk. */
-  void replaceWith(Path built) throws IOException {
-    List<Path> earlier = entries();
-    Path arriving = Files.createTempDirectory(Files.createDirectories(path), ".new-");
-    try {
-      for (Path file : Folders.files(built, Integer.MAX_VALUE, false)) {
-        Path copy = arriving.resolve(built.relativize(file));
-        Files.createDirectories(copy.getParent());
-        // A web server must be able to read it, whatever the permissions of a temporary file.
-        Files.write(copy, Files.readAllBytes(file));
-      }
-      for (Path entry : earlier) {
-        Folders.delete(entry);
-        Files.deleteIfExists(entry);
-      }
-      for (Path entry : new ReleaseFolder(arriving).entries()) {
-        Files.move(entry, path.resolve(entry.getFileName()));
-      }
-    } finally {
-      Folders.delete(arriving);
-    }
+    return staff.replace(path, Map.of(name, zip));
   }
 }

@@ -62,11 +62,6 @@ record Site(StudentsZip students, Path project, Path folder) {
     }
   }
 
-  /** True if this class has written the folder. */
-  static boolean isIn(Path folder) {
-    return Files.exists(folder.resolve(STYLE));
-  }
-
   /** Writes everything but the zip, and returns the sections of the download page. */
   List<Chapter> write(Consumer<String> progress) throws IOException {
     Files.createDirectories(folder);

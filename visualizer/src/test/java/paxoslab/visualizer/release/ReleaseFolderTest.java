@@ -23,24 +23,17 @@ class ReleaseFolderTest {
   }
 
   @Test
-  void anEarlierReleaseIsReplacedWholeButOnlyOnRequest() throws IOException {
-    put("out/site/" + Site.STYLE, "out/site/old.html", "out/paxos-lab-staff-0.0.1.zip");
-    put("new/site/" + Site.STYLE, "new/site/labs/new.html");
-    Path out = folder.resolve("out");
-    assertThatThrownBy(() -> ReleaseFolder.writable(out, false)).hasMessageContaining("--force");
-
-    ReleaseFolder.writable(out, true).replaceWith(folder.resolve("new"));
-
-    assertThat(out.toFile().list()).containsExactly("site");
-    assertThat(out.resolve("site").toFile().list()).containsExactlyInAnyOrder(Site.STYLE, "labs");
+  void hiddenFilesNeedNoForce() throws IOException {
+    put(".DS_Store");
+    assertThat(ReleaseFolder.writable(folder, false).path()).isEqualTo(folder);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"out", "out/notes.txt", "out/site/index.html"})
-  void otherFilesAreNeverReplaced(String path) throws IOException {
+  void placeThatIsTakenIsRejectedWithoutForce(String path) throws IOException {
     put(path);
 
-    assertThatThrownBy(() -> ReleaseFolder.writable(folder.resolve("out"), true))
+    assertThatThrownBy(() -> ReleaseFolder.writable(folder.resolve("out"), false))
         .isInstanceOf(UserError.class);
   }
 }
