@@ -254,7 +254,10 @@ final class TapeReader {
     if (owner != Tape.NONE) {
       heap.check(owner);
     }
-    line.values().add(new RecordedLine.Held(name, heap.now(value), role, owner));
+    // For a switch on an enum, javac generates a lookup in an array of this name.
+    if (!name.startsWith("$SwitchMap$")) {
+      line.values().add(new RecordedLine.Held(name, heap.now(value), role, owner));
+    }
   }
 
   private void type(Tape.Shape shape, String name, int[] fields) {

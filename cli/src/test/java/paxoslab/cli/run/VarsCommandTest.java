@@ -380,4 +380,15 @@ class VarsCommandTest {
     assertThat(lab.run("vars", trace, "--solution", "reference")).isEqualTo(2);
     assertThat(lab.err()).contains("private");
   }
+
+  @Test
+  void switchOnAnEnumShowsNoGeneratedArray() throws IOException {
+    write(
+        SolutionFinder.SKELETON_SOURCES,
+        "Fate fate = Fate.PENDING;\nswitch (fate) { case PENDING: " + BUG + " }");
+    lab.run("test", "--only", "A01");
+
+    assertThat(lab.run("vars", TRACE)).isZero();
+    assertThat(lab.out()).contains("fate = PENDING").doesNotContain("SwitchMap");
+  }
 }
