@@ -88,7 +88,8 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
     }
   }
 
-  private boolean isTooLong() {
+  /** True if the run was abandoned at the limit on events. */
+  boolean isTooLong() {
     return world != null && world.length() >= mostEvents;
   }
 

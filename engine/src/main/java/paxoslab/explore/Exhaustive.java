@@ -1,10 +1,16 @@
 package paxoslab.explore;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -13,11 +19,14 @@ import paxoslab.host.CarrierPool;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Choices;
 import paxoslab.sim.Latency;
+import paxoslab.sim.Message;
 import paxoslab.sim.Picker;
 import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 import paxoslab.sim.World;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Header;
+import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -26,9 +35,14 @@ import paxoslab.wire.Value;
  * arrivals at different peers.
  *
  * <p>All proposers start together; then prepares, accepts and their replies arrive in every order.
- * No timer and no timeout comes before the last of them has arrived, and no message is lost except
- * those of later ballots than the scope has, and those that are neither prepare nor accept. A
- * message that a peer sends to itself arrives immediately.
+ * No message is lost except those of later ballots than the scope has, those that a timer resends,
+ * and those that are neither prepare nor accept. A message that a peer sends to itself arrives
+ * immediately.
+ *
+ * <p>Timers can't be reordered like arrivals, because all peers share one clock. So the first pass
+ * delivers every message before any timer, and then lets time pass. If a peer now sends another
+ * message of the scope, the search is repeated on a slower network, where such timers fire between
+ * the arrivals. That still omits some orders; see {@link Gap#TIMERS}.
  *
  * <pre>{@code
  * Exhaustive all = new Exhaustive(solution, pool, new Scope(3, 2, 1));
@@ -40,8 +54,31 @@ public final class Exhaustive {
 
   private static final int MAX_EVENTS = 100_000;
 
-  /** Much longer than all arrivals take, at a microsecond each, and shorter than any timeout. */
-  private static final long MOMENT_MICROS = 1_000;
+  private static final int MAX_ARRIVALS = 1_000;
+  private static final int MAX_HISTORIES = 100_000;
+
+  /** How long timers and timeouts are watched after the last arrival. */
+  private static final long HORIZON_MICROS = 2_000_000;
+
+  /** Leaves time for all arrivals, at microseconds each, before a call times out. */
+  private static final long LONGEST_HOLD_MICROS = Header.RPC_TIMEOUT_MICROS - 10_000;
+
+  /** A reason why a search didn't cover its scope. */
+  public enum Gap {
+    /** It was stopped, by its budget or by a violation. */
+    SCHEDULES_LEFT,
+    /** A peer sent a message after a timer, whose order among the arrivals isn't enumerated. */
+    TIMERS,
+    /** A run reached the limit on events or arrivals. */
+    ABANDONED_RUNS,
+    /** No schedule got as far as a decision. */
+    NO_DECISION
+  }
+
+  /** The messages that a peer has received. They determine its state. */
+  private record History(int peer, List<Received> messages) {}
+
+  private record Received(int arrival, Object content) {}
 
   /** Identifies a message across schedules, by its content and its index among equal messages. */
   private record Arrival(
@@ -51,10 +88,22 @@ public final class Exhaustive {
   private final Scope scope;
   private final Map<Arrival, Integer> numbers = new HashMap<>();
   private final List<Integer> processes = new ArrayList<>();
-  private final ScheduleTree tree;
+  private final Schedules replays;
 
   private final @Nullable Consumer<Map<Integer, List<Integer>>> comparison;
-  private boolean complete;
+  private final Set<Gap> gaps = EnumSet.of(Gap.SCHEDULES_LEFT, Gap.NO_DECISION);
+
+  /** The final states whose timers this pass has watched. Far fewer exist than schedules. */
+  private final Set<History> watched = new HashSet<>();
+
+  private ScheduleTree tree;
+  private long tracesOfEarlierPasses;
+
+  /** How long this pass waits for timers after an arrival. */
+  private long patienceMicros = 1;
+
+  /** The longest time so far from an arrival to the sending of a new message. */
+  private long longestWaitMicros;
 
   /** All schedules of this scope, whose ballots must be limited. */
   public Exhaustive(Solution solution, CarrierPool pool, Scope scope) {
@@ -73,6 +122,7 @@ public final class Exhaustive {
     this.peers = new SolutionPeers(solution, pool, scope);
     this.scope = scope;
     this.comparison = comparison;
+    this.replays = new Schedules(solution, pool, scope);
     this.tree = new ScheduleTree(processes::get, comparison == null);
   }
 
@@ -86,28 +136,55 @@ public final class Exhaustive {
   public Optional<RunResult> run(BooleanSupplier shouldContinue, LongConsumer listener) {
     while (shouldContinue.getAsBoolean()) {
       if (new SingleRun(Choices.unrecorded()).attempt().failure().isPresent()) {
-        // Repeat the run, now recording its choices.
-        tree.again();
-        return Optional.of(new SingleRun(Choices.recorded(Map.of())).attempt());
+        return Optional.of(recordFailure());
       }
-      boolean more = tree.advance();
-      listener.accept(tree.traces());
+      boolean more = tree.advance() || beginSlowerPass();
+      listener.accept(traces());
       if (!more) {
-        complete = true;
+        gaps.remove(Gap.SCHEDULES_LEFT);
         return Optional.empty();
       }
     }
     return Optional.empty();
   }
 
-  /** The number of distinct schedules that ran to their end. */
-  public long traces() {
-    return tree.traces();
+  /** False if the finished pass waited long enough for every message. */
+  private boolean beginSlowerPass() {
+    if (longestWaitMicros < patienceMicros || patienceMicros == HORIZON_MICROS) {
+      return false;
+    }
+    patienceMicros = Math.min(2 * longestWaitMicros, HORIZON_MICROS);
+    tracesOfEarlierPasses = traces();
+    tree = new ScheduleTree(processes::get, comparison == null);
+    watched.clear();
+    return true;
   }
 
-  /** True once no other schedule is left. */
+  /** Repeats the current run, and records it as {@link Schedules} will replay it. */
+  private RunResult recordFailure() {
+    tree.again();
+    RunResult found = new SingleRun(Choices.recorded(Map.of())).attempt();
+    Map<String, Long> choices = new LinkedHashMap<>(found.trace().choiceValues());
+    // Only this strategy keeps the recorded latencies after a moment without messages in flight.
+    choices.put(Strategy.KEY, (long) Strategy.PCTCP.ordinal());
+    RunResult replayed = replays.replay(0, choices, MAX_EVENTS);
+    // A replay ends once all peers have decided, which may be before the violation.
+    return replayed.failure().isPresent() ? replayed : found;
+  }
+
+  /** The number of schedules that ran to their end. */
+  public long traces() {
+    return tracesOfEarlierPasses + tree.traces();
+  }
+
+  /** The reasons why the search so far doesn't cover its scope. */
+  public Set<Gap> gaps() {
+    return Collections.unmodifiableSet(gaps);
+  }
+
+  /** True if every order of the scope was checked. */
   public boolean isComplete() {
-    return complete;
+    return gaps.isEmpty();
   }
 
   /** One run. */
@@ -121,35 +198,116 @@ public final class Exhaustive {
 
     private final Map<Integer, List<Integer>> seen = new HashMap<>();
     private final Map<Arrival, Integer> alike = new HashMap<>();
+    private final List<History> histories = new ArrayList<>();
+    private final Rule ballotLimit = scope.ballotLimit();
+    private @Nullable World running;
+    private int sent;
+    private int arrived;
+    private long lastArrival;
 
     SingleRun(Choices choices) {
       this.choices = choices;
+      for (int peer = 0; peer < scope.peers(); peer++) {
+        histories.add(new History(peer, new ArrayList<>()));
+      }
     }
 
     RunResult attempt() {
       peers.play(0, choices, watcher, this, this::scenario);
+      if (watcher.isTooLong() || arrived == MAX_ARRIVALS) {
+        gaps.add(Gap.ABANDONED_RUNS);
+      }
       return new RunResult(watcher.trace(choices), List.of());
     }
 
     private void scenario(World world) {
       world.channel(new Channel(Latency.recorded(), List.of()));
-      Rule limit = scope.ballotLimit();
-      world.rule((m, choices) -> m.ballot() < 0 ? Verdict.DROP : limit.judge(m, choices));
+      running = world;
+      world.rule((m, any) -> judge(m, world.now() - lastArrival));
       for (int peer = 0; peer < scope.proposers(); peer++) {
         int proposer = peer;
         world.at(0, () -> world.start(proposer, SEQ, new Value.Text("v" + proposer)));
       }
-      world.runUntil(tree::isBlocked, MOMENT_MICROS);
-      if (!tree.isBlocked() && !watcher.isOver()) {
-        watcher.end();
-        if (comparison != null) {
-          comparison.accept(seen);
-        }
+      waitFrom(0, world);
+      world.runUntil(() -> tree.isBlocked() || isFinished(world), MAX_ARRIVALS * HORIZON_MICROS);
+      if (tree.isBlocked() || watcher.isOver()) {
+        return;
       }
+      histories.removeIf(watched::contains);
+      if (!histories.isEmpty()) {
+        world.runUntil(() -> sent > arrived, HORIZON_MICROS);
+      }
+      if (!watcher.isOver()) {
+        watcher.end();
+      }
+      if (!watcher.isOver()) {
+        passed(world);
+      }
+    }
+
+    /** Only now are the states marked as watched, so that a failing run repeats exactly. */
+    private void passed(World world) {
+      if (watched.size() > MAX_HISTORIES) {
+        watched.clear();
+      }
+      watched.addAll(histories);
+      if (world.knowledge().chosenCount(SEQ) > 0) {
+        gaps.remove(Gap.NO_DECISION);
+      }
+      if (comparison != null) {
+        comparison.accept(seen);
+      }
+    }
+
+    private boolean isFinished(World world) {
+      return (sent == arrived || arrived == MAX_ARRIVALS)
+          && world.now() >= lastArrival + patienceMicros;
+    }
+
+    /** Passes the messages of the scope. One that is sent later than an arrival follows a timer. */
+    private Verdict judge(Message m, long waitMicros) {
+      boolean inScope = m.ballot() >= 0 && !(ballotLimit.judge(m, choices) instanceof Verdict.Drop);
+      if (inScope && waitMicros > 0) {
+        gaps.add(Gap.TIMERS);
+      }
+      if (!inScope || (waitMicros > 0 && m.occurrence() > 0)) {
+        choices.recordLatency(m, Latency.NEVER_MICROS);
+        return Verdict.DROP;
+      }
+      longestWaitMicros = Math.max(longestWaitMicros, waitMicros);
+      sent++;
+      return Verdict.PASS;
+    }
+
+    /** Schedules an empty action, because the world's time jumps from one event to the next. */
+    private void waitFrom(long arrival, World world) {
+      lastArrival = arrival;
+      world.at(arrival + patienceMicros, () -> {});
+    }
+
+    /** True if a timer is due soon, and no call would time out while its messages wait for it. */
+    private boolean firesFirst(long timer, List<MessageInFlight> inFlight) {
+      return timer < lastArrival + patienceMicros
+          && inFlight.stream().allMatch(message -> timer < callTime(message) + LONGEST_HOLD_MICROS);
+    }
+
+    private long callTime(MessageInFlight message) {
+      int request = message.reply() ? watcher.causeOf(message.sent()) : message.sent();
+      return watcher.events.get(request).t();
+    }
+
+    private Object content(MessageInFlight message) {
+      return watcher.events.get(message.sent()) instanceof TraceEvent.Reply reply
+          ? reply.msg()
+          : message.request();
     }
 
     @Override
     public int pick(List<MessageInFlight> inFlight) {
+      World world = Objects.requireNonNull(running);
+      if (firesFirst(world.nextTimer(), inFlight) || arrived == MAX_ARRIVALS) {
+        return NOTHING;
+      }
       int[] known = new int[inFlight.size()];
       for (int i = 0; i < known.length; i++) {
         MessageInFlight message = inFlight.get(i);
@@ -161,6 +319,10 @@ public final class Exhaustive {
           if (comparison != null) {
             seen.computeIfAbsent(inFlight.get(i).to(), to -> new ArrayList<>()).add(next);
           }
+          MessageInFlight message = inFlight.get(i);
+          histories.get(message.to()).messages().add(new Received(next, content(message)));
+          arrived++;
+          waitFrom(world.now() + 1, world);
           return i;
         }
       }

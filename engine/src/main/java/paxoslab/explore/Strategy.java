@@ -35,6 +35,10 @@ enum Strategy {
 
   private static final List<Strategy> ALL = List.of(values());
   private static final int SHARES = ALL.stream().mapToInt(s -> s.share).sum();
+
+  /** The key of the choice of a strategy. */
+  static final String KEY = "strategy";
+
   private static final long MILLI = 1_000;
 
   final String words;
@@ -49,7 +53,7 @@ enum Strategy {
 
   /** The strategy of a seed, or of a recorded run; the first one if its number is unknown. */
   static Strategy of(Choices choices) {
-    long number = choices.drawn("strategy", Strategy::ofTen);
+    long number = choices.drawn(KEY, Strategy::ofTen);
     return number >= 0 && number < ALL.size() ? ALL.get((int) number) : FEW_DELAYS;
   }
 

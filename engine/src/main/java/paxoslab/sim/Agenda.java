@@ -142,6 +142,17 @@ final class Agenda {
         .toList();
   }
 
+  /** See {@link World#nextTimer}. */
+  long nextTimer() {
+    long earliest = Long.MAX_VALUE;
+    for (Due due : queue) {
+      if (due.item() instanceof TimerRings || due.item() instanceof DiskSynced) {
+        earliest = Math.min(earliest, due.time());
+      }
+    }
+    return earliest;
+  }
+
   /** Makes items due earlier. */
   void advance(List<Due> items, long micros) {
     for (Due due : items) {

@@ -242,6 +242,14 @@ public final class Choices {
     return chosen;
   }
 
+  /** Records a latency that a search has decided, so that the run replays without the search. */
+  public void recordLatency(Message m, long micros) {
+    // An exhaustive search records only a failing run, so skip building millions of keys.
+    if (!isUnheard()) {
+      record(key(Latency.KEY, m), micros);
+    }
+  }
+
   static String key(String kind, Message m) {
     String link = kind + '/' + m.from() + '-' + m.to() + '/' + m.type() + '/';
     return link + m.seq() + '/' + m.ballot() + '/' + m.occurrence();

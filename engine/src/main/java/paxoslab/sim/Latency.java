@@ -9,6 +9,9 @@ public interface Latency {
   /** The time that a message takes when nothing else was chosen. */
   long DEFAULT_MICROS = 1_000;
 
+  /** The latency recorded for a message that never arrives. It exceeds any run. */
+  long NEVER_MICROS = 1_000_000_000_000L;
+
   /** The kind of choice. */
   String KEY = "latency";
 

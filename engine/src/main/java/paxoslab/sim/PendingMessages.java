@@ -8,9 +8,6 @@ import org.jspecify.annotations.Nullable;
 final class PendingMessages {
   private record Waiting(long since, Agenda.Arrival arrival) {}
 
-  /** The latency recorded for a message that never arrives, in microseconds. It exceeds any run. */
-  private static final long NEVER = 1_000_000_000_000L;
-
   private final Picker picker;
   private final Choices choices;
   private final List<Waiting> waiting = new ArrayList<>();
@@ -52,16 +49,12 @@ final class PendingMessages {
 
   /** Records that the messages still waiting never arrive. */
   void giveUp() {
-    waiting.forEach(w -> record(w, NEVER));
+    waiting.forEach(w -> record(w, Latency.NEVER_MICROS));
     waiting.clear();
     candidates.clear();
   }
 
   private void record(Waiting message, long micros) {
-    // An exhaustive search records no choices, so skip building a key for each of its millions of
-    // messages.
-    if (!choices.isUnheard()) {
-      choices.record(Choices.key(Latency.KEY, message.arrival().message()), micros);
-    }
+    choices.recordLatency(message.arrival().message(), micros);
   }
 }

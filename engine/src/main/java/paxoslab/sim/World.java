@@ -417,6 +417,11 @@ public final class World implements AutoCloseable {
     return traffic.remoteCalls();
   }
 
+  /** The time at which the next timer fires or sync ends; {@link Long#MAX_VALUE} if none will. */
+  public long nextTimer() {
+    return agenda.nextTimer();
+  }
+
   /** True if nothing is under way: no message, no timer. */
   public boolean isIdle() {
     return agenda.isEmpty() && loop.isEmpty();

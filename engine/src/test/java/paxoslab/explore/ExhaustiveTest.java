@@ -13,10 +13,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.explore.Exhaustive.Gap;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
 
 /** Every schedule of peers that run real code. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -82,5 +85,35 @@ class ExhaustiveTest {
     assertThatThrownBy(() -> new Exhaustive(good, pool, new Scope(3, 2, 0)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("ballots");
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 100})
+  void bugBehindASleepIsFoundAndReplays(int millis) {
+    Solution flawed =
+        GoodPeer.but(
+            "Object v = best[0];",
+            "Object v = wish[0]; env.sleep(Duration.ofMillis(" + millis + "));");
+    Scope scope = new Scope(3, 2, 1);
+
+    RunResult failing =
+        new Exhaustive(flawed, pool, scope).run(() -> true, traces -> {}).orElseThrow();
+
+    Trace shortest = new Schedules(flawed, pool, scope).shrink(failing).trace();
+    Trace again = Schedules.replay(flawed, pool, shortest);
+    assertThat(again.events()).isEqualTo(shortest.events());
+    assertThat(again.failure()).isEqualTo(shortest.failure());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, TIMERS", "1000, TIMERS", "1000000, TIMERS", "60000000, NO_DECISION"})
+  void searchOfAPeerThatSleepsIsIncomplete(long micros, Gap gap) {
+    Solution sleeper =
+        GoodPeer.but("best[0] = null;", "env.sleep(Duration.ofNanos(" + micros + "000L));");
+    Exhaustive all = new Exhaustive(sleeper, pool, new Scope(2, 1, 1));
+
+    assertThat(all.run(() -> true, traces -> {})).isEmpty();
+
+    assertThat(all.gaps()).containsExactly(gap);
   }
 }
