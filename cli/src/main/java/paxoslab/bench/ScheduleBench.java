@@ -44,6 +44,8 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     Optional<RunResult> failing = all.run(() -> true, traces -> {});
     if (failing.isPresent()) {
       throw new IllegalStateException("a rule was violated: " + failing.get().failure());
+    } else if (!all.isComplete()) {
+      throw new IllegalStateException("the search is incomplete: " + all.gaps());
     }
     double perSecond = all.traces() / watch.cpuSeconds();
     String every = "all schedules of 2 proposers, 1 ballot, 3 acceptors";

@@ -25,6 +25,7 @@ import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.UserError;
 import paxoslab.cli.common.WorkerCommands;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.faults.FaultFile;
@@ -89,7 +90,13 @@ final class BenchCommand extends LabCommand {
     List<Figure> figures = new ArrayList<>();
     try (CarrierPool pool = new CarrierPool();
         Progress progress = progress()) {
-      for (var bench : benches(pool).entrySet()) {
+      Map<String, Callable<List<Figure>>> benches = benches(pool);
+      if (benches.keySet().stream().noneMatch(name -> name.contains(only))) {
+        throw new UserError(
+            "--only %s matches no measurement; there are: %s"
+                .formatted(only, String.join(", ", benches.keySet())));
+      }
+      for (var bench : benches.entrySet()) {
         if (bench.getKey().contains(only)) {
           progress.now("measuring " + bench.getKey());
           List<Figure> measured = bench.getValue().call();

@@ -13,6 +13,7 @@ public final class Coverage {
   private final Map<RequiredCoverage, Integer> sometimes = new EnumMap<>(RequiredCoverage.class);
   private final Map<String, Integer> strategies = new LinkedHashMap<>();
   private int runs;
+  private int abandoned;
   private long events;
 
   public Coverage() {
@@ -28,6 +29,7 @@ public final class Coverage {
     runs++;
     events += run.trace().events().size();
     if (run.coverage() != null) {
+      abandoned += run.coverage().abandoned ? 1 : 0;
       states.addAll(run.coverage().states);
       run.coverage().happened.forEach(what -> sometimes.merge(what, 1, Integer::sum));
       strategies.merge(run.coverage().strategy.words, 1, Integer::sum);
@@ -36,6 +38,11 @@ public final class Coverage {
 
   public int runs() {
     return runs;
+  }
+
+  /** The number of runs that reached the limit on events, and so weren't checked to their end. */
+  public int abandoned() {
+    return abandoned;
   }
 
   /** The number of events in all runs. */

@@ -30,6 +30,9 @@ final class RunCoverage {
    */
   final List<Long> states = new ArrayList<>();
 
+  /** True if the run reached the limit on events, so its end wasn't checked. */
+  boolean abandoned;
+
   private final Set<Integer> ballots = new HashSet<>();
   private final Set<Integer> accepted = new HashSet<>();
   private final BallotBook book;

@@ -185,6 +185,7 @@ public final class Schedules {
 
     RunResult attempt() {
       peers.play(seed, choices, watcher, picker, this::scenario);
+      coverage.abandoned = watcher.isTooLong();
       return new RunResult(watcher.trace(choices), steps, coverage);
     }
 

@@ -41,6 +41,11 @@ public final class TraceReader {
     public Result {
       warnings = List.copyOf(warnings);
     }
+
+    /** True if the file has lost its end, as opposed to being abbreviated by its writer. */
+    public boolean isCutShort() {
+      return warnings.size() > trace.header().omitted().notice().stream().count();
+    }
   }
 
   /**

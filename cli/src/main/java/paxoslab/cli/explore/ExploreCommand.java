@@ -65,7 +65,8 @@ import picocli.CommandLine.ParseResult;
       "and all peers must learn the decision. The first run that violates a rule is",
       "shortened, explained, and written to target/lab/explore-SEED.jsonl.",
       "With --exhaustive, it tries every order in which prepares, accepts and",
-      "their replies can arrive at a peer, on a network without other faults.",
+      "their replies can arrive at a peer, on a network without other faults. If a peer",
+      "sends them after a timer, it tries only some orders, and says so.",
       "",
       "Examples:",
       "  ./lab explore                            try 5,000 schedules with your peer",
@@ -81,7 +82,8 @@ import picocli.CommandLine.ParseResult;
       "  ./lab explore --merge part1.json part2.json",
       "                                           combine the results of all shards",
       "",
-      "Exit status: 0 no violation, 1 a rule was violated, 2 the command could not run."
+      "Exit status: 0 no violation, 1 a rule was violated, 2 the command could not run,",
+      "3 no run could be checked to its end."
     })
 public final class ExploreCommand extends LabCommand {
   private static final SearchBudget USUAL = new SearchBudget(5_000, SearchBudget.YEAR);
@@ -214,7 +216,7 @@ public final class ExploreCommand extends LabCommand {
           json
               ? Json.text(text.result(shardResult(text, part, found)))
               : text.report(palette(), again(solution), hints(assignment)));
-      return text.broken() == null ? ExitStatus.PASSED : ExitStatus.FAILED;
+      return text.status();
     }
   }
 
@@ -268,9 +270,10 @@ public final class ExploreCommand extends LabCommand {
       progress.clear();
       if (failure.isEmpty()) {
         print(
-            "no rule is violated in %,d runs\n%s\n"
-                .formatted(search.runs(), search.reached().text()));
-        return ExitStatus.PASSED;
+            "no rule is violated in %,d runs\n%s%s\n"
+                .formatted(
+                    search.checked().runs(), search.checked().caveat(), search.reached().text()));
+        return search.checked().status();
       }
       TraceFolder traces = new TraceFolder(TraceFolder.of(root()));
       traces.put(failure.get(), false);
@@ -302,7 +305,7 @@ public final class ExploreCommand extends LabCommand {
     }
     ExploreMerge all = ExploreMerge.of(merge.stream().map(this::file).toList());
     print(json ? Json.text(all.result()) : all.report(palette(), hints(Assignment.of(Part.A))));
-    return all.result().found() == null ? ExitStatus.PASSED : ExitStatus.FAILED;
+    return all.result().found() == null ? all.checked().status() : ExitStatus.FAILED;
   }
 
   private @Nullable ShardData shardResult(ExploreText text, Shard part, Solution found)

@@ -78,6 +78,7 @@ record ExploreMerge(ExploreResult result, ShardData one) {
     List<ExploreResult> results = parts.stream().map(Part::result).toList();
     Covered covered =
         new Covered(
+            results.stream().mapToLong(ExploreMerge::abandoned).sum(),
             results.stream().mapToLong(result -> requireNonNull(result.events())).sum(),
             (int) parts.stream().flatMapToLong(Part::states).distinct().count(),
             sum(results, ExploreResult::strategies),
@@ -107,6 +108,14 @@ record ExploreMerge(ExploreResult result, ShardData one) {
     return all;
   }
 
+  private static long abandoned(ExploreResult result) {
+    return Objects.requireNonNullElse(result.abandoned(), 0L);
+  }
+
+  CheckedRuns checked() {
+    return new CheckedRuns(result.runs(), abandoned(result));
+  }
+
   String report(Palette palette, Hints hints) {
     FoundRun first = result.found();
     List<String> missing = Objects.requireNonNullElse(result.missing(), List.of());
@@ -124,7 +133,9 @@ record ExploreMerge(ExploreResult result, ShardData one) {
     if (!missing.isEmpty()) {
       out.append("missing: ").append(String.join(", ", missing)).append('\n');
     }
-    if (first != null) {
+    if (first == null) {
+      out.append(checked().caveat());
+    } else {
       out.append('\n');
       for (FoundRun run : requireNonNull(result.findings())) {
         String where = run.where() == null ? "" : "  " + run.where();

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.UserError;
+import paxoslab.explore.Exhaustive.Gap;
 import paxoslab.explore.Scope;
 import paxoslab.report.ResultsFile;
 
@@ -18,7 +20,9 @@ import paxoslab.report.ResultsFile;
  * The output of {@code lab explore --json}. A field that doesn't apply is null, and left out.
  *
  * @param runs the number of schedules run
- * @param complete for all schedules: true if none is left
+ * @param complete for all schedules: true if every order was checked
+ * @param gaps for all schedules: the reasons why the search isn't complete
+ * @param abandoned the number of runs that reached the limit on events, if any did
  * @param acceptorStates the number of different states of all acceptors together
  * @param strategies the number of runs of each strategy
  * @param sometimes the number of runs that showed each {@link RequiredCoverage}
@@ -34,6 +38,8 @@ record ExploreResult(
     int ballots,
     long runs,
     @Nullable Boolean complete,
+    @Nullable List<String> gaps,
+    @Nullable Long abandoned,
     @Nullable Long events,
     @Nullable Integer acceptorStates,
     @Nullable Map<String, Integer> strategies,
@@ -87,6 +93,7 @@ record ExploreResult(
 
   /** The coverage of a random search. */
   record Covered(
+      long abandoned,
       long events,
       int acceptorStates,
       Map<String, Integer> strategies,
@@ -105,8 +112,8 @@ record ExploreResult(
   }
 
   /** The result of all schedules, or of those that the budget allowed. */
-  static ExploreResult ofAll(Scope scope, long runs, boolean complete, @Nullable FoundRun first) {
-    return of(scope, runs, complete, null, first, null, null, null);
+  static ExploreResult ofAll(Scope scope, long runs, Set<Gap> gaps, @Nullable FoundRun first) {
+    return of(scope, runs, gaps, null, first, null, null, null);
   }
 
   /** The merged result of several shards; {@code missing} names those that weren't supplied. */
@@ -127,7 +134,7 @@ record ExploreResult(
   private static ExploreResult of(
       Scope scope,
       long runs,
-      @Nullable Boolean complete,
+      @Nullable Set<Gap> gaps,
       @Nullable Covered covered,
       @Nullable FoundRun first,
       @Nullable List<FoundRun> findings,
@@ -138,7 +145,9 @@ record ExploreResult(
         scope.proposers(),
         scope.ballots(),
         runs,
-        complete,
+        gaps == null ? null : gaps.isEmpty(),
+        gaps == null ? null : gaps.stream().map(Gap::name).toList(),
+        covered == null || covered.abandoned == 0 ? null : covered.abandoned,
         covered == null ? null : covered.events,
         covered == null ? null : covered.acceptorStates,
         covered == null ? null : covered.strategies,

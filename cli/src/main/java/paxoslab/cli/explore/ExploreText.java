@@ -8,7 +8,10 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.explore.ExploreResult.Covered;
 import paxoslab.cli.explore.ExploreResult.FoundRun;
@@ -19,6 +22,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.explore.Coverage;
 import paxoslab.explore.Divergence;
 import paxoslab.explore.Exhaustive;
+import paxoslab.explore.Exhaustive.Gap;
 import paxoslab.explore.RequiredCoverage;
 import paxoslab.explore.RunResult;
 import paxoslab.explore.Schedules;
@@ -75,6 +79,9 @@ record ExploreText(
       out.append(palette.bad("the last one violated " + rule));
     }
     out.append("\n");
+    if (broken == null) {
+      out.append(caveats());
+    }
     return exhaustive == null ? out + tables(result(null)) : out.toString();
   }
 
@@ -84,7 +91,37 @@ record ExploreText(
     }
     // The count of completed schedules excludes the failing run.
     String count = counted(exhaustive.traces() + (broken == null ? 0 : 1), "schedule");
-    return exhaustive.isComplete() ? "all orders, complete: " + count : count + ", of more";
+    return exhaustive.isComplete() ? "all orders, complete: " + count : count;
+  }
+
+  int status() {
+    if (broken != null) {
+      return ExitStatus.FAILED;
+    } else if (exhaustive == null) {
+      return CheckedRuns.of(coverage).status();
+    }
+    Set<Gap> gaps = exhaustive.gaps();
+    boolean neverDecides = gaps.contains(Gap.NO_DECISION) && !gaps.contains(Gap.SCHEDULES_LEFT);
+    return neverDecides ? ExitStatus.UNDECIDED : ExitStatus.PASSED;
+  }
+
+  private String caveats() {
+    if (exhaustive == null) {
+      return CheckedRuns.of(coverage).caveat();
+    }
+    return exhaustive.gaps().stream()
+        .map(gap -> "incomplete: " + reason(gap) + "\n")
+        .collect(Collectors.joining());
+  }
+
+  private static String reason(Gap gap) {
+    return switch (gap) {
+      case SCHEDULES_LEFT -> "the budget ended before all orders were tried";
+      case TIMERS ->
+          "a peer sends prepares, accepts or replies after a timer, so only some orders were tried; also run ./lab explore";
+      case ABANDONED_RUNS -> "some runs had too many events to be checked to the end";
+      case NO_DECISION -> "no peer decided a value in any schedule";
+    };
   }
 
   /** Tables of the number of runs that used each strategy, and that reached each coverage goal. */
@@ -157,12 +194,17 @@ record ExploreText(
   ExploreResult result(@Nullable ShardData shard) {
     FoundRun first = broken == null ? null : found(broken);
     if (exhaustive != null) {
-      return ExploreResult.ofAll(scope, exhaustive.traces(), exhaustive.isComplete(), first);
+      return ExploreResult.ofAll(scope, exhaustive.traces(), exhaustive.gaps(), first);
     }
     Map<String, Integer> sometimes = new LinkedHashMap<>();
     coverage.sometimes().forEach((what, runs) -> sometimes.put(what.name(), runs));
     Covered covered =
-        new Covered(coverage.events(), coverage.acceptorStates(), coverage.strategies(), sometimes);
+        new Covered(
+            coverage.abandoned(),
+            coverage.events(),
+            coverage.acceptorStates(),
+            coverage.strategies(),
+            sometimes);
     return ExploreResult.ofSome(scope, coverage.runs(), covered, first, shard);
   }
 

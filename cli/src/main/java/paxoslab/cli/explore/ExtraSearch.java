@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.explore.ExploreText.FailingRun;
@@ -94,7 +93,7 @@ public record ExtraSearch(
     Optional<LessonResult> failure =
         search.firstFailure(1, Integer.MAX_VALUE, shouldContinue, 1, progress);
     if (failure.isEmpty()) {
-      return passed(search::runs);
+      return passed(search.checked());
     }
     traces.put(failure.get(), false);
     return FOUND + report.failure(failure.get()).strip() + "\n";
@@ -110,7 +109,7 @@ public record ExtraSearch(
             .run(1, shouldContinue, coverage -> progress.now(() -> ExploreText.progress(coverage)))
             .orElse(null);
     if (failing == null) {
-      return passed(search.coverage()::runs);
+      return passed(CheckedRuns.of(search.coverage()));
     }
     String name = String.valueOf(failing.trace().header().seed());
     FailingRun broken =
@@ -120,7 +119,8 @@ public record ExtraSearch(
         + "\n";
   }
 
-  private String passed(LongSupplier runs) {
-    return palette.good("\n%,d extra random runs violated no rule.\n".formatted(runs.getAsLong()));
+  private String passed(CheckedRuns checked) {
+    return palette.good("\n%,d extra random runs violated no rule.\n".formatted(checked.runs()))
+        + checked.caveat();
   }
 }

@@ -12,6 +12,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunPlan;
 import paxoslab.runner.SeedRun;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /** Runs a test with one seed after another, until a run violates a rule. */
@@ -20,15 +21,16 @@ final class SeedSearch {
   private final LessonMethod lesson;
   private final SearchStatistics reached = new SearchStatistics();
   private int runs;
+  private int undecided;
 
   SeedSearch(LessonRunner runner, LessonMethod lesson) {
     this.runner = runner;
     this.lesson = lesson;
   }
 
-  /** The number of runs so far. */
-  int runs() {
-    return runs;
+  /** The runs so far. */
+  CheckedRuns checked() {
+    return new CheckedRuns(runs, undecided);
   }
 
   /** The operations and crashes that the runs have exercised. */
@@ -49,15 +51,20 @@ final class SeedSearch {
       show(runs, progress);
       SeedRun run = runner.run(lesson, seed + runs++);
       run.trace().events().forEach(reached::see);
+      if (run.trace().findings().stream().anyMatch(SeedSearch::isUndecided)) {
+        undecided++;
+      }
       // A history that is too concurrent to check says nothing about the solution.
-      if (run.failure()
-          .filter(found -> !found.rule().equals(LabRules.UNDECIDED.id()))
-          .isPresent()) {
+      if (run.failure().filter(found -> !isUndecided(found)).isPresent()) {
         progress.now("looking for the shortest run");
         return Optional.of(new LessonResult(lesson, List.of(run), runner.shrink(lesson, run)));
       }
     }
     return Optional.empty();
+  }
+
+  private static boolean isUndecided(Finding finding) {
+    return finding.rule().equals(LabRules.UNDECIDED.id());
   }
 
   private static void show(long runs, Progress progress) {

@@ -16,8 +16,6 @@ import paxoslab.history.Linearizability;
 import paxoslab.history.SearchLimits;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
-import paxoslab.rules.LabRules;
-import paxoslab.rules.Severity;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
 import paxoslab.trace.JsonLines;
@@ -45,7 +43,7 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 no rule is violated, or the history is linearizable; 1 a rule is",
       "violated, or the history isn't linearizable; 2 the file is neither a trace nor a",
       "history; 3 the search ended before it could tell whether the history is",
-      "linearizable."
+      "linearizable, or the trace is cut short."
     })
 public final class CheckCommand extends LabCommand {
   @Parameters(paramLabel = "FILE", description = "A trace or a history (.jsonl or .jsonl.gz).")
@@ -137,16 +135,12 @@ public final class CheckCommand extends LabCommand {
     // A run ends at its first broken rule, before anybody could say what its end shows.
     boolean whole = read.warnings().isEmpty() && trace.failure().isEmpty();
     List<Finding> findings = Assignment.of(trace.header(), root()).judge(trace, whole);
-    FindingsText text = new FindingsText(trace, findings);
+    FindingsText text = new FindingsText(trace, findings, read.isCutShort());
     if (json) {
       print(text.json(file.toString(), read.warnings()));
     } else {
       printWrapped(text.words(palette()));
     }
-    if (findings.stream().anyMatch(f -> f.rule().equals(LabRules.UNDECIDED.id()))) {
-      return ExitStatus.UNDECIDED;
-    }
-    boolean broken = findings.stream().anyMatch(f -> f.severity() != Severity.ADVICE);
-    return broken ? ExitStatus.FAILED : ExitStatus.PASSED;
+    return text.status();
   }
 }

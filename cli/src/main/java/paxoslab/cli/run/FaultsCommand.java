@@ -55,7 +55,7 @@ import picocli.CommandLine.Option;
       "  ./lab faults --list                    list the bugs without running them",
       "",
       "Exit status: 0 every bug is detected by its rule, 1 some bug is not, 2 some",
-      "bug no longer applies to the reference's sources."
+      "bug no longer applies to the reference's sources, or there is none."
     })
 public final class FaultsCommand extends LabCommand {
   private static final int LONGEST = 130;
@@ -97,6 +97,11 @@ public final class FaultsCommand extends LabCommand {
     if (list) {
       print(json ? json(faults, FaultsCommand::json) : names(faults));
       return ExitStatus.PASSED;
+    }
+    if (faults.isEmpty()) {
+      throw new UserError(
+          "there is no seeded bug to check; add a .fault file to "
+              + (its == null ? catalogue(root()) : its.faults()));
     }
     List<FaultVerdict> verdicts = its == null ? ofPaxos(faults) : ofLab(its, faults);
     print(json ? json(verdicts, FaultsCommand::json) : summary(verdicts));

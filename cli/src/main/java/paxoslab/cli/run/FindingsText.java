@@ -6,20 +6,47 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import paxoslab.api.SeqArgs;
+import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.Numbers;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.report.Palette;
 import paxoslab.report.ResultsFile;
+import paxoslab.rules.LabRules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
-/** Formats the violations of a run that isn't a test, as text or JSON. */
-record FindingsText(Trace trace, List<Finding> findings) {
+/**
+ * The verdict on a run that isn't a test, as text, JSON and exit status.
+ *
+ * @param cutShort true if the trace's file has lost its end
+ */
+record FindingsText(Trace trace, List<Finding> findings, boolean cutShort) {
+  int status() {
+    if (violatedRules() > 0) {
+      return ExitStatus.FAILED;
+    }
+    return isComplete() ? ExitStatus.PASSED : ExitStatus.UNDECIDED;
+  }
+
+  private boolean isComplete() {
+    return !cutShort
+        && findings.stream().map(Finding::rule).noneMatch(LabRules.UNDECIDED.id()::equals);
+  }
+
+  private long violatedRules() {
+    return findings.stream()
+        .filter(f -> f.severity() != Severity.ADVICE)
+        .map(Finding::rule)
+        .filter(rule -> !rule.equals(LabRules.UNDECIDED.id()))
+        .distinct()
+        .count();
+  }
+
   String words(Palette palette) {
     StringBuilder out = new StringBuilder();
     TraceIndex index = new TraceIndex(trace);
@@ -46,15 +73,11 @@ record FindingsText(Trace trace, List<Finding> findings) {
   }
 
   private String summary() {
-    long broken =
-        findings.stream()
-            .filter(f -> f.severity() != Severity.ADVICE)
-            .map(Finding::rule)
-            .distinct()
-            .count();
+    long broken = violatedRules();
     String verdict;
     if (broken == 0) {
-      verdict = "no rule is violated";
+      verdict =
+          isComplete() ? "no rule is violated" : "no verdict, because only a part was checked";
     } else if (broken == 1) {
       verdict = "a rule is violated";
     } else {
@@ -91,6 +114,7 @@ record FindingsText(Trace trace, List<Finding> findings) {
     all.addProperty("trace", file);
     all.addProperty("events", trace.events().size());
     all.addProperty("instances", instances());
+    all.addProperty("complete", isComplete());
     all.add("warnings", ResultsFile.GSON.toJsonTree(warnings));
     all.add("findings", Json.array(findings, ResultsFile::finding));
     return Json.text(all);

@@ -58,7 +58,7 @@ import picocli.CommandLine.Parameters;
       "Prints what your code logs or prints; + marks lines that the trace doesn't have.",
       "",
       "Exit status: 0 same trace and same violation, 1 something differs, 2 the run",
-      "could not be replayed."
+      "could not be replayed, 3 the trace is cut short, and the same up to there."
     })
 public final class ReplayCommand extends LabCommand {
   @Parameters(paramLabel = "TRACE", description = "A trace (.jsonl or .jsonl.gz).")
@@ -129,6 +129,12 @@ public final class ReplayCommand extends LabCommand {
     if (sameCode && filledMemory(again) && !filledMemory(recorded)) {
       // The simulator blames the peers, but the same code had enough memory in the recorded run.
       throw new OutOfMemoryError("replaying " + file);
+    }
+    if (read.isCutShort() && recorded.failure().isEmpty()) {
+      out().println(ReplayText.withoutVerdict(recorded, again));
+      return ReplayText.difference(recorded, again).isEmpty()
+          ? ExitStatus.UNDECIDED
+          : ExitStatus.FAILED;
     }
     out().println(ReplayText.of(recorded, again));
     return ReplayText.isSame(recorded, again) ? ExitStatus.PASSED : ExitStatus.FAILED;

@@ -2,6 +2,7 @@ package paxoslab.cli.run;
 
 import java.util.Locale;
 import java.util.Optional;
+import paxoslab.cli.common.ExitStatus;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.explore.LiveRun;
@@ -51,7 +52,7 @@ public final class ReplayText {
   }
 
   /** The first difference up to the recorded end: another version may watch a run for longer. */
-  private static Optional<Difference> difference(Trace recorded, Trace again) {
+  static Optional<Difference> difference(Trace recorded, Trace again) {
     return TraceDiff.first(recorded, again).filter(d -> !d.left().equals(TraceDiff.NOTHING));
   }
 
@@ -97,9 +98,24 @@ public final class ReplayText {
         + next(recorded.header());
   }
 
+  /** Compares a trace whose file has lost its end, which would say whether the run passed. */
+  static String withoutVerdict(Trace recorded, Trace again) {
+    if (difference(recorded, again).isPresent()) {
+      return compared(recorded, again);
+    }
+    return String.format(
+        Locale.ROOT,
+        "same as far as the file goes (%,d events), but its verdict is lost\n  violation now  %s",
+        recorded.events().size(),
+        told(again));
+  }
+
   private static String afterChange(Trace recorded, Trace again) {
     Optional<String> before = recorded.failure().map(Finding::rule);
-    if (again.failure().isEmpty()) {
+    if (new FindingsText(again, again.findings(), false).status() == ExitStatus.UNDECIDED) {
+      return "This run now has too many concurrent operations to be checked. Next, "
+          + next(recorded.header());
+    } else if (again.failure().isEmpty()) {
       return before.isEmpty()
           ? "This run still violates no rule."
           : "The rule is no longer violated in this run. Next, " + next(recorded.header());

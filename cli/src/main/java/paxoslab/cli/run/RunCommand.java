@@ -272,7 +272,8 @@ public final class RunCommand extends LabCommand {
   }
 
   private int report(Trace trace, Path file) {
-    boolean broken = trace.failure().isPresent();
+    FindingsText verdict = new FindingsText(trace, trace.findings(), false);
+    boolean broken = verdict.status() == ExitStatus.FAILED;
     String forgetful = lostStateNote(trace);
     // Lost state violates several rules; the broken promise is the most instructive.
     int at =
@@ -284,10 +285,10 @@ public final class RunCommand extends LabCommand {
             .orElse(TraceEvent.NONE);
     print(
         "\n"
-            + new FindingsText(trace, trace.findings()).words(palette())
+            + verdict.words(palette())
             + (broken ? forgetful : "")
             + "\n  %s\n".formatted(again(which).watch(file, at)));
-    return broken ? ExitStatus.FAILED : ExitStatus.PASSED;
+    return verdict.status();
   }
 
   static Path last(Surroundings surroundings) throws IOException {

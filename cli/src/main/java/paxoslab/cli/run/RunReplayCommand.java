@@ -58,6 +58,10 @@ final class RunReplayCommand extends LabCommand {
           .run(List.of("run", "replay", server, file.toString()));
     }
     Replay.Outcome again = Replay.of(folder, node);
+    if (again.turns() == 0) {
+      throw new UserError(
+          folder + " holds no step of " + server + ", so there is nothing to replay");
+    }
     String done =
         again.same()
             ? "%s replayed with the code of that run: %,d steps, each with the same effects"

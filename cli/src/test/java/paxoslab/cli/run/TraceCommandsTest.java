@@ -24,6 +24,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.report.Palette;
 import paxoslab.report.QuietPeer;
 import paxoslab.rules.Severity;
 import paxoslab.solution.Solution;
@@ -268,9 +269,12 @@ class TraceCommandsTest {
     Files.writeString(
         root.resolve("cut.jsonl"), text.substring(0, text.indexOf("\"finding\"") - 20));
 
-    assertThat(lab.run("check", "cut.jsonl")).isZero();
-    assertThat(lab.out()).contains("no rule is violated");
+    assertThat(lab.run("check", "cut.jsonl")).isEqualTo(3);
+    assertThat(lab.out()).startsWith("no verdict");
     assertThat(lab.err()).startsWith("lab check: warning: ").contains("is cut short");
+
+    assertThat(lab.run("replay", "cut.jsonl")).isEqualTo(3);
+    assertThat(lab.out()).contains("as far as the file goes", "decides-after-heal");
   }
 
   @Test
@@ -318,5 +322,18 @@ class TraceCommandsTest {
     assertThat(lab.out())
         .matches(
             "PaxosPeer.java:\\d+: System.nanoTime is forbidden; use env.now\\(\\)\ngraded .*\n");
+  }
+
+  @Test
+  void checkerThatGaveUpIsNeitherAPassNorAViolation() {
+    Finding gaveUp = new Finding("undecided", Severity.HARD, 0, 0, "", List.of(), null);
+    Finding violation = new Finding("agreement", Severity.HARD, 0, 0, "", List.of(), null);
+
+    for (Finding finding : List.of(gaveUp, gaveUp.asAdvice())) {
+      FindingsText alone = new FindingsText(run(), List.of(finding), false);
+      assertThat(alone.words(Palette.PLAIN)).doesNotContain("is violated");
+      assertThat(alone.status()).isEqualTo(3);
+      assertThat(new FindingsText(run(), List.of(finding, violation), false).status()).isEqualTo(1);
+    }
   }
 }
