@@ -126,13 +126,13 @@ class LongSleepsTest {
   }
 
   @Test
-  void leakIsProvedOnceWithEveryWake() {
+  void leakIsProvedWithEveryWakeInEachRun() {
     LessonRunner runner = runner(NEVER_ENDS);
     SeedRun first = runner.run(lesson(1), 1);
     SeedRun second = runner.run(lesson(1), 2);
 
     assertThat(first.events()).isGreaterThan(2_500);
-    assertThat(second.events()).isLessThan(500);
+    assertThat(second.events()).isGreaterThan(2_500);
     assertThat(List.of(first, second))
         .extracting(run -> run.failure().orElseThrow())
         .allMatch(leak -> leak.rule().equals(HostRules.TASK_LEAK.id()))
