@@ -38,7 +38,7 @@ record BugList(
     StringBuilder out = heading(grading);
     int inFull = Math.min(full, mistakes.size());
     for (int i = 0; i < inFull; i++) {
-      entry(out, i + 1, mistakes.get(i), lines, mistakes.get(i).cost());
+      entry(out, i + 1, mistakes.get(i), lines, mistakes.get(i).cost(), again.why());
     }
     int listed = (int) Math.min((long) inFull + brief, mistakes.size());
     out.append(listed > inFull ? "\n" : "");
@@ -60,7 +60,7 @@ record BugList(
     }
     StringBuilder out = heading(grading);
     for (int i = 0; i < mistakes.size(); i++) {
-      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE, mistakes.get(i).cost());
+      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE, mistakes.get(i).cost(), again.why());
       String tests = "Fails " + String.join(" ", mistakes.get(i).lessonIds());
       out.append(" ".repeat(MARGIN)).append(palette.faint(LineWrap.at(MARGIN, tests))).append('\n');
     }
@@ -69,15 +69,17 @@ record BugList(
 
   /** The first bugs of an incomplete grading, whose cost in points is unknown. */
   String withoutPoints(Grading grading, int most, int lines) {
+    // Only the watch that numbered them keeps a report of tests without points.
+    String why = grading.points() == 0 && !grading.numbered().isEmpty() ? "type why" : again.why();
     List<Mistake> mistakes = grading.mistakes();
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < Math.min(most, mistakes.size()); i++) {
       String tests = "fails " + ScoredBug.named(mistakes.get(i).lessonIds());
-      entry(out, i + 1, mistakes.get(i), lines, Brief.fitWords(tests, TESTS_WIDTH));
+      entry(out, i + 1, mistakes.get(i), lines, Brief.fitWords(tests, TESTS_WIDTH), why);
     }
     if (mistakes.size() > most) {
       String more = ScoredBug.counted(mistakes.size() - most, "more problem");
-      out.append("\n%s: %s\n".formatted(more, again.why()));
+      out.append("\n%s: %s\n".formatted(more, why));
     }
     return out.toString();
   }
@@ -203,13 +205,14 @@ record BugList(
     lines(mistake).forEach(line -> out.append(indent).append(line).append('\n'));
   }
 
-  private void entry(StringBuilder out, int number, Mistake mistake, int lines, String effect) {
+  private void entry(
+      StringBuilder out, int number, Mistake mistake, int lines, String effect, String command) {
     describe(out.append('\n'), String.valueOf(number), mistake, lines);
     String cost = " ".repeat(MARGIN) + effect;
     out.append(cost);
     if (!mistake.isUnwritten()) {
       String more = "more: ";
-      String why = again.why() + " " + number;
+      String why = command + " " + number;
       out.append(
           " ".repeat(Math.max(2, Report.WIDTH - cost.length() - more.length() - why.length())));
       out.append(palette.faint(more)).append(why);

@@ -1,5 +1,6 @@
 package paxoslab.runner;
 
+import java.util.concurrent.TimeUnit;
 import paxoslab.host.Limits;
 import paxoslab.sim.World;
 
@@ -15,11 +16,15 @@ final class TestLoopLimit implements Runnable {
     }
   }
 
+  /** Ends a loop that sleeps in real time, which would need hours to reach the count. */
+  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+
   private final LessonMethod test;
   private final World world;
   private final Runnable checkpoint;
   private int events;
   private long iterations;
+  private long since = System.nanoTime();
 
   TestLoopLimit(LessonMethod test, World world, Runnable checkpoint) {
     this.test = test;
@@ -30,9 +35,14 @@ final class TestLoopLimit implements Runnable {
   @Override
   public void run() {
     checkpoint.run();
-    iterations = world.length() == events ? iterations + 1 : 0;
-    events = world.length();
-    if (iterations > Limits.MOST_STEPS && test.points() == 0) {
+    if (world.length() != events) {
+      events = world.length();
+      iterations = 0;
+      since = System.nanoTime();
+    }
+    iterations++;
+    boolean isLate = System.nanoTime() - since > PATIENCE_NANOS && !EventBreakpoint.isDebugged();
+    if (test.points() == 0 && (iterations > Limits.MOST_STEPS || isLate)) {
       throw new Exceeded();
     }
   }

@@ -144,8 +144,8 @@ public final class LessonChoice {
               all, OwnLessons.of(root).stream().filter(own -> labOf(own).equals(its)).toList());
     }
     for (String word : wanted) {
-      for (String lab : isMissing(all, List.of(word)) ? labs(root) : List.<String>of()) {
-        if (!isMissing(LessonMethod.of(Labs.find(lab, root)), List.of(word))) {
+      for (String lab : isMissing(all, List.of(word)) ? labsAndParts(root) : List.<String>of()) {
+        if (!isMissing(Assignment.of(lab, root).lessons(), List.of(word))) {
           throw new UserError(
               "%s belongs to the lab %s; use %s, not %s"
                   .formatted(
@@ -157,6 +157,16 @@ public final class LessonChoice {
       }
     }
     return of(all, wanted);
+  }
+
+  private static List<String> labsAndParts(Path root) {
+    List<String> names = new ArrayList<>(labs(root));
+    for (Part part : Part.values()) {
+      if (TaughtLabs.shows(part, root)) {
+        names.add(part.name());
+      }
+    }
+    return names;
   }
 
   private static boolean isMissing(List<LessonMethod> all, List<String> wanted) {

@@ -94,7 +94,8 @@ public final class WhyCommand extends LabCommand {
   }
 
   private String offer(Path trace) {
-    return "  Your code       ./lab why %s --code\n".formatted(Shell.ofProcess().path(mistake));
+    String command = report == null ? "./lab why" : "type why";
+    return "  Your code       %s %s --code\n".formatted(command, Shell.ofProcess().path(mistake));
   }
 
   /** The trace names the code, so a submission runs in the sandbox, as it may have in the test. */

@@ -139,6 +139,12 @@ class StudentLoopTest {
   }
 
   @Test
+  void aTestOfAnotherPartIsRejectedWithThatPartsName() {
+    assertThat(run("test --lab B --only A01")).isEqualTo(ExitStatus.CANNOT_RUN);
+    assertThat(lab.err()).contains("--lab A");
+  }
+
+  @Test
   void whyNamesTheOnlyTestThatRan() throws IOException {
     write(SILENT, false);
     assertThat(run("test --only A04")).isZero();

@@ -207,7 +207,9 @@ class WatchLoopTest {
 
     assertThat(watch("A01")).isEqualTo(ExitStatus.FAILED);
 
-    assertThat(student.screen(1)).contains("X01 fails", "MyLessons.java:4");
+    assertThat(student.screen(1))
+        .contains("X01 fails", "MyLessons.java:4")
+        .doesNotContain("./lab why");
     assertThat(student.screen(2)).contains("X01", "What broke");
     assertThat(student.screen(3)).contains("X01 passes");
     assertThat(student.screen(4)).contains("A01 fails");
