@@ -1,5 +1,6 @@
 package paxoslab.host;
 
+import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,22 +11,28 @@ public final class TestLoopHook {
   private static final ThreadLocal<TestLoopHook> CURRENT =
       ThreadLocal.withInitial(TestLoopHook::new);
 
-  private volatile @Nullable Runnable check;
+  /**
+   * Weak, or a node would seem to retain the whole run, through its task's carrier and this hook.
+   */
+  private volatile WeakReference<@Nullable Runnable> check = new WeakReference<>(null);
 
   TestLoopHook() {}
 
   /** Called by rewritten tests. */
   public static void iterate() {
-    Runnable current = CURRENT.get().check;
+    Runnable current = CURRENT.get().check.get();
     if (current != null) {
       current.run();
     }
   }
 
-  /** Sets or removes the check for this thread and the pool's carriers. It throws to end a loop. */
+  /**
+   * Sets or removes the check for this thread and the pool's carriers. It throws to end a loop. The
+   * caller must keep it reachable.
+   */
   public void set(@Nullable Runnable next) {
     attach();
-    check = next;
+    check = new WeakReference<>(next);
   }
 
   void attach() {

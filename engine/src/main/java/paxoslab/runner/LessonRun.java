@@ -1,5 +1,6 @@
 package paxoslab.runner;
 
+import java.lang.ref.Reference;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -251,7 +252,8 @@ final class LessonRun implements ReplayableRun {
   /** Runs the test to its end, and keeps the stack of whatever stops it. */
   private void runTest(World world, Supervisor supervisor) {
     ScriptPlayer player = new ScriptPlayer(world, supervisor, lesson.bounds(), lesson.isOwn());
-    pool.testLoops().set(new TestLoopLimit(lesson, world, checkpoint));
+    TestLoopLimit loops = new TestLoopLimit(lesson, world, checkpoint);
+    pool.testLoops().set(loops);
     try {
       world.begin();
       supervisor.check();
@@ -270,6 +272,7 @@ final class LessonRun implements ReplayableRun {
       throw e;
     } finally {
       pool.testLoops().set(null);
+      Reference.reachabilityFence(loops);
       steps = player.taken();
       parts = player.parts();
       randomized = player.isRandomized();
