@@ -4,7 +4,7 @@
  * <p>Imports {@code trace}.
  *
  * <pre>{@code
- * new WrittenFiles(results, "html").replace(results.resolve("html"), pages);
+ * new WrittenFiles(root, "html").replace(root.resolve("html"), Map.of("a.html", new byte[0]));
  * }</pre>
  */
 package paxoslab.trace.files;
