@@ -54,7 +54,7 @@ final class SentRequests {
   private static String sentence(Send send, TraceIndex index) {
     String fields =
         Messages.body(send.msg()).fields().stream()
-            .map(field -> field.name() + "=" + Brief.of(field.value()))
+            .map(field -> field.name() + "=" + Brief.ofField(field.value()))
             .collect(joining(", "));
     return "%s sent %s(%s)%s (event %d)."
         .formatted(

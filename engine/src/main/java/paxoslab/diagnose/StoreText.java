@@ -76,7 +76,7 @@ public final class StoreText {
   private static List<String> parts(Value.Struct body) {
     return body.fields().stream()
         .filter(part -> !HIDDEN_FIELDS.contains(part.name()))
-        .map(part -> Brief.of(part.value()))
+        .map(part -> Brief.ofField(part.value()))
         .toList();
   }
 

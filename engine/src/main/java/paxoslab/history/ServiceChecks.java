@@ -323,7 +323,11 @@ public final class ServiceChecks extends AnswerChecks {
             .saying(
                 "%s answered %s differently when its request arrived again: first %s, then %s%s."
                     .formatted(
-                        name(last.from()), describe(one), Brief.of(right), Brief.of(actual), why),
+                        name(last.from()),
+                        describe(one),
+                        Brief.beside(right, actual),
+                        Brief.beside(actual, right),
+                        why),
                 List.of(
                     new Step(
                         first.id(),

@@ -81,7 +81,7 @@ final class CandidateCauses {
         .map(
             call ->
                 call.arguments().stream()
-                    .map(Brief::of)
+                    .map(Brief::ofField)
                     .collect(joining(", ", call.op() + "(", ")")))
         .orElse("");
   }

@@ -1,5 +1,6 @@
 package paxoslab.wire;
 
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -45,6 +46,31 @@ public final class Brief {
     return all.length() <= LONGEST + 2 ? all : fit(all, LONGEST + 1);
   }
 
+  /** As {@link #of}, for the value of a record's field, whose type the record declares. */
+  public static String ofField(Value value) {
+    return value instanceof Value.Scalar ? escaped(value.toString()) : of(value);
+  }
+
+  /**
+   * As {@link #of}, in a sentence that compares the value with another. If they differ but would
+   * look the same, this shows the part where they first differ.
+   */
+  public static String beside(@Nullable Value value, @Nullable Value other) {
+    String usual = of(value);
+    if (value == null || other == null || !usual.equals(of(other))) {
+      return usual;
+    }
+    String exact = ValueText.of(value.unqualified(), "");
+    int difference =
+        Arrays.mismatch(exact.toCharArray(), ValueText.of(other.unqualified(), "").toCharArray());
+    if (difference < 0) {
+      return usual;
+    }
+    int from = difference < 2 * LONGEST ? 0 : difference - LONGEST / 2;
+    String part = fit(exact.substring(from), difference - from + LONGEST / 2);
+    return (from == 0 ? "" : "…") + escaped(whole(part));
+  }
+
   /**
    * The whole value on one line, with records named as in the source: {@code Op}, not {@code
    * Peer$Op}.
@@ -62,12 +88,21 @@ public final class Brief {
           .collect(Collectors.joining(", ", "[", "]"));
     } else if (value instanceof Value.Text text && text.text().length() > most) {
       return '"' + escaped(text.text().substring(0, most));
+    } else if (value instanceof Value.Scalar scalar) {
+      return escaped(scalar.literal());
     }
     return value instanceof Value.Struct struct
         ? struct.fields().stream()
-            .map(field -> field.name() + "=" + plain(field.value(), most))
+            .map(field -> field.name() + "=" + plain(field, most))
             .collect(Collectors.joining(", ", simpleName(struct) + "[", "]"))
         : escaped(value.toString());
+  }
+
+  /** A record declares the types of its fields, so their numbers need no suffix. */
+  private static String plain(Value.Field field, int most) {
+    return field.value() instanceof Value.Scalar scalar
+        ? escaped(scalar.toString())
+        : plain(field.value(), most);
   }
 
   private static String simpleName(Value.Struct struct) {
@@ -80,7 +115,7 @@ public final class Brief {
     StringBuilder text = new StringBuilder(simpleName(struct)).append('[');
     String separator = "";
     for (Value.Field field : struct.fields()) {
-      String next = separator + plain(field.value(), ENOUGH);
+      String next = separator + plain(field, ENOUGH);
       if (text.length() + next.length() > LONGEST + 2) {
         return text.append(separator).append("…]").toString();
       }
@@ -96,7 +131,7 @@ public final class Brief {
    */
   public static String parts(@Nullable Value value) {
     return value instanceof Value.Struct struct && struct.fields().size() <= FEW
-        ? parts(struct, Brief::of)
+        ? parts(struct, Brief::ofField)
         : of(value);
   }
 
@@ -115,7 +150,7 @@ public final class Brief {
     }
     return value instanceof Value.Struct struct && Words.of(struct).isEmpty()
         ? "{" + parts(struct, Brief::spelledOut) + "}"
-        : of(value);
+        : ofField(value);
   }
 
   private static String parts(Value.Struct struct, Function<Value, String> text) {

@@ -20,7 +20,7 @@ public record FieldLabel(String name, List<String> fields, String number) {
       String number =
           body.fields().stream()
               .filter(field -> field.name().equals("opId"))
-              .map(field -> " #" + Brief.of(field.value()))
+              .map(field -> " #" + Brief.ofField(field.value()))
               .findFirst()
               .orElse("");
       // The arrow already shows which client sends its operation.
@@ -42,7 +42,7 @@ public record FieldLabel(String name, List<String> fields, String number) {
   private static List<String> fields(Value.Struct body, List<String> hidden) {
     return body.fields().stream()
         .filter(field -> !hidden.contains(field.name()))
-        .map(field -> field.name() + "=" + Brief.of(field.value()))
+        .map(field -> field.name() + "=" + Brief.ofField(field.value()))
         .toList();
   }
 

@@ -73,6 +73,17 @@ public sealed interface Value {
       };
     }
 
+    /** The value as Java code, which shows its type: {@code 7}, {@code 7L} or {@code '7'}. */
+    String literal() {
+      return switch (type()) {
+        case "long" -> boxed + "L";
+        case "float" -> boxed + "f";
+        case "char" -> "'" + boxed + "'";
+        case "byte", "short" -> "(" + type() + ") " + boxed;
+        default -> boxed.toString();
+      };
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
       return other instanceof Scalar its && boxed.equals(its.boxed);

@@ -22,6 +22,40 @@ class BriefTest {
   }
 
   @Test
+  void scalarsOfDifferentTypesLookDifferent() {
+    List<Object> sevens = List.of(7, 7L, (short) 7, (byte) 7, 7f, 7.0, '7', "7");
+
+    assertThat(sevens).map(seven -> Brief.of(Encoder.encode(seven))).doesNotHaveDuplicates();
+    assertThat(sevens)
+        .map(seven -> Brief.of(Encoder.encode(List.of(seven))))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void comparedValuesLookDifferentWhereverTheyDiffer() {
+    record Command(String text, Object number) {}
+    for (int length : new int[] {0, 23, 24, 47, 48, 10_000}) {
+      String text = "a".repeat(length);
+      List<Object> all =
+          List.of(
+              text,
+              text + "b",
+              text + "c" + text,
+              new Command(text, 1),
+              new Command(text, 1L),
+              new Command(text, 2));
+      List<Value> values = all.stream().map(Encoder::encode).toList();
+      for (Value one : values) {
+        for (Value other : values) {
+          String shown = Brief.beside(one, other);
+          assertThat(shown.equals(Brief.beside(other, one))).as(shown).isEqualTo(one.equals(other));
+          assertThat(shown).hasSizeLessThan(62);
+        }
+      }
+    }
+  }
+
+  @Test
   void aLongPartIsCutLikeAShortOne() {
     Value text = new Value.Text("a".repeat(100_000));
     Value many = new Value.Sequence(Collections.nCopies(100_000, text));

@@ -24,17 +24,17 @@ final class Agreement extends Monitor {
           "%s reports %s as chosen for instance %d, but %s reported %s%s."
               .formatted(
                   name(result.peer()),
-                  Brief.of(result.value()),
+                  Brief.beside(result.value(), first.value()),
                   result.seq(),
                   name(first.peer()),
-                  Brief.of(first.value()),
+                  Brief.beside(first.value(), result.value()),
                   first.peer() == result.peer() ? " before it crashed" : "");
       report(
           result.seq(),
           result,
           text,
-          step(first, "reported %s", Brief.of(first.value())),
-          step(result, "reports %s as chosen", Brief.of(result.value())));
+          step(first, "reported %s", Brief.beside(first.value(), result.value())),
+          step(result, "reports %s as chosen", Brief.beside(result.value(), first.value())));
     }
   }
 }

@@ -56,10 +56,16 @@ final class ChooseBelieved extends Monitor {
     InstanceRecord.Chosen told = contradicted(book, status);
     if (told != null) {
       String now =
-          status.fate() == Fate.CHOSEN ? "CHOSEN with " + Brief.of(status.value()) : "PENDING";
+          status.fate() == Fate.CHOSEN
+              ? "CHOSEN with " + Brief.beside(status.value(), told.value())
+              : "PENDING";
       String text =
           "%s handled choose %s for instance %d, but its status is %s"
-              .formatted(name(status.peer()), Brief.of(told.value()), status.seq(), now);
+              .formatted(
+                  name(status.peer()),
+                  Brief.beside(told.value(), status.value()),
+                  status.seq(),
+                  now);
       reportAnswer(status, text, told.at());
     }
   }

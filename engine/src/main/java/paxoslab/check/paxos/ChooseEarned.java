@@ -71,8 +71,8 @@ final class ChooseEarned extends Monitor {
       }
     }
     Round won = wonWithAnother(instance.rounds(peer), value);
-    String text =
-        "%s %s %s for instance %d, but ".formatted(name(peer), verb, Brief.of(value), instance.seq);
+    String shown = Brief.beside(value, won == null ? null : won.value());
+    String text = "%s %s %s for instance %d, but ".formatted(name(peer), verb, shown, instance.seq);
     if (won != null) {
       reportOtherValue(event, text, value, won);
       return;
@@ -122,7 +122,8 @@ final class ChooseEarned extends Monitor {
   private void reportOtherValue(TraceEvent event, String beginning, Value value, Round won) {
     String text =
         beginning
-            + "at ballot %d a majority accepted %s.".formatted(won.ballot, Brief.of(won.value()));
+            + "at ballot %d a majority accepted %s."
+                .formatted(won.ballot, Brief.beside(won.value(), value));
     List<Integer> proof = new ArrayList<>(won.accepted.events());
     String tasks = sharedProposal(won, event.id());
     Round.PromiseGot late = latePromise(won, value);

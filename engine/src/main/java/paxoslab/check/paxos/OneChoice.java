@@ -37,9 +37,9 @@ final class OneChoice extends Monitor {
           "Two values were chosen for instance %d: a majority accepted %s at ballot %d, and a majority accepted %s at ballot %d."
               .formatted(
                   args.seq(),
-                  Brief.of(first.value()),
+                  Brief.beside(first.value(), now.value()),
                   first.ballot(),
-                  Brief.of(now.value()),
+                  Brief.beside(now.value(), first.value()),
                   now.ballot());
       Map<Integer, Integer> before = instance.ballot(first.ballot()).votes(first.value());
       List<Integer> evidence = new ArrayList<>();

@@ -27,11 +27,11 @@ final class OneValuePerBallot extends Monitor {
                 .formatted(
                     name(send.from()),
                     args.n(),
-                    Brief.of((Value) args.v()),
+                    Brief.beside((Value) args.v(), round.value()),
                     args.seq(),
                     own ? "it" : name(round.proposer),
                     args.n(),
-                    Brief.of(round.value()));
+                    Brief.beside(round.value(), (Value) args.v()));
         Cause cause = tasks.isEmpty() ? null : Cause.SHARED_PROPOSAL;
         report(
             args.seq(),
@@ -44,12 +44,12 @@ final class OneValuePerBallot extends Monitor {
                 round.proposer,
                 "sent ballot %d with %s",
                 args.n(),
-                Brief.of(round.value())),
+                Brief.beside(round.value(), (Value) args.v())),
             step(
                 send,
                 "sends accept %d with %s%s",
                 args.n(),
-                Brief.of((Value) args.v()),
+                Brief.beside((Value) args.v(), round.value()),
                 further(tasks)));
         return;
       }

@@ -39,11 +39,15 @@ final class Stable extends Monitor {
     }
     String now =
         status.fate() == Fate.CHOSEN
-            ? "chosen, with " + Brief.of(status.value())
+            ? "chosen, with " + Brief.beside(status.value(), first.value())
             : "PENDING, although its min() is %d".formatted(book.min(status.peer()));
     String text =
         "%s reported instance %d as chosen with %s, and now reports it as %s"
-            .formatted(name(status.peer()), status.seq(), Brief.of(first.value()), now);
+            .formatted(
+                name(status.peer()),
+                status.seq(),
+                Brief.beside(first.value(), status.value()),
+                now);
     reportAnswer(status, text, first.id(), heard[status.peer()], book.minAt(status.peer()));
   }
 }

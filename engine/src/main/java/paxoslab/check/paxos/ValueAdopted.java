@@ -73,13 +73,13 @@ final class ValueAdopted extends Monitor {
     String text =
         "The promises require %s for instance %d: %s accepted it at ballot %d. But %s sends accept %d with %s."
             .formatted(
-                Brief.of(highest.va()),
+                Brief.beside(highest.va(), value),
                 args.seq(),
                 name(highest.acceptor()),
                 highest.na(),
                 name(send.from()),
                 args.n(),
-                Brief.of(value));
+                Brief.beside(value, highest.va()));
     String other = highest.at() == own.at() ? otherReading(round, own) : "";
     // Where it asked the others, it should have asked itself.
     String where = other.isEmpty() || !round.ownPromise.isUnasked() ? send.at() : round.beganAt;
@@ -95,10 +95,15 @@ final class ValueAdopted extends Monitor {
             accepted,
             highest.acceptor(),
             "accepted %s at ballot %d",
-            Brief.of(highest.va()),
+            Brief.beside(highest.va(), value),
             highest.na()),
-        new Step(highest.at(), "The promises require " + Brief.of(highest.va())),
-        step(send, "sends accept %d with %s%s", args.n(), Brief.of(value), further(other + why)));
+        new Step(highest.at(), "The promises require " + Brief.beside(highest.va(), value)),
+        step(
+            send,
+            "sends accept %d with %s%s",
+            args.n(),
+            Brief.beside(value, highest.va()),
+            further(other + why)));
   }
 
   /**

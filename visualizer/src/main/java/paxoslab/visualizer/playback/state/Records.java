@@ -85,7 +85,7 @@ final class Records {
           .or(() -> texts(record).stream().findFirst().map(text -> text.isEmpty() ? "\"\"" : text))
           .orElseGet(() -> Brief.of(record));
     }
-    return value instanceof Value.Text t && !t.text().isEmpty() ? t.text() : Brief.of(value);
+    return value instanceof Value.Text t && !t.text().isEmpty() ? t.text() : Brief.ofField(value);
   }
 
   /** The string fields of a record, such as a key and a value. */
