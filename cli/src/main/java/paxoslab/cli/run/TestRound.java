@@ -257,8 +257,7 @@ final class TestRound {
   }
 
   private boolean passesOnReference(LessonMethod test) {
-    // With --child, the code must not run in this process.
-    if (!request.offersReference() || request.base() != null || request.child()) {
+    if (!request.offersReference() || request.base() != null) {
       return false;
     }
     if (onReference == null) {
@@ -272,9 +271,16 @@ final class TestRound {
         return false; // The store is the reference itself, or can't do without its own base.
       }
     }
-    return new Grader(onReference, options)
-        .score(List.of(test), GradingListener.SILENT)
-        .allPassed();
+    if (!request.child()) {
+      return passes(new Grader(onReference, options), test);
+    }
+    try (ChildHosts hosts = new ChildHosts(onReference, Jail.best(), ChildLimits.DEFAULT)) {
+      return passes(new Grader(onReference, options, hosts), test);
+    }
+  }
+
+  private static boolean passes(Grader grader, LessonMethod test) {
+    return grader.score(List.of(test), GradingListener.SILENT).allPassed();
   }
 
   private RunAgain again() {

@@ -128,6 +128,8 @@ class StudentLoopTest {
     assertThat(lab.out()).containsSubsequence("--base reference", ".java:");
     run("why 1");
     assertThat(lab.out()).containsSubsequence("--base reference", "What broke");
+    run("test --only K01 --child");
+    assertThat(lab.out()).containsSubsequence("--base reference", ".java:");
 
     Map<String, String> correct =
         FaultTrial.student(SolutionFinder.sources("reference", project).files());
