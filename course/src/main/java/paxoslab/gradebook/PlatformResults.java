@@ -41,7 +41,7 @@ record PlatformResults(CourseRubric rubric) {
     JsonObject all = new JsonObject();
     // Parse the text so that JSON has 10, not 1E+1.
     all.addProperty("score", new BigDecimal(grade.scoreText()));
-    all.addProperty("output", summary(shown) + late(shown) + changes(shown));
+    all.addProperty("output", incomplete(grade) + summary(shown) + late(shown) + changes(shown));
     all.addProperty("output_format", "text");
     all.addProperty("test_output_format", "text");
     all.addProperty("test_name_format", "text");
@@ -65,8 +65,16 @@ record PlatformResults(CourseRubric rubric) {
     JsonObject extra = new JsonObject();
     extra.addProperty("lab", grade.result().basis().lab());
     extra.addProperty("days_late", grade.daysLate());
+    extra.add("status", ResultsFile.GSON.toJsonTree(grade.result().status()));
     all.add("extra_data", extra);
     return ResultsFile.GSON.toJson(all) + "\n";
+  }
+
+  /** Gradescope can't hold a grade, and its score includes tests that the student can't see. */
+  private static String incomplete(Grade grade) {
+    return grade.result().status() == Status.OUT_OF_TIME
+        ? "This score is incomplete: the grader ran out of time, which can happen to correct code. Ask the staff to grade it again with a higher limit.\n\n"
+        : "";
   }
 
   private JsonObject gradescopeTest(PartResult part) {

@@ -138,6 +138,16 @@ class PlatformResultsTest {
   }
 
   @Test
+  void gradescopeFlagsAScoreWhoseSecretRunsRanOutOfTime() {
+    JsonObject all = json(forms.gradescope(Graded.grade(Graded.outOfTime("ada"), RUBRIC, null)));
+
+    assertThat(all.get("output").getAsString()).contains("out of time");
+    assertThat(all.getAsJsonObject("extra_data").get("status").getAsString())
+        .isEqualTo("out-of-time");
+    assertThat(forms.gradescope(GRADE)).doesNotContain("out of time");
+  }
+
+  @Test
   void aRoundScoreIsAPlainNumber() {
     PointChange change = new PointChange(BigDecimal.valueOf(5), "a bonus", "");
     Grade ten = Grade.of(GRADE.result(), GRADE.student(), RUBRIC, List.of(change));
