@@ -19,6 +19,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Storm;
 import paxoslab.junit.Topic;
+import paxoslab.junit.swarm.EdgeValues;
 
 /** Tests that no deposit is lost or duplicated when servers crash and the network fails. */
 @Topic(value = "Primary and backup", stage = 1)
@@ -110,7 +111,11 @@ class BackupLessons {
     bank.await();
   }
 
-  @Lesson(id = "V08", points = 4, title = "Split brain: the old primary still has clients")
+  @Lesson(
+      id = "V08",
+      points = 4,
+      seeds = 2,
+      title = "Split brain: the old primary still has clients")
   void splitBrain(@Servers(value = 3, clients = 2) Service<Teller> bank) {
     settle(bank);
     bank.client(0).ask(c -> c.deposit("ada", 5));
@@ -124,6 +129,30 @@ class BackupLessons {
     bank.run(seconds(3));
     bank.heal();
     bank.await();
+    bank.added("long-outage", () -> retryAfterOutage(bank));
+  }
+
+  /** c0 retries a completed deposit after minutes, and after a failover with unusual accounts. */
+  private static void retryAfterOutage(Service<Teller> bank) {
+    settle(bank);
+    bank.rule(repliesTo(DepositArgs.class).lost());
+    bank.client(0).ask(c -> c.deposit("ada", 2));
+    bank.run(millis(300));
+    bank.partition("c0 | v0 b0 b1 c1");
+    bank.clearRules();
+    bank.runUpTo(seconds(150));
+    depositToUnusualAccounts(bank);
+    bank.kill(primaryOf(bank));
+    bank.heal();
+    bank.await();
+    depositToUnusualAccounts(bank);
+  }
+
+  private static void depositToUnusualAccounts(Service<Teller> bank) {
+    for (String account : EdgeValues.STRINGS) {
+      bank.client(1).ask(c -> c.deposit(account, 1_000));
+    }
+    bank.await(List.of(bank.client(1)));
   }
 
   @Lesson(id = "V09", points = 4, title = "A deposed primary still reaches its backup")

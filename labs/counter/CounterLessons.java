@@ -7,6 +7,7 @@ import static paxoslab.graded.MessageFilter.requests;
 
 import counter.api.AddArgs;
 import counter.api.Adder;
+import java.util.List;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -78,7 +79,7 @@ class CounterLessons {
     }
   }
 
-  @Lesson(id = "Z07", points = 3, title = "The server is unreachable for a minute")
+  @Lesson(id = "Z07", points = 3, seeds = 1, title = "The server is unreachable for minutes")
   void longCut(@Servers(value = 1, clients = 2) Service<Adder> counter) {
     counter.client(0).ask(c -> c.add(1));
     counter.await();
@@ -103,6 +104,32 @@ class CounterLessons {
     counter.heal();
     counter.run(seconds(60));
     counter.await();
+    counter.added("long-outage", () -> retryAfterOutage(counter));
+  }
+
+  /** c0 retries after ten minutes, and after hundreds of c1's operations. */
+  private static void retryAfterOutage(Service<Adder> counter) {
+    counter.rule(repliesTo(AddArgs.class).lost());
+    counter.client(0).ask(c -> c.add(3));
+    counter.run(millis(100));
+    counter.partition("c0 | s0 c1");
+    counter.clearRules();
+    counter.runUpTo(seconds(600));
+    for (int i = 0; i < 300; i++) {
+      counter.client(1).ask(c -> c.add(1));
+    }
+    counter.await(List.of(counter.client(1)));
+    counter.heal();
+    counter.runUpTo(seconds(600));
+    counter.await();
+    // The sum becomes 0 and -1, which don't mean "no result", and then large.
+    for (int by : new int[] {-318, -1, Integer.MAX_VALUE}) {
+      counter.rule(repliesTo(AddArgs.class).lost());
+      counter.client(1).ask(c -> c.add(by));
+      counter.run(millis(100));
+      counter.clearRules();
+      counter.await();
+    }
   }
 
   @Lesson(id = "Z08", points = 2, title = "One request per operation if nothing is lost")

@@ -145,7 +145,8 @@ public final class HostCodecs {
           record(Stimulus.Restart.class, map(VALUE), list(INT)),
           record(Stimulus.FollowTexts.class, list(TEXT)),
           record(Stimulus.AuditTexts.class, BOOL),
-          record(Stimulus.CompareTwins.class, BOOL));
+          record(Stimulus.CompareTwins.class, BOOL),
+          record(Stimulus.HoldTasks.class, INT));
 
   private static final Codec<@Nullable String> LINE = optional(text(LONGEST_LINE));
 

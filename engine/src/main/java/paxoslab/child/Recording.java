@@ -98,6 +98,7 @@ final class Recording {
   private static boolean isEvent(Stimulus stimulus) {
     return !(stimulus instanceof Stimulus.Created
         || stimulus instanceof Stimulus.Watch
+        || stimulus instanceof Stimulus.HoldTasks
         || stimulus instanceof Stimulus.Ask
         || stimulus instanceof Stimulus.FollowTexts
         || stimulus instanceof Stimulus.AuditTexts

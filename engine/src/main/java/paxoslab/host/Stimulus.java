@@ -41,6 +41,9 @@ public sealed interface Stimulus {
   /** The application calls {@code done(seq)}. */
   record Done(int seq) implements Stimulus {}
 
+  /** The peer's tasks don't run until the application has made this many more calls. */
+  record HoldTasks(int calls) implements Stimulus {}
+
   /** From now on the host asks this peer's status of the instance. */
   record Watch(int seq) implements Stimulus {}
 

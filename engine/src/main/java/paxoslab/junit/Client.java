@@ -1,8 +1,12 @@
 package paxoslab.junit;
 
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import paxoslab.api.KvClient;
 import paxoslab.host.Stimulus.Invoke;
 import paxoslab.host.Stimulus.Op;
+import paxoslab.wire.Value;
 
 /** A client of part B's store, as a test controls it. */
 public final class Client extends ServiceClient<KvClient> {
@@ -25,5 +29,22 @@ public final class Client extends ServiceClient<KvClient> {
     Reading reading = new Reading();
     add(Invoke.of(0, Op.GET, key, null), reading::completed);
     return reading;
+  }
+
+  /**
+   * A store's operation always has a key, but {@link Invoke} leaves an empty one among the other
+   * arguments.
+   */
+  @Override
+  void add(Invoke what, Consumer<@Nullable Value> listener) {
+    List<Value> others = what.others();
+    int values = what.op().equals(Op.GET.word()) ? 0 : 1;
+    super.add(
+        new Invoke(
+            0,
+            what.op(),
+            what.key(),
+            others.subList(Math.max(0, others.size() - values), others.size())),
+        listener);
   }
 }

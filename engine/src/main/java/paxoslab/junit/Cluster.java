@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import paxoslab.scenario.Supervisor;
 import paxoslab.scenario.WaitCondition;
 import paxoslab.sim.World;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
@@ -66,6 +68,16 @@ public final class Cluster extends LessonNetwork {
     /** The application no longer needs instances up to this one. */
     public void done(int seq) {
       player.step("done/" + index + '/' + seq, () -> world.done(index, seq));
+    }
+
+    /**
+     * Makes several calls before any of the peer's tasks runs, as a server on the peer can: {@code
+     * inOneStep(calls -> calls.start(0, "a").start(1, "b"))}.
+     */
+    public void inOneStep(Consumer<PeerCalls> application) {
+      PeerCalls calls = new PeerCalls(world(), player, index);
+      application.accept(calls);
+      calls.execute();
     }
 
     /** The peer stops for good. */
@@ -220,12 +232,17 @@ public final class Cluster extends LessonNetwork {
 
   /** Expects that the decision of an instance is this value. */
   public void expectValue(int seq, Object expected) {
-    Object decided = decision(seq).orElse(null);
-    Object wanted = Encoder.encode(expected);
+    Value decided = decision(seq).orElse(null);
+    Value wanted = Encoder.encode(expected);
     expect(
         wanted.equals(decided),
         Rules.LESSON.id(),
-        "instance " + seq + " decided " + decided + ", but the test expects " + wanted);
+        "instance "
+            + seq
+            + " decided "
+            + Brief.beside(decided, wanted)
+            + ", but the test expects "
+            + Brief.beside(wanted, decided));
   }
 
   /** Expects that no peer knows a decision. */

@@ -151,6 +151,25 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
     player.step("run", () -> world.run(MICROSECONDS.convert(time)));
   }
 
+  /**
+   * As {@link #run}, for a fault that should outlast every timeout. It ends early after 40,000
+   * events, so that busy but correct code doesn't reach the simulator's limits.
+   */
+  public void runUpTo(Duration time) {
+    player.runUpTo(time);
+  }
+
+  /**
+   * Runs steps that a released test gained later. They are a recorded choice, {@code added/NAME},
+   * so the test's older traces replay without them.
+   */
+  public void added(String name, Runnable steps) {
+    player.catchUp();
+    if (world.choices().drawn("added/" + name, any -> 1) != 0) {
+      steps.run();
+    }
+  }
+
   /** Virtual time since the run began. */
   public Duration now() {
     supervisor.lastRead().isNothing();

@@ -7,6 +7,7 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import paxoslab.host.Stimulus.Invoke;
+import paxoslab.junit.swarm.EdgeValues;
 import paxoslab.junit.swarm.SwarmRandom;
 import paxoslab.junit.swarm.SwarmWorkload;
 import paxoslab.scenario.ScriptPlayer.Part;
@@ -100,7 +101,11 @@ final class SwarmClients implements SwarmWorkload {
     ServiceClient<?> client = client(service, node);
     IntFunction<String> texts =
         position -> hasKeys && position == 0 ? key : newText(client, "v", random);
-    operation(node, () -> client.askWithTexts(method, random.source(), texts));
+    request(node, method, texts, random);
+  }
+
+  private void request(int node, Method method, IntFunction<String> texts, SwarmRandom random) {
+    operation(node, () -> client(service, node).askWithTexts(method, random.source(), texts));
   }
 
   private void operation(int node, Runnable request) {
@@ -189,6 +194,28 @@ final class SwarmClients implements SwarmWorkload {
     for (String key : List.of(HOT_KEY, "k0")) {
       int node = random.one(clients);
       all.forEach(method -> request(node, method, key, random));
+    }
+    service.await();
+  }
+
+  @Override
+  public void writeEdgeValues(List<Integer> servers, SwarmRandom random) {
+    int node = random.one(clients);
+    List<String> strings = EdgeValues.STRINGS;
+    for (Method method : allowedOrAll(this::isWrite)) {
+      for (int i = 0; i < strings.size(); i++) {
+        int first = i;
+        request(node, method, position -> strings.get((first + position) % strings.size()), random);
+      }
+    }
+    service.await();
+  }
+
+  @Override
+  public void readEdgeValues(List<Integer> servers, SwarmRandom random) {
+    int node = random.one(clients);
+    for (String key : hasKeys ? EdgeValues.STRINGS : List.of(HOT_KEY)) {
+      request(node, random.one(allowedOrAll(this::isRead)), key, random);
     }
     service.await();
   }

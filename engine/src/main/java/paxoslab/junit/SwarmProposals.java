@@ -1,7 +1,12 @@
 package paxoslab.junit;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import paxoslab.junit.swarm.EdgeValues;
+import paxoslab.junit.swarm.EdgeValues.Rivals;
 import paxoslab.junit.swarm.SwarmRandom;
 import paxoslab.junit.swarm.SwarmWorkload;
 import paxoslab.scenario.ScriptPlayer.Part;
@@ -12,6 +17,8 @@ final class SwarmProposals implements SwarmWorkload {
 
   /** Few enough that a peer with one task for all instances decides them within the limit. */
   private static final int INSTANCES_PER_BATCH = 20;
+
+  private static final int HIGHEST_INSTANCE = Integer.MAX_VALUE - 1;
 
   private final Cluster cluster;
   private final List<Integer> peers;
@@ -26,6 +33,8 @@ final class SwarmProposals implements SwarmWorkload {
 
   /** The instance at which the latest {@link #fill} began. */
   private int filledFrom;
+
+  private int edgeValuesFrom;
 
   SwarmProposals(Cluster cluster, SwarmRandom random) {
     this.cluster = cluster;
@@ -100,10 +109,40 @@ final class SwarmProposals implements SwarmWorkload {
 
   @Override
   public void revisit(List<Integer> healed, SwarmRandom random) {
-    for (int seq : List.of(0, filledFrom - 1, random.from(filledFrom, end - 1))) {
+    for (int seq : List.of(0, Math.max(0, filledFrom - 1), random.from(filledFrom, end - 1))) {
       healed.forEach(peer -> start(peer, seq));
       awaitDecided(seq, healed);
     }
+  }
+
+  @Override
+  public void writeEdgeValues(List<Integer> healed, SwarmRandom random) {
+    edgeValuesFrom = end;
+    end += EdgeValues.PROPOSALS.size();
+    first = end;
+    decideEdgeValues(random.one(healed), Rivals::first);
+  }
+
+  @Override
+  public void readEdgeValues(List<Integer> healed, SwarmRandom random) {
+    healed.forEach(peer -> decideEdgeValues(peer, Rivals::second));
+  }
+
+  private void decideEdgeValues(int peer, Function<Rivals, Object> value) {
+    Map<Integer, Object> proposals = new LinkedHashMap<>();
+    for (Rivals rivals : EdgeValues.PROPOSALS) {
+      proposals.put(edgeValuesFrom + proposals.size(), value.apply(rivals));
+    }
+    cluster
+        .peer(peer)
+        .inOneStep(
+            calls ->
+                proposals.forEach(
+                    (seq, its) ->
+                        cluster.player.part(Part.INSTANCE, seq, () -> calls.start(seq, its))));
+    proposals.keySet().forEach(seq -> awaitDecided(seq, List.of(peer)));
+    start(peer, HIGHEST_INSTANCE);
+    awaitDecided(HIGHEST_INSTANCE, List.of(peer));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package paxoslab.scenario;
 
+import static java.util.concurrent.TimeUnit.MICROSECONDS;
+
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,9 @@ public final class ScriptPlayer {
     INSTANCE,
     OPERATION
   }
+
+  /** Bounds the cost of a long fault, far below a run's limit on events. */
+  private static final int EVENTS_OF_LONG_FAULT = 40_000;
 
   private final World world;
   private final Supervisor supervisor;
@@ -125,6 +130,16 @@ public final class ScriptPlayer {
       new BoundedWait(world, supervisor, script.isPartial(), untried && !randomized, lossy)
           .until(awaited, bound, rule);
     }
+  }
+
+  /** Lets a long time pass, or less if the nodes are so busy that it would be expensive. */
+  public void runUpTo(Duration time) {
+    step(
+        "run",
+        () -> {
+          int limit = world.length() + EVENTS_OF_LONG_FAULT;
+          world.runUntil(() -> world.length() > limit, MICROSECONDS.convert(time));
+        });
   }
 
   public void start(int peer, int seq, Object value) {

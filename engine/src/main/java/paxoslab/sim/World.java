@@ -144,6 +144,20 @@ public final class World implements AutoCloseable {
     }
   }
 
+  /** Makes calls of {@link #start} and {@link #done} at a peer before any of its tasks runs. */
+  public void inOneStep(int peer, List<Runnable> calls) {
+    if (dead[peer] || calls.size() < 2) {
+      calls.forEach(Runnable::run);
+      return;
+    }
+    int last = calls.size() - 1;
+    loop.tell(peer, new Stimulus.HoldTasks(calls.size()), TraceEvent.NONE);
+    calls.subList(0, last).forEach(Runnable::run);
+    // A report shows the notes between its evidence and the violation.
+    note(peer, "gets " + calls.size() + " calls in a row, before its tasks run");
+    calls.get(last).run();
+  }
+
   private int called(int peer, String op, int seq, @Nullable Value value) {
     return journal.write((id, t) -> new TraceEvent.Call(id, t, peer, op, seq, value)).id();
   }

@@ -86,6 +86,7 @@ class FramesTest {
         new Stimulus.Seek(7),
         new Stimulus.Change(17),
         new Stimulus.Survey(),
+        new Stimulus.HoldTasks(2),
         new Stimulus.AuditValues(true),
         new Stimulus.FollowTexts(List.of("old")),
         new Stimulus.AuditTexts(true),

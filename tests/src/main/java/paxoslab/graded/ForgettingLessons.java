@@ -89,6 +89,19 @@ class ForgettingLessons {
     PeerGroup.expectMinStays(cluster, 3);
     PeerGroup.expectForgotten(cluster, 1, 2);
     PeerGroup.expectChosen(cluster, 1, 3);
+    cluster.added("one-step", () -> doneInOneStep(cluster));
+  }
+
+  private static void doneInOneStep(Cluster cluster) {
+    cluster.peer(0).inOneStep(calls -> calls.done(5).done(7));
+    cluster.peer(1).inOneStep(calls -> calls.done(7).done(4));
+    PeerGroup.agreeOnOneMore(cluster, 8);
+    cluster.run(seconds(10));
+    // p2 is the last to be done, so it may forget instance 7 before its proposer first runs.
+    cluster.peer(2).inOneStep(calls -> calls.start(7, "obsolete").done(7).start(9, "next"));
+    cluster.awaitDecided(9, 3);
+    PeerGroup.agreeOnOneMore(cluster, 10);
+    cluster.awaitMin(8);
   }
 
   @Lesson(id = "F05")

@@ -91,6 +91,17 @@ class ManyInstancesLessons {
       PeerGroup.expectMax(cluster, peer, 60);
       PeerGroup.expectPending(cluster, peer, 1);
     }
+    cluster.added("one-step", () -> startInOneStep(cluster));
+  }
+
+  /** A server on the peer makes such calls when several requests have arrived together. */
+  private static void startInOneStep(Cluster cluster) {
+    cluster.peer(0).inOneStep(calls -> calls.start(62, "b").start(61, "a").start(63, "a"));
+    cluster.awaitRangeDecided(61, 64, 5);
+    cluster
+        .peer(1)
+        .inOneStep(calls -> calls.start(64, "c").start(64, "d").start(65, "e").start(61, "late"));
+    cluster.awaitRangeDecided(64, 66, 5);
   }
 
   @Lesson(id = "E06")
@@ -104,5 +115,11 @@ class ManyInstancesLessons {
       cluster.awaitDecided(seq, 3);
       cluster.expectValue(seq, "v" + seq);
     }
+    cluster.added(
+        "highest-instance",
+        () -> {
+          PeerGroup.startEverywhere(cluster, Integer.MAX_VALUE - 1, "last");
+          cluster.awaitDecided(Integer.MAX_VALUE - 1, 3);
+        });
   }
 }

@@ -131,6 +131,25 @@ class OneProposerLessons {
             .formatted(once, often, allowed));
     cluster.heal();
     cluster.awaitDecided(2, 3);
+    cluster.added("one-step", () -> repeatStartInOneStep(cluster, allowed));
+  }
+
+  private static void repeatStartInOneStep(Cluster cluster, long allowed) {
+    cluster.run(seconds(5));
+    cluster.partition("0 | 1 2");
+    long before = cluster.remoteCalls();
+    cluster
+        .peer(0)
+        .inOneStep(
+            calls -> {
+              for (int i = 0; i < 20; i++) {
+                calls.start(3, "again");
+              }
+            });
+    cluster.run(seconds(5));
+    cluster.expectRemoteCalls(before, allowed);
+    cluster.heal();
+    cluster.awaitDecided(3, 3);
   }
 
   @Lesson(id = "A09")

@@ -3,6 +3,7 @@ package paxoslab.store;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
+import java.time.Duration;
 import java.util.List;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.PutArgs;
@@ -62,6 +63,22 @@ class ExactlyOnceLessons {
     }
     store.await();
     store.run(seconds(62));
+    ClientGroup.read(store, 1, "k");
+    store.added("long-outage", () -> retryAfterOutage(store));
+  }
+
+  /** c0's append takes effect, and its retry arrives much later. */
+  private static void retryAfterOutage(Store store) {
+    store.clearRules();
+    store.rule(MessageFilter.repliesTo(AppendArgs.class).lost());
+    store.client(0).append("k", "(retried)");
+    store.run(seconds(1));
+    store.partition("c0 | s0 s1 s2");
+    store.clearRules();
+    store.runUpTo(Duration.ofMinutes(15));
+    ClientGroup.read(store, 1, "k");
+    store.heal();
+    store.await();
     ClientGroup.read(store, 1, "k");
   }
 

@@ -3,6 +3,7 @@ package paxoslab.store;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -67,6 +68,29 @@ class PartitionedStoreLessons {
     store.expectStalled(store.client(0));
     store.heal();
     store.await();
+    store.added("long-outage", () -> outlastTimeouts(store));
+  }
+
+  /** s0 waits for an instance in which the others decide, and c0 waits for s0. */
+  private static void outlastTimeouts(Store store) {
+    store.rule(ClientGroup.reachesOnly(store, 0, 0));
+    ClientGroup.read(store, 0, "k");
+    store.partition("s0 c0 | s1 s2 c1");
+    store.client(0).append("k", ClientGroup.mark(0, 0));
+    store.run(seconds(2));
+    // Each further retry could leave a waiting handler, and so a thread, at s0.
+    store.partition("s0 | c0 | s1 s2 c1");
+    for (int i = 0; i < 5; i++) {
+      store.client(1).append("k", ClientGroup.mark(1, i));
+    }
+    store.await(List.of(store.client(1)));
+    store.runUpTo(Duration.ofMinutes(15));
+    ClientGroup.read(store, 1, "k");
+    store.heal();
+    // A server that was away for so long may need a while to catch up.
+    store.run(seconds(10));
+    store.await();
+    ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k");
   }
 
   @Lesson(id = "N04")

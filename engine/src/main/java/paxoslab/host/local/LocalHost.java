@@ -45,6 +45,9 @@ public final class LocalHost implements Host, Host.InThisJvm {
    */
   private boolean created;
 
+  /** The calls of start and done that the application makes before any task runs. */
+  private int callsBeforeTasks;
+
   /** A host for the node of this index; {@code seed} is that of its own random numbers. */
   public LocalHost(Stage stage, Solution solution, NodeList cast, int me, long seed) {
     this(stage, solution, cast, me, seed, new MachineHistory(), null);
@@ -96,9 +99,11 @@ public final class LocalHost implements Host, Host.InThisJvm {
       node.watches.touch(s.seq());
       Object value = node.marshal.toObject(s.value());
       audit.handed(s.seq(), value);
-      node.inline("start", () -> resident().peer().start(s.seq(), value));
+      applicationCalls("start", () -> resident().peer().start(s.seq(), value));
     } else if (stimulus instanceof Stimulus.Done d) {
-      node.inline("done", () -> resident().peer().done(d.seq()));
+      applicationCalls("done", () -> resident().peer().done(d.seq()));
+    } else if (stimulus instanceof Stimulus.HoldTasks h) {
+      callsBeforeTasks = h.calls();
     } else if (stimulus instanceof Stimulus.Watch w) {
       node.watches.watch(w.seq());
     } else if (stimulus instanceof Stimulus.Ask a) {
@@ -136,6 +141,11 @@ public final class LocalHost implements Host, Host.InThisJvm {
     }
   }
 
+  private void applicationCalls(String method, Runnable call) {
+    callsBeforeTasks = Math.max(0, callsBeforeTasks - 1);
+    node.inline(method, call);
+  }
+
   private PeerEnv env() {
     return new PeerEnv(node, runtime, messenger, random, disk);
   }
@@ -166,6 +176,9 @@ public final class LocalHost implements Host, Host.InThisJvm {
 
   @Override
   public @Nullable Task nextTask() {
+    if (callsBeforeTasks > 0 && !node.over()) {
+      return null;
+    }
     if (!node.over() && node.stage.isFull()) {
       String text = "too many tasks wait at the same time: the simulator has run out of threads";
       node.effects.fault(

@@ -30,6 +30,9 @@ final class AimedCycles {
 
   private static final int LARGE_VOLUME = 300;
 
+  /** The cycles that depend little on the schedule run with one seed in this many. */
+  private static final int SEEDS_PER_TURN = 8;
+
   /** An operation is cheap with up to this many servers, so they usually get the large volume. */
   private static final int FEW_SERVERS = 3;
 
@@ -85,15 +88,27 @@ final class AimedCycles {
         });
   }
 
-  /** Volume comes last, because a large state makes each later restart expensive. */
+  /** Volume comes late, because a large state makes each later restart expensive. */
   void playAtEnd() {
     mayPlay("volume", SHARE_OF_VOLUME, this::returnAfterVolume);
+    playInTurn("long-outage", 7, new LongOutage(network, faults, workload)::play);
+    playInTurn("edge-values", 4, this::returnToEdgeValues);
+  }
+
+  private void playInTurn(String name, int turn, Consumer<SwarmRandom> cycle) {
+    if (network.choosesInTurn(name, SEEDS_PER_TURN, turn)) {
+      play(name, cycle);
+    }
   }
 
   private void mayPlay(String name, double share, Consumer<SwarmRandom> cycle) {
     if (network.chooses(name, share)) {
-      network.player().part(Part.CYCLE, name, () -> cycle.accept(network.random(name)));
+      play(name, cycle);
     }
+  }
+
+  private void play(String name, Consumer<SwarmRandom> cycle) {
+    network.player().part(Part.CYCLE, name, () -> cycle.accept(network.random(name)));
   }
 
   private void mayInject(String name, Consumer<SwarmRandom> fault) {
@@ -275,6 +290,16 @@ final class AimedCycles {
     faults.reconnectClients();
     healed = heal(random.onceIn(3), random.fork());
     workload.revisit(healed, random.fork());
+    faults.healAll();
+  }
+
+  /** Unusual values must survive snapshots and restarts, and reach the servers that were away. */
+  private void returnToEdgeValues(SwarmRandom random) {
+    List<Integer> healed = heal(true, random.fork());
+    workload.writeEdgeValues(healed, random.fork());
+    workload.fill(SMALL_VOLUME, healed, faults.connectedClients(), random.fork());
+    faults.crashAndRestart(healed);
+    workload.readEdgeValues(heal(true, random.fork()), random.fork());
     faults.healAll();
   }
 }

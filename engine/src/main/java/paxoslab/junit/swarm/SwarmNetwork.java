@@ -27,6 +27,15 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
     return world.choices().drawn("swarm/" + name, u -> u < share ? 1 : 0) != 0;
   }
 
+  /**
+   * As {@link #chooses}, for one of each {@code period} consecutive seeds, so that a test's default
+   * seeds can't miss it.
+   */
+  boolean choosesInTurn(String name, int period, int turn) {
+    boolean due = Math.floorMod(supervisor.header().seed(), period) == turn;
+    return chooses(name, due ? 1 : 0);
+  }
+
   /** The draws of the part with this name. */
   SwarmRandom random(String name) {
     return SwarmRandom.of(supervisor.header().seed(), name);

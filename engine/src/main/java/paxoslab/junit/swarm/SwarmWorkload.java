@@ -37,6 +37,12 @@ public interface SwarmWorkload {
   /** Completes requests for keys or instances from before {@link #fill}, and all open requests. */
   void revisit(List<Integer> servers, SwarmRandom random);
 
+  /** Completes requests with {@link EdgeValues}, at some of these servers. */
+  void writeEdgeValues(List<Integer> servers, SwarmRandom random);
+
+  /** Completes requests that show what has become of those values. */
+  void readEdgeValues(List<Integer> servers, SwarmRandom random);
+
   /** Makes one request at a node, and doesn't wait for it. */
   void request(int node, SwarmRandom random);
 
