@@ -41,7 +41,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   }
 
   /**
-   * Reads a table.
+   * Reads a table that a program wrote, ignoring cells beyond the last column.
    *
    * @param known recognizes column names. The header is the first row with the most known names, or
    *     else with the most filled cells
@@ -51,6 +51,48 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   }
 
   public static RosterTable read(String file, byte[] bytes, Predicate<String> known) {
+    return parse(file, bytes, known).rectangular();
+  }
+
+  /**
+   * Reads a table that people edit. A separator typed inside a value shifts all later cells, so a
+   * row with more cells than the header is rejected.
+   */
+  public static RosterTable readTyped(Path file, Predicate<String> known) throws IOException {
+    RosterTable table = parse(file.toString(), Files.readAllBytes(file), known);
+    int columns = table.header.size();
+    if (!table.hasTrailingSeparators()) {
+      for (Row row : table.rows) {
+        if (row.cells.size() > columns) {
+          String cells = String.join("|", row.cells).replaceAll("\\R", " ");
+          throw new CourseException(
+              ("%s:%d: %d cells for %d columns in '%s'; remove the surplus, or put a value that contains"
+                      + " the separator in quotes, as in \"-2,5\"")
+                  .formatted(file, row.line, row.cells.size(), columns, cells));
+        }
+      }
+    }
+    return table.rectangular();
+  }
+
+  /**
+   * True if all rows end with the same empty surplus, as some programs write them. A space after a
+   * separator suggests a split value instead, such as "Lovelace, Ada".
+   */
+  private boolean hasTrailingSeparators() {
+    return rows.stream()
+        .map(Row::cells)
+        .allMatch(
+            cells ->
+                cells.size() == rows.get(0).cells.size()
+                    && cells.stream().skip(header.size()).allMatch(String::isEmpty)
+                    && cells.stream().noneMatch(cell -> cell.startsWith(" ")));
+  }
+
+  /**
+   * Finds the separator and the header. Rows keep the number of cells that they have in the file.
+   */
+  private static RosterTable parse(String file, byte[] bytes, Predicate<String> known) {
     if (bytes.length > 1 && bytes[0] == 'P' && bytes[1] == 'K') {
       throw new CourseException(file + ": a spreadsheet or a zip; save the table as CSV");
     }
@@ -77,19 +119,24 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     if (best.isEmpty()) {
       throw new CourseException(file + ": " + trouble);
     }
-    List<String> header = new ArrayList<>(best.get(0).cells);
-    header.replaceAll(String::strip);
-    while (header.get(header.size() - 1).isEmpty()) {
+    return new RosterTable(file, best.get(0).cells, best.subList(1, best.size()));
+  }
+
+  /** Pads or cuts each row to the last named column. */
+  private RosterTable rectangular() {
+    List<String> names = new ArrayList<>(header);
+    names.replaceAll(String::strip);
+    while (names.get(names.size() - 1).isEmpty()) {
       // Spreadsheets write trailing separators for empty columns.
-      header.remove(header.size() - 1);
+      names.remove(names.size() - 1);
     }
-    List<Row> rows = new ArrayList<>();
-    for (Row row : best.subList(1, best.size())) {
+    List<Row> fitted = new ArrayList<>();
+    for (Row row : rows) {
       List<String> cells = new ArrayList<>(row.cells);
-      cells.addAll(Collections.nCopies(header.size(), ""));
-      rows.add(new Row(row.line, List.copyOf(cells.subList(0, header.size()))));
+      cells.addAll(Collections.nCopies(names.size(), ""));
+      fitted.add(new Row(row.line, List.copyOf(cells.subList(0, names.size()))));
     }
-    return new RosterTable(file, List.copyOf(header), rows);
+    return new RosterTable(file, List.copyOf(names), fitted);
   }
 
   private static List<Row> rows(String text, char separator) throws IOException {

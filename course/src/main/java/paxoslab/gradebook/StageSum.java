@@ -87,7 +87,7 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
       if (!Files.isRegularFile(file)) {
         throw new CourseException(file + ": no such file; grade that stage with the format csv");
       }
-      RosterTable table = RosterTable.read(file, COLUMNS::contains);
+      RosterTable table = RosterTable.readTyped(file, COLUMNS::contains);
       Path kept = folder.resolve(".roster.csv");
       Roster roster = Files.isRegularFile(kept) ? Roster.written(kept) : Roster.EMPTY;
       Map<Student, Optional<BigDecimal>> scores = new LinkedHashMap<>();

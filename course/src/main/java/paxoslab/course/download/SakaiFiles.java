@@ -90,13 +90,15 @@ record SakaiFiles(RosterTable table, CourseZone zone) {
 
   /** The column with the times, by its English name or by its content; -1 if there is none. */
   private int timeColumn() {
+    int named = RosterColumn.SUBMITTED.in(table.header());
+    if (named >= 0) {
+      return named;
+    }
     return IntStream.range(NAMES + 1, table.header().size())
         .filter(
             column ->
-                RosterColumn.named(table.header().get(column))
-                        .equals(Optional.of(RosterColumn.SUBMITTED))
-                    || table.rows().stream()
-                        .anyMatch(row -> DateColumn.withOffset(cell(row, column)).isPresent()))
+                table.rows().stream()
+                    .anyMatch(row -> DateColumn.withOffset(cell(row, column)).isPresent()))
         .findFirst()
         .orElse(-1);
   }

@@ -1,6 +1,7 @@
 package paxoslab.course.people;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
@@ -51,12 +52,15 @@ final class MoodleLayout {
         !table.rows().isEmpty()
             && RosterColumn.SUBMISSION.in(table.header()) < 0
             && table.rows().stream().allMatch(row -> row.cells().get(0).matches(IDENTIFIER));
-    return numbered
-        ? IntStream.range(2, table.header().size() - 2)
-            .filter(grade -> isGradeBesideMaximum(table, grade))
-            // Other numeric columns can only come earlier.
-            .max()
-        : OptionalInt.empty();
+    if (!numbered) {
+      return OptionalInt.empty();
+    }
+    List<String> names = table.header().stream().map(RosterColumn::plain).toList();
+    int named = Collections.indexOfSubList(names, List.of("grade", "maximumgrade"));
+    return IntStream.range(2, names.size() - 2)
+        .filter(grade -> named < 0 ? isGradeBesideMaximum(table, grade) : grade == named)
+        // Other numeric columns can only come earlier.
+        .max();
   }
 
   private static boolean isGradeBesideMaximum(RosterTable table, int grade) {

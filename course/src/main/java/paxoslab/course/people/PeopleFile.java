@@ -35,7 +35,7 @@ final class PeopleFile {
     if (!Files.isRegularFile(file)) {
       return;
     }
-    RosterTable table = RosterTable.read(file, name -> COLUMNS.contains(plain(name)));
+    RosterTable table = RosterTable.readTyped(file, name -> COLUMNS.contains(plain(name)));
     List<String> header = table.header().stream().map(PeopleFile::plain).toList();
     if (!header.containsAll(COLUMNS.subList(2, 4))) {
       throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));

@@ -121,7 +121,7 @@ public final class Roster {
   }
 
   static RosterTable table(Path file) throws IOException {
-    return RosterTable.read(file, RosterColumn::isName);
+    return RosterTable.readTyped(file, RosterColumn::isName);
   }
 
   /** Rejects a long number that a spreadsheet has rounded to scientific notation. */

@@ -302,19 +302,36 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
             .dated(table.rows().stream().map(this::moodleStudent).toList(), zone);
     List<RosterEntry> listed = new ArrayList<>();
     for (Row row : table.rows()) {
-      List<String> groups = row.cells().subList(Math.min(3, grade), grade);
+      List<String> groups = candidates(row, RosterColumn.GROUP, 3);
       listed.add(new RosterEntry(students.get(listed.size()), groups));
     }
     return listed;
   }
 
   private Student moodleStudent(Row row) {
-    List<String> before = row.cells().subList(1, grade);
     // With anonymous marking there are no names, and the status comes first.
-    boolean hasNames = before.size() > 1 && !table.header().get(1).equalsIgnoreCase("Status");
-    String name = hasNames ? before.get(0).strip() : "";
-    String email = before.stream().filter(cell -> cell.contains("@")).findFirst().orElse("");
+    boolean hasNames =
+        RosterColumn.NAME.in(table.header()) >= 0
+            || (grade > 2 && !table.header().get(1).equalsIgnoreCase("Status"));
+    String name = hasNames ? candidates(row, RosterColumn.NAME, 1).get(0).strip() : "";
+    // A name may contain "@" too.
+    String email =
+        candidates(row, RosterColumn.EMAIL, hasNames ? 2 : 1).stream()
+            .filter(cell -> cell.contains("@"))
+            .findFirst()
+            .orElse("");
     return new Student("", name, email.strip(), id(row), "", "", "", null, null, lateDays(row), "");
+  }
+
+  /**
+   * The cell under a column's header. If no header is recognized, as in most of Moodle's languages,
+   * all cells from the column's first possible position up to the grade.
+   */
+  private List<String> candidates(Row row, RosterColumn column, int first) {
+    int named = column.in(table.header());
+    return named < 0
+        ? row.cells().subList(Math.min(first, grade), grade)
+        : List.of(row.cells().get(named));
   }
 
   private RosterEntry canvasStudent(Row row, String place, CourseZone zone) {

@@ -89,7 +89,7 @@ public record PointChange(BigDecimal points, String reason, String by) {
 
   /** Reads the table, ignoring the case of column names. */
   private static RosterTable table(Path file) throws IOException {
-    RosterTable read = RosterTable.read(file, name -> COLUMNS.contains(plain(name)));
+    RosterTable read = RosterTable.readTyped(file, name -> COLUMNS.contains(plain(name)));
     return new RosterTable(
         read.file(), read.header().stream().map(PointChange::plain).toList(), read.rows());
   }
@@ -153,6 +153,11 @@ public record PointChange(BigDecimal points, String reason, String by) {
           place + "points is '" + cells.get(1) + "'; write the difference, such as +15 or -2.5");
     } else if (cells.get(2).isEmpty()) {
       throw new CourseException(place + "no reason; the student will read it");
+    } else if (cells.get(2).matches("\\d+") && !points.contains(".")) {
+      // If the last column is empty, a decimal comma leaves no surplus cell.
+      throw new CourseException(
+          "%spoints is '%s' and reason is '%s'; write %s.%s if that is one number, and a reason in words"
+              .formatted(place, points, cells.get(2), points, cells.get(2)));
     }
     return new PointChange(new BigDecimal(points), cells.get(2), cells.get(3));
   }

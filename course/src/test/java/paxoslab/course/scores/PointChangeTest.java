@@ -131,4 +131,15 @@ class PointChangeTest {
     assertThat(new String(PointChange.together(List.of(first, second)), UTF_8).lines())
         .containsExactly("\uFEFFstudent,points,reason,by", "ann,-2,late,", "bob,+1,help,ta");
   }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"ada,-2,5,late,Ray", "ada,-2,5,late,", "ada,-2,5,late", "ada,-2,late, sorry,Ray"})
+  void commaInsideAValueIsRejected(String row) throws IOException {
+    Files.writeString(root.resolve("changes.csv"), "student,points,reason,by\n" + row);
+    Roster roster = new Roster(List.of(Student.of("ada")), false);
+
+    assertThatThrownBy(() -> PointChange.in(new ResultFolder(root), roster, new CoursePeople(), ""))
+        .hasMessageContainingAll("changes.csv:2", "-2");
+  }
 }

@@ -1,0 +1,70 @@
+package paxoslab.course.people;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.course.CourseZone;
+
+/** Each cell of a roster is read under its own header. */
+class RosterCellsTest {
+  @TempDir private Path folder;
+
+  private Path file(String text) throws IOException {
+    return Files.writeString(folder.resolve("roster.csv"), text);
+  }
+
+  private RosterEntry first(String text) throws IOException {
+    return RosterFile.read(file(text), List.of(), CourseZone.HERE).rows().get(0);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Lee,Ann,ann@x,B", "Lee, Ann,ann@x,", "Lee,Ann,ann@x,\nBob,bob@x,"})
+  void shiftedRowIsRejected(String rows) {
+    assertThatThrownBy(() -> first("name,email,section\n" + rows))
+        .hasMessageContaining("roster.csv:2: 4 cells for 3 columns");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "name,email\nAnn,ann@x,\nBob,bob@x,",
+        "name,email,\nAnn,ann@x,remark\nBob,bob@x,",
+        "name,email,section\nAnn,ann@x"
+      })
+  void trailingSeparatorsUnnamedColumnsAndShortRowsAreAccepted(String text) throws IOException {
+    assertThat(first(text).student().email()).isEqualTo("ann@x");
+  }
+
+  @Test
+  void headersDecideBeforeContents() throws IOException {
+    String text =
+        """
+        Identifier,Tutor,Full name,Email address,Room,Group,Grade,Maximum grade,Bonus,Week,Remark
+        Participant 7,ray@x,Mei @ May,mei@x,Red,Blue,,30.00,1,4,
+        """;
+
+    assertThat(first(text).student().name()).isEqualTo("Mei @ May");
+    assertThat(first(text).student().email()).isEqualTo("mei@x");
+    assertThat(first(text).groups()).containsExactly("Blue");
+    assertThat(Worksheet.read(file(text)).orElseThrow().column()).isEqualTo("Grade");
+  }
+
+  @Test
+  void nameIsNoAddressInAnUnknownLanguage() throws IOException {
+    String text =
+        """
+        Pengecam,Nama penuh,Alamat emel,Status,Gred,Gred maksimum,Boleh diubah
+        Peserta 7,Mei@May,mei@x,Dihantar,,30.00,Ya
+        """;
+
+    assertThat(first(text).student().email()).isEqualTo("mei@x");
+  }
+}
