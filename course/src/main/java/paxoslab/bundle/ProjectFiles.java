@@ -40,23 +40,44 @@ final class ProjectFiles {
         : new TreeSet<>();
   }
 
-  private static boolean hasGit(Path root) {
+  /**
+   * The files that grading reads, whether or not git tracks them. Hidden tests are often ignored.
+   */
+  static SortedSet<String> ofGrader(Path root) throws IOException {
+    SortedSet<String> paths = new TreeSet<>(List.of("course.json"));
+    for (String folder : List.of("labs/", "lessons/src/", "reference-solution/src/")) {
+      found(root.resolve(folder)).forEach(path -> paths.add(folder + path));
+    }
+    paths.removeIf(path -> !Files.isRegularFile(root.resolve(path)));
+    return paths;
+  }
+
+  /** Makes a new folder a repository that tracks all its files. */
+  static void trackAll(Path folder) throws IOException {
+    git(folder, "init", "--quiet");
+    git(folder, "add", "--force", "--intent-to-add", ".");
+  }
+
+  static boolean hasGit(Path root) {
     return Files.exists(root.resolve(".git"));
   }
 
   private static SortedSet<String> git(Path root, String... words) throws IOException {
     List<String> command = new ArrayList<>(List.of("git", "-C", root.toString()));
     command.addAll(List.of(words));
+    ProcessBuilder builder = new ProcessBuilder(command);
+    // In a git hook, these would redirect the command to the hook's repository.
+    builder.environment().keySet().removeAll(List.of("GIT_DIR", "GIT_INDEX_FILE", "GIT_WORK_TREE"));
     Process git;
     try {
-      git = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
+      git = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
     } catch (IOException e) {
       throw new IOException("git can't be started to list the files; install it", e);
     }
     git.getOutputStream().close();
     String output = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     if (git.onExit().join().exitValue() != 0) {
-      throw new IOException("\"git ls-files\" fails in " + root + "; try it there");
+      throw new IOException("\"git " + words[0] + "\" fails in " + root + "; try it there");
     }
     SortedSet<String> paths = new TreeSet<>(List.of(output.split("\0")));
     paths.remove("");

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,6 +22,7 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
           "CHANGELOG.md",
           "CONTRIBUTING.md",
           "LICENSE",
+          "course.json",
           "docs/",
           "handout.md",
           "lab",
@@ -45,10 +47,12 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
   public static StaffPackage of(Path root, List<Path> classPath, Path toolkit) throws IOException {
     SortedMap<String, byte[]> files =
         new TreeMap<>(LabJars.of(classPath, root, JavaFxJars.in(toolkit)).files());
-    for (String path : ProjectFiles.of(root)) {
+    Set<String> paths = ProjectFiles.of(root);
+    paths.addAll(ProjectFiles.ofGrader(root));
+    for (String path : paths) {
       if (path.equals(README)) {
         files.put("README.md", Files.readAllBytes(root.resolve(path)));
-      } else if (StudentTree.isIn(PARTS, path) && !path.endsWith(StudentProject.POM)) {
+      } else if (StudentTree.isIn(PARTS, path) && !path.equals("labs/" + StudentProject.POM)) {
         files.put(path, Files.readAllBytes(root.resolve(path)));
       }
     }

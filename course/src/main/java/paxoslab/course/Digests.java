@@ -12,10 +12,13 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
+import java.util.Collection;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import paxoslab.graded.GradedSuite;
 import paxoslab.intake.Digest;
@@ -47,11 +50,7 @@ public final class Digests {
       for (Class<?> type : List.of(Lesson.class, GradedSuite.class, Digests.class)) {
         modules.add(Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()));
       }
-      StringBuilder digests = new StringBuilder();
-      for (Path module : modules) {
-        digests.append(ofClasses(module));
-      }
-      return version + " " + ofText(digests.toString()).substring(0, 12);
+      return version + " " + ofClasses(modules);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (URISyntaxException e) {
@@ -59,24 +58,49 @@ public final class Digests {
     }
   }
 
-  /** A digest of compiled classes, equal for a directory and a jar with the same content. */
-  static String ofClasses(Path classes) throws IOException {
-    if (Files.isDirectory(classes)) {
-      return ofTree(classes, Digests::hasEffect);
+  /** A digest of compiled classes, however they are distributed among directories and jars. */
+  static String ofClasses(Collection<Path> modules) throws IOException {
+    SortedMap<String, String> files = new TreeMap<>();
+    for (Path module : modules) {
+      if (Files.isDirectory(module)) {
+        files.putAll(byName(module, Digests::hasEffect));
+      } else {
+        try (FileSystem jar = FileSystems.newFileSystem(module)) {
+          files.putAll(byName(jar.getPath("/"), Digests::hasEffect));
+        }
+      }
     }
-    try (FileSystem jar = FileSystems.newFileSystem(classes)) {
-      return ofTree(jar.getPath("/"), Digests::hasEffect);
-    }
+    return ofText(files.toString()).substring(0, 12);
   }
 
   /** A digest of a folder with tests, such as a lab's, ignoring the recorded runs for lectures. */
-  public static String ofLessons(Path sources) {
-    return ofTree(sources, file -> !file.startsWith("gallery") || file.toString().endsWith(".java"))
-        .substring(0, 12);
+  public static String ofLessons(Path sources) throws IOException {
+    Predicate<Path> counts =
+        file -> !file.startsWith("gallery") || file.toString().endsWith(".java");
+    return ofText(byName(sources, counts).toString()).substring(0, 12);
   }
 
+  /** False also for the manifest and the sources, which only a packaged jar has. */
   private static boolean hasEffect(Path file) {
-    return file.getNameCount() < 2 || !WITHOUT_EFFECT.contains(file.getName(1).toString());
+    return file.startsWith("paxoslab")
+        && !WITHOUT_EFFECT.contains(file.getName(1).toString())
+        && !file.toString().endsWith(".java");
+  }
+
+  /** Each file's digest, alike on all systems: sorted as strings, and without such as .DS_Store. */
+  private static SortedMap<String, String> byName(Path top, Predicate<Path> counts)
+      throws IOException {
+    SortedMap<String, String> digests = new TreeMap<>();
+    for (Path file : Folders.files(top, Integer.MAX_VALUE, false)) {
+      Path name = top.relativize(file);
+      if (counts.test(name)
+          && !file.getFileName().toString().startsWith(".")
+          && Files.isRegularFile(file)) {
+        digests.put(
+            name.toString().replace('\\', '/'), hex(Digest.sha256(), Files.readAllBytes(file)));
+      }
+    }
+    return digests;
   }
 
   public static String ofText(String text) {

@@ -21,4 +21,21 @@ class StaffPackageTest {
 
     assertThat(staff.files()).containsKey(durable);
   }
+
+  @Test
+  void holdsTheUntrackedFilesThatGradingReads(@TempDir Path root) throws IOException {
+    String[] graded = {"course.json", "labs/mine/Lab.java", "lessons/src/hidden/Exam.java"};
+    StaffTree tree = StaffTree.in(root);
+    tree.complete();
+    tree.put(".gitignore", "hidden/");
+    ProjectFiles.trackAll(root);
+    for (String path : graded) {
+      tree.put(path, "");
+    }
+    tree.put("docs/draft.md", "");
+
+    StaffPackage staff = StaffPackage.of(root, List.of(), root.resolve("target/lab/javafx"));
+
+    assertThat(staff.files()).containsKeys(graded).doesNotContainKey("docs/draft.md");
+  }
 }

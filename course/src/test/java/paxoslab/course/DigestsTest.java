@@ -95,13 +95,33 @@ class DigestsTest {
       write(zip, "paxoslab/check/Check.class", "check");
       write(zip, "paxoslab/cli/Main.class", "cli");
     }
-    String build = Digests.ofClasses(jar);
-    assertThat(build).isEqualTo(Digests.ofClasses(folder.resolve("classes")));
+    String build = Digests.ofClasses(List.of(jar));
+    assertThat(build).isEqualTo(Digests.ofClasses(List.of(folder.resolve("classes"))));
 
     Files.writeString(folder.resolve("classes/paxoslab/cli/Main.class"), "other");
-    assertThat(build).isEqualTo(Digests.ofClasses(folder.resolve("classes")));
+    assertThat(build).isEqualTo(Digests.ofClasses(List.of(folder.resolve("classes"))));
 
     Files.writeString(folder.resolve("classes/paxoslab/check/Check.class"), "other");
-    assertThat(build).isNotEqualTo(Digests.ofClasses(folder.resolve("classes")));
+    assertThat(build).isNotEqualTo(Digests.ofClasses(List.of(folder.resolve("classes"))));
+  }
+
+  @Test
+  void packagedJarIsTheSameBuildAsItsModules() throws IOException {
+    List<Path> modules = List.of(folder.resolve("sim"), folder.resolve("graded"));
+    Path jar = folder.resolve("harness.jar");
+    try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
+      write(zip, "META-INF/MANIFEST.MF", "Class-Path: gson.jar");
+      write(zip, "paxoslab/sim/A.java", "source");
+      for (Path module : modules) {
+        String name = "paxoslab/" + module.getFileName() + "/A.class";
+        write(zip, name, "code");
+        Files.createDirectories(module.resolve(name).getParent());
+        Files.writeString(module.resolve(name), "code");
+      }
+    }
+
+    assertThat(Digests.ofClasses(List.of(jar)))
+        .isEqualTo(Digests.ofClasses(modules))
+        .isNotEqualTo(Digests.ofClasses(modules.subList(0, 1)));
   }
 }

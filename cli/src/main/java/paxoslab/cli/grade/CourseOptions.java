@@ -166,6 +166,12 @@ public final class CourseOptions {
       surroundings()
           .err()
           .println("using " + surroundings().named(file) + "; --rubric chooses another file");
+      if (isHere && Files.mismatch(file, here) >= 0) {
+        surroundings()
+            .err()
+            .println(
+                "warning: the course.json in this folder differs, and is ignored; --rubric course.json uses it");
+      }
     }
   }
 
