@@ -199,4 +199,9 @@ public final class TraceWriter implements TraceSink {
       throw new UncheckedIOException(e);
     }
   }
+
+  /** An event's line in a trace file. */
+  public static String line(TraceEvent event) {
+    return String.valueOf(LineEncoder.full().event(event));
+  }
 }

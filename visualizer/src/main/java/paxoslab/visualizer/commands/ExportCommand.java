@@ -163,10 +163,10 @@ final class ExportCommand implements Callable<Integer> {
       boolean gif = kind == ExportKind.GIF;
       int wide = width != null ? width : gif ? 1280 : SnapshotOptions.DEFAULT.width();
       int high = height != null ? height : gif ? 720 : SnapshotOptions.DEFAULT.height();
-      Notes notes = Notes.of(trace);
       SnapshotOptions options = new SnapshotOptions(at, wide, high, theme(), range, millis);
       TraceFile file = TraceFile.open(trace);
       file.problems().forEach(this::warn);
+      Notes notes = Notes.of(trace, file.trace());
       notes.doubts(file.trace()).forEach(this::warn);
       refuseWhatIsNotThere(file.trace());
       // First, as this loads the run's lab.

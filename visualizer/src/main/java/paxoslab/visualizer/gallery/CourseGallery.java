@@ -37,7 +37,9 @@ record CourseGallery(Path root, Consumer<String> warnings) {
     if (recorded.events().isEmpty()) {
       throw new UserError(trace + " holds no events; there is nothing to show");
     }
-    Map<Integer, Note> byEvent = mergedNotes(Notes.of(trace), recorded, text, ask);
+    Notes given = Notes.of(trace, recorded);
+    given.doubts(recorded).forEach(warnings);
+    Map<Integer, Note> byEvent = mergedNotes(given, recorded, text, ask);
     GalleryFolders folders = GalleryFolders.of(null, root);
     String name = folders.newName(title, root);
     Path added = folders.run(name);

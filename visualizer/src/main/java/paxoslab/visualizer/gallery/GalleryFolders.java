@@ -115,7 +115,7 @@ record GalleryFolders(Path runs, Path scripts) {
     TraceWriter.write(file, run);
     int scale = run.header().nodes().size() > MANY_LANES ? 120 : 80;
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
-    new RunExporter(new Timeline(run, Notes.of(file)), end)
+    new RunExporter(new Timeline(run, Notes.of(file, run)), end)
         .write(
             RunSources.NONE,
             ExportKind.PNG,

@@ -58,9 +58,12 @@ final class Lecture {
     close();
     file = trace;
     try {
-      notes = Notes.of(trace.toAbsolutePath());
+      notes = Notes.of(trace.toAbsolutePath(), run.trace());
       stops = LectureStops.of(notes, run);
-      notes.doubts(run.trace()).stream().findFirst().ifPresent(notice::say);
+      notes.doubts(run.trace()).stream()
+          .limit(MAX_ERROR_LINES)
+          .reduce((a, b) -> a + "\n" + b)
+          .ifPresent(notice::say);
     } catch (IOException e) {
       // Showing all errors of a long file would cover the run.
       whyNone =

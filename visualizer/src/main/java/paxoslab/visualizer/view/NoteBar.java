@@ -73,17 +73,7 @@ final class NoteBar extends HBox {
    * the file.
    */
   private Note written() {
-    String question = ask.getText().strip();
-    Note kept = question.equals(before.ask()) ? before : new Note("");
-    String text = field.getText().strip();
-    return new Note(
-        text,
-        question,
-        kept.choices(),
-        kept.right(),
-        answer.getText().strip(),
-        kept.marks(),
-        before.view());
+    return before.edited(field.getText().strip(), ask.getText().strip(), answer.getText().strip());
   }
 
   private void leave() {

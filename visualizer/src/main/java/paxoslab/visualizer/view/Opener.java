@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
@@ -119,7 +120,7 @@ final class Opener {
     try {
       TraceFile file =
           TraceFile.open(path, (events, done) -> reportProgress(reading, events, done));
-      RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes(path)));
+      RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes(path, file.trace())));
       later(reading, () -> whole(reading, file, screen));
     } catch (CancellationException e) {
       // stop() has already reported this.
@@ -139,9 +140,9 @@ final class Opener {
    * The notes on a run, or null if they can't be read. The lecture reports the error when it opens
    * them.
    */
-  private static @Nullable Notes notes(Path trace) {
+  private static @Nullable Notes notes(Path trace, Trace run) {
     try {
-      return Notes.of(trace.toAbsolutePath());
+      return Notes.of(trace.toAbsolutePath(), run);
     } catch (IOException e) {
       return null;
     }

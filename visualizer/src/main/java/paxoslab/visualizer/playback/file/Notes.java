@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
@@ -24,6 +26,7 @@ import paxoslab.report.ResultsFile;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.WholeFile;
+import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
 
 /**
  * A lecturer's bookmarks and notes on a run, stored beside the trace: {@code run.jsonl} has {@code
@@ -115,6 +118,20 @@ public final class Notes {
           other.view == null ? view : other.view);
     }
 
+    /**
+     * This note with other wording. It keeps its choices, unless it gains or loses its question,
+     * which would turn captions into answers or the reverse.
+     */
+    public Note edited(String newText, String newAsk, String newAnswer) {
+      return newAsk.isEmpty() == ask.isEmpty()
+          ? new Note(newText, newAsk, choices, right, newAnswer, marks, view)
+          : new Note(newText, newAsk, List.of(), 0, newAnswer, marks, view);
+    }
+
+    private Note renumbered(UnaryOperator<Integer> ids) {
+      return new Note(text, ask, choices, right, answer, marks.stream().map(ids).toList(), view);
+    }
+
     /** True if the note has no question and uses its choices as labels for its marks. */
     public boolean labelsMarks() {
       return ask.isEmpty() && !choices.isEmpty();
@@ -164,6 +181,15 @@ public final class Notes {
   /** The line in the file of each event that a note names. */
   private final Map<Integer, Integer> lines = new HashMap<>();
 
+  /** The events as they were when their notes were saved, by id. */
+  private final Map<Integer, Anchor> anchors = new TreeMap<>();
+
+  /** The ids that may now belong to other events than their notes meant. */
+  private final Set<Integer> unsure = new TreeSet<>();
+
+  /** Null if the notes were read without their run. */
+  private @Nullable EventAnchors events;
+
   private boolean isLecture;
 
   /** A warning if the file's encoding isn't recognized. */
@@ -176,8 +202,15 @@ public final class Notes {
     this.file = file;
   }
 
+  /** Reads the notes on a run. If it was recorded again, they follow their events. */
+  public static Notes of(Path trace, Trace run) throws IOException {
+    Notes notes = of(trace);
+    notes.follow(new EventAnchors(run));
+    return notes;
+  }
+
   /**
-   * Reads the notes on a trace; empty if there is no notes file.
+   * Reads the notes on a trace, with the ids that the file gives; empty if there is no notes file.
    *
    * @throws IOException with one line per error, giving the file, the position and the remedy
    */
@@ -189,6 +222,32 @@ public final class Notes {
     Notes own = read(trace.resolveSibling(trace.getFileName() + ".own-notes.json"));
     own.lecture = notes;
     return own;
+  }
+
+  private void follow(EventAnchors run) {
+    events = run;
+    anchors.keySet().retainAll(lines.keySet());
+    Map<Integer, Anchor> found = new HashMap<>();
+    anchors.forEach((id, saved) -> run.find(saved).ifPresent(now -> found.put(id, now)));
+    UnaryOperator<Integer> ids = id -> found.containsKey(id) ? found.get(id).event() : id;
+    if (lines.keySet().stream().map(ids).distinct().count() < lines.size()) {
+      // One note would replace another that has to stay, so none moves.
+      found.entrySet().removeIf(move -> move.getKey() != move.getValue().event());
+    }
+    // An upgrade may replace a lecture's run, so there a note without an anchor is in doubt too.
+    unsure.addAll(lecture == null ? anchors.keySet() : lines.keySet());
+    unsure.removeAll(found.keySet());
+    anchors.putAll(found);
+    notes.replaceAll((id, note) -> note.renumbered(ids));
+    renumber(notes, ids);
+    renumber(anchors, ids);
+    renumber(lines, ids);
+  }
+
+  private static <T> void renumber(Map<Integer, T> byId, UnaryOperator<Integer> ids) {
+    Map<Integer, T> before = new HashMap<>(byId);
+    byId.clear();
+    before.forEach((id, value) -> byId.put(ids.apply(id), value));
   }
 
   private static Notes read(Path file) throws IOException {
@@ -214,10 +273,12 @@ public final class Notes {
       all.wrong("version", why.formatted(version, VERSION));
       return this;
     }
-    all.with("notes").only(Set.of("format", "version", "lecture", "notes"));
+    all.with("notes").only(Set.of("format", "version", "lecture", "notes", "anchors"));
     all.value("format", "write " + FORMAT, text -> Optional.of(text).filter(FORMAT::equals));
     isLecture = Boolean.TRUE.equals(all.flag("lecture"));
     all.items("notes", "a note").forEach(this::add);
+    all.values("anchors", "delete it", Anchor::parse)
+        .forEach(anchor -> anchors.put(anchor.event(), anchor));
     return this;
   }
 
@@ -258,7 +319,31 @@ public final class Notes {
       String form = "%s:%d: %s event %d, but the run ends with %d";
       doubts.add(form.formatted(file, lines.get(event), why, event, last));
     }
+    String moved =
+        notes.entrySet().stream()
+            .filter(
+                note ->
+                    named(note.getKey(), note.getValue())
+                        .anyMatch(id -> unsure.contains(id) && !left.contains(id)))
+            .map(note -> note.getKey() + " (" + beginning(note.getValue()) + ")")
+            .collect(Collectors.joining(", "));
+    if (!moved.isEmpty()) {
+      doubts.add(
+          ("%s: the run may have changed since your notes on these events: %s; correct their numbers"
+                  + " in the file, and confirm each in the visualizer with M and Enter")
+              .formatted(file, moved));
+    }
     return doubts;
+  }
+
+  private static String beginning(Note note) {
+    String words = (note.text + " " + note.ask).strip().replaceAll("\\s+", " ");
+    return words.isEmpty() ? "a bookmark" : '"' + words.replaceFirst("^(.{30}).+", "$1...") + '"';
+  }
+
+  /** A note's event and its marks. */
+  private static Stream<Integer> named(int event, Note note) {
+    return Stream.concat(Stream.of(event), note.marks.stream());
   }
 
   /** The file that receives the lecturer's edits. */
@@ -289,7 +374,18 @@ public final class Notes {
       Files.deleteIfExists(file);
       return;
     }
-    write(file, notes, false);
+    if (note != null && events != null) {
+      // Saving confirms this note. Others that are in doubt stay so.
+      named(event, note).forEach(unsure::remove);
+      named(event, note).forEach(anchors::remove);
+      for (int id :
+          notes.entrySet().stream().flatMap(one -> named(one.getKey(), one.getValue())).toList()) {
+        if (!unsure.contains(id) && !anchors.containsKey(id)) {
+          events.of(id).ifPresent(anchor -> anchors.put(id, anchor));
+        }
+      }
+    }
+    write(file, notes, false, anchors.values().stream().map(Anchor::text).toList());
   }
 
   /**
@@ -299,8 +395,25 @@ public final class Notes {
    */
   public static void write(Path file, Map<Integer, Note> notes, boolean lecture)
       throws IOException {
-    record Saved(String format, int version, @Nullable Boolean lecture, List<JsonObject> notes) {}
-    Saved all = new Saved(FORMAT, VERSION, lecture ? true : null, new ArrayList<>());
+    write(file, notes, lecture, List.of());
+  }
+
+  private static void write(
+      Path file, Map<Integer, Note> notes, boolean lecture, List<String> anchors)
+      throws IOException {
+    record Saved(
+        String format,
+        int version,
+        @Nullable Boolean lecture,
+        List<JsonObject> notes,
+        @Nullable List<String> anchors) {}
+    Saved all =
+        new Saved(
+            FORMAT,
+            VERSION,
+            lecture ? true : null,
+            new ArrayList<>(),
+            anchors.isEmpty() ? null : anchors);
     notes.forEach((event, note) -> all.notes.add(note.json(event)));
     WholeFile.write(file, ResultsFile.GSON.toJson(all) + "\n");
   }

@@ -13,6 +13,7 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
+import paxoslab.trace.Trace;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -87,7 +88,8 @@ record RunCards(Consumer<Path> open, Executor background) {
    */
   private static void read(Path trace, CanvasView picture, Label label, boolean lecture) {
     try {
-      Timeline run = new Timeline(TraceFile.open(trace).trace(), lecture ? Notes.of(trace) : null);
+      Trace recorded = TraceFile.open(trace).trace();
+      Timeline run = new Timeline(recorded, lecture ? Notes.of(trace, recorded) : null);
       Diagram diagram = RunScreen.of(run).diagram();
       Selection.of(run); // This is slow, so compute it off the UI thread.
       List<Slide> slides = Slide.all(LectureStops.of(run), run);

@@ -220,4 +220,14 @@ class NotesTest {
     assertThat(notes.all().get(41).right()).isEqualTo(2);
     assertThat(notes.all().get(62).marks()).containsExactly(30, 42);
   }
+
+  @Test
+  void editedQuestionKeepsItsChoicesAndMarks() {
+    Note note = new Note("", "Woh?", List.of("p0", "p1"), 2, "", List.of(3));
+
+    assertThat(note.edited("", "Who?", "p1"))
+        .isEqualTo(new Note("", "Who?", List.of("p0", "p1"), 2, "p1", List.of(3)));
+    assertThat(note.edited("Look.", "", ""))
+        .isEqualTo(new Note("Look.", "", List.of(), 0, "", List.of(3)));
+  }
 }

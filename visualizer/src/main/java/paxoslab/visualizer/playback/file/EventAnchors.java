@@ -1,0 +1,112 @@
+package paxoslab.visualizer.playback.file;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceWriter;
+
+/** Identifies a run's events by their contents, so that notes find them in a new recording. */
+final class EventAnchors {
+  /** The fields that change if other events are added or delayed, or if the code is edited. */
+  private static final List<String> UNSTABLE = List.of("id", "t", "rpc", "send", "cause", "at");
+
+  /**
+   * The saved description of an event.
+   *
+   * @param event its id in the recording that the note was written on
+   * @param checksum covers its kind, its nodes, its values and the messages that it is about
+   * @param position its place among the events with that checksum, from 0
+   * @param count the number of those events
+   */
+  record Anchor(int event, long micros, long checksum, int position, int count) {
+    private static final Pattern TEXT =
+        Pattern.compile("(\\d{1,9}) (\\d{1,18}) ([0-9a-f]{1,8}) (\\d{1,9})/(\\d{1,9})");
+
+    static Optional<Anchor> parse(String text) {
+      return Optional.of(TEXT.matcher(text))
+          .filter(Matcher::matches)
+          .map(
+              parts ->
+                  new Anchor(
+                      Integer.parseInt(parts.group(1)),
+                      Long.parseLong(parts.group(2)),
+                      Long.parseLong(parts.group(3), 16),
+                      Integer.parseInt(parts.group(4)),
+                      Integer.parseInt(parts.group(5))))
+          .filter(anchor -> anchor.position < anchor.count);
+    }
+
+    String text() {
+      return "%s %s %x %s/%s".formatted(event, micros, checksum, position, count);
+    }
+  }
+
+  private final List<TraceEvent> events;
+  private final RunIndex index;
+
+  /** Filled on demand, because only a changed run needs the checksums of all its events. */
+  private final Map<Long, List<TraceEvent>> byChecksum = new HashMap<>();
+
+  EventAnchors(Trace run) {
+    events = run.events();
+    index = new RunIndex(events);
+  }
+
+  /** The anchor of an event; empty if the run has none with this id. */
+  Optional<Anchor> of(int id) {
+    return index.event(id).map(this::anchor);
+  }
+
+  private Anchor anchor(TraceEvent event) {
+    long checksum = checksum(event);
+    List<TraceEvent> alike =
+        events.stream()
+            .filter(other -> other.getClass() == event.getClass() && other.peer() == event.peer())
+            .filter(other -> checksum(other) == checksum)
+            .toList();
+    return new Anchor(event.id(), event.t(), checksum, alike.indexOf(event), alike.size());
+  }
+
+  /** The same event in this run; empty if it is gone, or can't be told from its repetitions. */
+  Optional<Anchor> find(Anchor saved) {
+    if (index
+        .event(saved.event)
+        .filter(same -> same.t() == saved.micros && checksum(same) == saved.checksum)
+        .isPresent()) {
+      return Optional.of(saved);
+    }
+    if (byChecksum.isEmpty()) {
+      byChecksum.putAll(events.stream().collect(Collectors.groupingBy(this::checksum)));
+    }
+    List<TraceEvent> alike = byChecksum.getOrDefault(saved.checksum, List.of());
+    return alike.size() == saved.count
+        ? Optional.of(anchor(alike.get(saved.position)))
+        : Optional.empty();
+  }
+
+  private long checksum(TraceEvent event) {
+    CRC32 sum = new CRC32();
+    sum.update(content(event));
+    index.request(event).ifPresent(request -> sum.update(content(request)));
+    index.reply(event).ifPresent(reply -> sum.update(content(reply)));
+    return sum.getValue();
+  }
+
+  /** Uses the trace format, because later versions keep that. */
+  private static byte[] content(TraceEvent event) {
+    JsonObject line = JsonParser.parseString(TraceWriter.line(event)).getAsJsonObject();
+    UNSTABLE.forEach(line::remove);
+    return line.toString().getBytes(StandardCharsets.UTF_8);
+  }
+}
