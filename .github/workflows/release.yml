@@ -1,4 +1,4 @@
-# Attaches both zips to a tag such as v0.1.0, and publishes the site. It has never run on GitHub.
+# Attaches the students' zip to a tag such as v0.1.0, and publishes the site. It has never run on GitHub.
 # In the repository's settings, choose "GitHub Actions" as the source of Pages, and allow the tags
 # v* in the environment github-pages.
 # In a private copy it runs only when started by hand on a tag, because the site is usually public.
@@ -7,17 +7,27 @@ on:
   push:
     tags: ["v*"]
   workflow_dispatch:
+    inputs:
+      staff:
+        description: Also attach the staff's zip, WITH THE SOLUTIONS
+        type: boolean
+        default: false
 permissions:
   contents: read
 concurrency: release
 jobs:
   build:
-    if: github.ref_type == 'tag' && (github.event_name == 'workflow_dispatch' || github.event.repository.private == false)
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
     runs-on: ubuntu-latest
     timeout-minutes: 30
     permissions:
       contents: write
     steps:
+      - name: Require a tag
+        if: github.ref_type != 'tag'
+        run: |
+          echo "::error::$GITHUB_REF_NAME is a branch; choose a tag under 'Use workflow from'"
+          exit 1
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
@@ -32,13 +42,14 @@ jobs:
       - uses: actions/upload-pages-artifact@v5
         with:
           path: target/release/site
-      # Only people who can read the repository, and so its solutions, can download these.
       # An immutable release accepts no files later, so a new release is created with them.
       - name: Attach the zips to the tag
         env:
           GH_TOKEN: ${{ github.token }}
+          WITH_STAFF: ${{ inputs.staff }}
         run: |
-          zips=(target/release/site/*.zip target/release/*.zip)
+          zips=(target/release/site/*.zip)
+          if [ "$WITH_STAFF" = true ]; then zips+=(target/release/*.zip); fi
           if gh release view "$GITHUB_REF_NAME" >/dev/null 2>&1; then
             gh release upload "$GITHUB_REF_NAME" "${zips[@]}" --clobber
           else
