@@ -29,6 +29,16 @@ final class ThirdParty {
   private static final Pattern APACHE_BY_NAME =
       Pattern.compile("(?:error_prone_annotations|gson|jspecify|picocli|snakeyaml)-.*");
 
+  /** Section 3.1(a) of JUnit's licence requires this statement. */
+  private static final String JUNIT_SOURCES =
+      """
+      JUnit's source code is available under the Eclipse Public License 2.0, at
+      https://github.com/junit-team/junit-framework and beside these jars in Maven Central.
+      """;
+
+  /** It is on the class path, and so in the package, exactly if the fonts are. */
+  private static final String FONT_LICENCE = "/paxoslab/visualizer/drawing/canvas/OFL.txt";
+
   private static final String RULE = "=".repeat(80) + "\n";
 
   private ThirdParty() {}
@@ -49,6 +59,8 @@ final class ThirdParty {
       }
       if (texts.isEmpty()) {
         without.add(jar.getKey());
+      } else if (jar.getKey().startsWith("junit-")) {
+        texts.add(0, JUNIT_SOURCES);
       }
       for (String text : texts) {
         jarsByText.computeIfAbsent(text, one -> new ArrayList<>()).add(jar.getKey());
@@ -62,6 +74,13 @@ final class ThirdParty {
           .orElseThrow(() -> new IOException(jar + " holds no licence; add it to ThirdParty.java"))
           .getValue()
           .add(jar);
+    }
+    try (InputStream fonts = ThirdParty.class.getResourceAsStream(FONT_LICENCE)) {
+      if (fonts != null) {
+        jarsByText.put(
+            text(fonts.readAllBytes()),
+            List.of("IBM Plex Sans and IBM Plex Mono, in " + JarKind.WINDOW.jar + "-*.jar"));
+      }
     }
     jarsByText.put(text(ProjectFiles.resource("toolkit-licence.txt")), List.of("javafx*.jar"));
     StringBuilder all = new StringBuilder("Paxos Lab includes this third-party software.\n");
