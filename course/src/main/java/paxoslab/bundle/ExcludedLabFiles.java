@@ -2,10 +2,11 @@ package paxoslab.bundle;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,7 +47,7 @@ public record ExcludedLabFiles(List<String> begins) {
     if (begins.isEmpty()) {
       return text;
     }
-    Set<String> sections = new HashSet<>();
+    Map<String, Boolean> isKept = new HashMap<>();
     List<String> kept = new ArrayList<>();
     boolean code = false;
     int level = 0; // of the section that is being left out
@@ -58,19 +59,23 @@ public record ExcludedLabFiles(List<String> begins) {
         if (level == 0 || depth <= level) {
           level = has(page + "#" + heading.group(2)) ? depth : 0;
         }
-        if (level == 0) {
-          sections.add("#" + anchor(heading.group(2)));
-        }
+        isKept.merge("#" + anchor(heading.group(2)), level == 0, Boolean::logicalOr);
       }
       if (level == 0) {
         kept.add(line);
       }
     }
-    return String.join("\n", withoutLinks(page, kept, sections));
+    // A handout without Paxos already lacks some numbered sections. A mistyped link keeps its text.
+    Predicate<String> isCut =
+        link ->
+            isKept.containsKey(link)
+                ? !isKept.get(link)
+                : page.equals("handout.md") && link.matches("#\\d.*");
+    return String.join("\n", withoutLinks(page, kept, isCut));
   }
 
   /** Removes each list item and table row that links to a missing file or section. */
-  private List<String> withoutLinks(String page, List<String> lines, Set<String> sections) {
+  private List<String> withoutLinks(String page, List<String> lines, Predicate<String> isCut) {
     List<String> kept = new ArrayList<>();
     int next;
     for (int i = 0; i < lines.size(); i = next) {
@@ -80,21 +85,20 @@ public record ExcludedLabFiles(List<String> begins) {
         next++;
       }
       List<String> block = lines.subList(i, next);
-      if (!item && !lines.get(i).startsWith("| ") || !hasDeadLink(page, block, sections)) {
+      if (!item && !lines.get(i).startsWith("| ") || !hasDeadLink(page, block, isCut)) {
         kept.addAll(block);
       }
     }
     return kept;
   }
 
-  private boolean hasDeadLink(String page, List<String> block, Set<String> sections) {
+  private boolean hasDeadLink(String page, List<String> block, Predicate<String> isCut) {
     return LINK.matcher(String.join("\n", block))
         .results()
         .map(link -> link.group(1))
         .filter(target -> !target.contains(":"))
         .anyMatch(
-            target ->
-                target.startsWith("#") ? !sections.contains(target) : lacks(beside(page, target)));
+            target -> target.startsWith("#") ? isCut.test(target) : lacks(beside(page, target)));
   }
 
   private boolean lacks(String path) {

@@ -24,7 +24,7 @@ record LabClassPath(Map<JarKind, List<Path>> parts, SortedMap<String, byte[]> li
    * unit tests aren't libraries.
    */
   private static final Pattern NEITHER =
-      Pattern.compile("javafx.*|commonmark.*|.*-(sources|tests)\\.jar");
+      Pattern.compile("javafx.*|commonmark.*|autolink-.*|.*-(sources|tests)\\.jar");
 
   static LabClassPath of(List<Path> classPath) throws IOException {
     Map<JarKind, List<Path>> parts = new EnumMap<>(JarKind.class);

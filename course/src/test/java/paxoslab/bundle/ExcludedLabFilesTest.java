@@ -68,4 +68,11 @@ class ExcludedLabFilesTest {
       }
     }
   }
+
+  @Test
+  void itemWithALinkToTheTitleOrAMistypedOneStays() {
+    String page = "# Lab\n- Work alone ([top](#lab), [rules](#ruels))\n";
+
+    assertThat(STORE.fitted("handout.md", page)).isEqualTo(page);
+  }
 }

@@ -1,25 +1,20 @@
 package paxoslab.visualizer.release;
 
+import static paxoslab.visualizer.release.GitHubMarkdown.descendants;
+
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
-import org.commonmark.Extension;
-import org.commonmark.ext.gfm.tables.TablesExtension;
-import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.HtmlInline;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
-import org.commonmark.parser.Parser;
-import org.commonmark.renderer.html.HtmlRenderer;
 import org.commonmark.renderer.text.TextContentRenderer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.FileTexts;
@@ -30,16 +25,6 @@ import paxoslab.bundle.FileTexts;
  */
 final class MarkdownPages {
   private static final String MARKDOWN = ".md";
-  private static final String COMMENT = "<!--";
-
-  private static final List<Extension> EXTENSIONS =
-      List.of(TablesExtension.create(), HeadingAnchorExtension.create());
-
-  private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
-
-  /** Markup in a handout stays text, so {@code List<String>} doesn't vanish. */
-  private static final HtmlRenderer RENDERER =
-      HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true).sanitizeUrls(true).build();
 
   private final Path from;
   private final Path to;
@@ -85,6 +70,8 @@ final class MarkdownPages {
 
   private String page(Path file) throws IOException {
     Node document = parse(file);
+    String title = title(document, siteTitle);
+    InlineHtml html = new InlineHtml(destination -> follow(file, destination));
     for (Node node : descendants(document)) {
       if (node instanceof Link link) {
         String destination = follow(file, link.getDestination());
@@ -92,15 +79,18 @@ final class MarkdownPages {
         unwrapIfDead(link, destination);
       } else if (node instanceof Image image) {
         unwrapIfDead(image, follow(file, image.getDestination()));
-      } else if (isComment(node)) {
-        node.unlink();
+      } else if (node instanceof HtmlInline inline) {
+        inline.setLiteral(html.safe(inline.getLiteral()));
+      } else if (node instanceof HtmlBlock block) {
+        String safe = html.safe(block.getLiteral()).strip();
+        block.setLiteral(safe.isEmpty() || safe.startsWith("<") ? safe : "<p>" + safe + "</p>");
       }
     }
     String top = "../".repeat(from.relativize(file).getNameCount() - 1);
     String body =
         "<nav>%s</nav>\n<main>\n%s</main>\n"
-            .formatted(Html.link(top + Site.INDEX, siteTitle), RENDERER.render(document));
-    return Html.page(title(document, siteTitle), top, body);
+            .formatted(Html.link(top + Site.INDEX, siteTitle), GitHubMarkdown.render(document));
+    return Html.page(title, top, body);
   }
 
   /** Publishes a link's target, and returns the link for the site; null if students lack it. */
@@ -127,37 +117,20 @@ final class MarkdownPages {
   /** Replaces a link or an image that leads nowhere by its text. */
   private static void unwrapIfDead(Node node, @Nullable String destination) {
     if (destination == null) {
-      while (node.getFirstChild() != null) {
-        node.insertBefore(node.getFirstChild());
-      }
-      node.unlink();
+      GitHubMarkdown.unwrap(node);
     }
   }
 
-  private static boolean isComment(Node node) {
-    return (node instanceof HtmlBlock block
-            && block.getLiteral().stripLeading().startsWith(COMMENT))
-        || (node instanceof HtmlInline inline && inline.getLiteral().startsWith(COMMENT));
-  }
-
   private static Node parse(Path file) throws IOException {
-    return PARSER.parse(FileTexts.read(file));
+    return GitHubMarkdown.parse(FileTexts.read(file));
   }
 
   private static String title(Node document, String otherwise) {
     return descendants(document).stream()
         .filter(Heading.class::isInstance)
         .findFirst()
-        .map(heading -> TextContentRenderer.builder().build().render(heading).strip())
+        .map(heading -> TextContentRenderer.builder().build().render(heading))
+        .map(text -> text.replaceAll(InlineHtml.COMMENT, "").strip())
         .orElse(otherwise);
-  }
-
-  private static List<Node> descendants(Node parent) {
-    List<Node> all = new ArrayList<>();
-    for (Node child = parent.getFirstChild(); child != null; child = child.getNext()) {
-      all.add(child);
-      all.addAll(descendants(child));
-    }
-    return all;
   }
 }

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MarkdownPagesTest {
   @TempDir private Path folder;
@@ -59,5 +61,60 @@ class MarkdownPagesTest {
   @Test
   void tablesAreRendered() throws IOException {
     assertThat(publish("| topic | points |\n|---|---|\n| all | 760 |")).contains("<td>760</td>");
+  }
+
+  @Test
+  void gitHubsExtensionsAreRendered() throws IOException {
+    String page =
+        """
+        ~~Monday~~ at https://example.org/ds.
+
+        > [!WARNING]
+        > No late days.
+
+        - [ ] Read it[^1]
+
+        [^1]: Section 2.
+        """;
+
+    assertThat(publish(page))
+        .contains("<del>Monday</del>", "href=\"https://example.org/ds\"", "<strong>Warning:")
+        .contains("type=\"checkbox\"", "href=\"#fn-1\"", "Section 2.");
+  }
+
+  @Test
+  void formattingTagsWorkWithoutScripts() throws IOException {
+    put("tree/run.svg", "<svg/>");
+    String page =
+        """
+        <details open><summary>Set<T></summary>
+
+        a<br/>b <img src='run.svg' width=20 onload="x()"> <a href="javascript:x()">c</a>
+
+        </details>
+        """;
+
+    assertThat(publish(page))
+        .contains("<details open=\"\"><summary>Set&lt;T&gt;</summary>", "a<br>b")
+        .contains("<img src=\"run.svg\" width=\"20\">")
+        .doesNotContain("x()");
+    assertThat(folder.resolve("site/run.svg")).exists();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "<!-- secret --> Work alone <!-- secret -->",
+        "<!-- secret\n\nsecret -->Work alone",
+        "<!-- unclosed\n\nWork alone",
+        "<div><!-- secret -->Work alone</div>",
+        "[^uncited]: Work alone",
+        "a[^1]\n\n[^1]: b\n\n[^1]: Work alone",
+        "| a |\r\n|---|\r\n| b | Work alone | <!-- secret -->",
+        "> | a |\n> |---|\n> | b \\| Work alone |",
+        "# a <!-- secret -->\nWork alone"
+      })
+  void onlyCommentsAreDropped(String page) throws IOException {
+    assertThat(publish(page)).containsOnlyOnce("Work alone").doesNotContain("secret");
   }
 }

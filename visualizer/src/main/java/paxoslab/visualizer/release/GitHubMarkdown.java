@@ -1,0 +1,121 @@
+package paxoslab.visualizer.release;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.commonmark.Extension;
+import org.commonmark.ext.autolink.AutolinkExtension;
+import org.commonmark.ext.footnotes.FootnoteDefinition;
+import org.commonmark.ext.footnotes.FootnoteReference;
+import org.commonmark.ext.footnotes.FootnotesExtension;
+import org.commonmark.ext.gfm.strikethrough.StrikethroughExtension;
+import org.commonmark.ext.gfm.tables.TableRow;
+import org.commonmark.ext.gfm.tables.TablesExtension;
+import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.ext.task.list.items.TaskListItemsExtension;
+import org.commonmark.node.BlockQuote;
+import org.commonmark.node.Node;
+import org.commonmark.node.Paragraph;
+import org.commonmark.node.SourceSpan;
+import org.commonmark.node.StrongEmphasis;
+import org.commonmark.node.Text;
+import org.commonmark.parser.IncludeSourceSpans;
+import org.commonmark.parser.Parser;
+import org.commonmark.renderer.html.HtmlRenderer;
+
+/** GitHub's dialect of Markdown, except that it keeps the text which GitHub silently drops. */
+final class GitHubMarkdown {
+  private static final List<Extension> EXTENSIONS =
+      List.of(
+          AutolinkExtension.create(),
+          FootnotesExtension.create(),
+          HeadingAnchorExtension.create(),
+          StrikethroughExtension.create(),
+          TablesExtension.create(),
+          TaskListItemsExtension.create());
+  private static final Parser PARSER =
+      Parser.builder().extensions(EXTENSIONS).includeSourceSpans(IncludeSourceSpans.BLOCKS).build();
+  private static final HtmlRenderer RENDERER =
+      HtmlRenderer.builder().extensions(EXTENSIONS).sanitizeUrls(true).build();
+  private static final List<String> ALERTS =
+      List.of("Note", "Tip", "Important", "Warning", "Caution");
+
+  private GitHubMarkdown() {}
+
+  static Node parse(String source) {
+    Node document = PARSER.parse(source);
+    List<Node> nodes = descendants(document);
+    Set<String> cited = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (Node node : nodes) {
+      if (node instanceof FootnoteReference reference) {
+        cited.add(reference.getLabel());
+      }
+    }
+    for (Node node : nodes) {
+      if (node instanceof FootnoteDefinition footnote && !cited.remove(footnote.getLabel())) {
+        // The renderer skips a footnote that is never cited, or defined a second time.
+        unwrap(footnote);
+      } else if (node instanceof TableRow row) {
+        keepSurplusCells(row, source);
+      } else if (node instanceof BlockQuote && node.getFirstChild() instanceof Paragraph first) {
+        titleAlert(first);
+      }
+    }
+    return document;
+  }
+
+  /**
+   * Renders a document. Its HTML is copied as it is, so pass that through {@link InlineHtml} first.
+   */
+  static String render(Node document) {
+    return RENDERER.render(document);
+  }
+
+  private static void keepSurplusCells(TableRow row, String source) {
+    int columns = 0;
+    for (Node cell = row.getFirstChild(); cell != null; cell = cell.getNext()) {
+      columns++;
+    }
+    for (SourceSpan span : row.getSourceSpans()) {
+      String line = source.substring(span.getInputIndex(), span.getInputIndex() + span.getLength());
+      String inner = line.strip().replaceAll("^\\||\\|$", "");
+      String[] cells = inner.split("(?<!\\\\)\\|", columns + 1);
+      String surplus =
+          cells.length > columns ? cells[columns].replaceAll(InlineHtml.COMMENT, "") : "";
+      if (!surplus.isBlank()) {
+        row.getLastChild().appendChild(new Text(" | " + surplus.strip()));
+      }
+    }
+  }
+
+  /** Replaces a marker such as {@code [!WARNING]} at the start of a quotation by a bold title. */
+  private static void titleAlert(Paragraph first) {
+    for (String kind : ALERTS) {
+      if (first.getFirstChild() instanceof Text marker
+          && marker.getLiteral().equalsIgnoreCase("[!" + kind + "]")) {
+        Node title = new StrongEmphasis();
+        title.appendChild(new Text(kind + ":"));
+        marker.insertBefore(title);
+        marker.unlink();
+      }
+    }
+  }
+
+  /** Replaces a node by its children. */
+  static void unwrap(Node node) {
+    while (node.getFirstChild() != null) {
+      node.insertBefore(node.getFirstChild());
+    }
+    node.unlink();
+  }
+
+  static List<Node> descendants(Node parent) {
+    List<Node> all = new ArrayList<>();
+    for (Node child = parent.getFirstChild(); child != null; child = child.getNext()) {
+      all.add(child);
+      all.addAll(descendants(child));
+    }
+    return all;
+  }
+}

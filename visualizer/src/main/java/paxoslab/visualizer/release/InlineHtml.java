@@ -1,0 +1,69 @@
+package paxoslab.visualizer.release;
+
+import java.io.IOException;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.commonmark.renderer.html.DefaultUrlSanitizer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Filters the HTML in a Markdown page. Formatting tags stay, and comments go. Any other markup
+ * becomes text: a sanitizer would delete it, and with it half of {@code List<String>}.
+ */
+record InlineHtml(Links links) {
+  static final String COMMENT = "(?s:<!--.*?-->)";
+
+  private static final String TAGS =
+      "a|b|blockquote|br|code|dd|del|details|div|dl|dt|em|h[1-6]|hr|i|img|ins|kbd|li|mark|ol|p|"
+          + "pre|s|samp|span|strong|sub|summary|sup|table|tbody|td|tfoot|th|thead|tr|ul|var";
+  private static final Set<String> HARMLESS =
+      Set.of(
+          "align", "alt", "colspan", "height", "id", "name", "open", "rowspan", "start", "title",
+          "width");
+  private static final Pattern ATTRIBUTE =
+      Pattern.compile("\\s+([\\w-]+)(?:\\s*=\\s*(\"[^\"]*\"|'[^']*'|[^\\s\"'<>]+))?");
+  private static final Pattern MARKUP =
+      Pattern.compile(
+          "%s|<(/?(?:%s))((?:%s)*)\\s*/?>|[<>]".formatted(COMMENT, TAGS, ATTRIBUTE.pattern()));
+
+  /** Maps a link of the page to one of the site, or to null if it leads nowhere. */
+  interface Links {
+    @Nullable String follow(String destination) throws IOException;
+  }
+
+  String safe(String html) throws IOException {
+    StringBuilder safe = new StringBuilder();
+    Matcher markup = MARKUP.matcher(html);
+    while (markup.find()) {
+      markup.appendReplacement(safe, "");
+      if (markup.group(1) != null) {
+        safe.append('<').append(markup.group(1)).append(attributes(markup.group(2))).append('>');
+      } else if (markup.group().length() == 1) {
+        safe.append(Html.escaped(markup.group()));
+      }
+    }
+    return markup.appendTail(safe).toString();
+  }
+
+  private String attributes(String written) throws IOException {
+    StringBuilder kept = new StringBuilder();
+    Matcher attribute = ATTRIBUTE.matcher(written);
+    while (attribute.find()) {
+      String name = attribute.group(1);
+      String value =
+          attribute.group(2) == null ? "" : attribute.group(2).replaceAll("^[\"']|[\"']$", "");
+      if (HARMLESS.contains(name)) {
+        kept.append(" %s=\"%s\"".formatted(name, value.replace("\"", "&quot;")));
+      } else if (name.equals("href") || name.equals("src")) {
+        String link = links.follow(value.replace("&amp;", "&"));
+        if (link != null) {
+          kept.append(
+              " %s=\"%s\""
+                  .formatted(name, Html.escaped(new DefaultUrlSanitizer().sanitizeLinkUrl(link))));
+        }
+      }
+    }
+    return kept.toString();
+  }
+}
