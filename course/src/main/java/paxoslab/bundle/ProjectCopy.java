@@ -3,18 +3,31 @@ package paxoslab.bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 
 /** Copies a checkout, so that another course can be packed without editing the user's files. */
 public final class ProjectCopy {
   private ProjectCopy() {}
 
   /**
-   * Copies the files that a bundle is made of.
+   * Copies the files that a bundle is made of. Untracked files stay untracked, so the copy gives
+   * the same bundle and the same warnings.
    *
    * @param toolkit the checkout's folder with JavaFX for all systems, which the copy needn't fetch
    */
   public static void write(Path root, Path toolkit, Path to) throws IOException {
-    copy(root, ProjectFiles.of(root), to);
+    Set<String> tracked = ProjectFiles.of(root);
+    copy(root, tracked, to);
+    if (ProjectFiles.hasGit(root)) {
+      ProjectFiles.trackAll(to);
+      Set<String> untracked = ProjectFiles.ofGrader(root);
+      untracked.removeAll(tracked);
+      ProjectFiles.untracked(root).stream()
+          .filter(StudentTree::holds)
+          .filter(path -> Files.isRegularFile(root.resolve(path)))
+          .forEach(untracked::add);
+      copy(root, untracked, to);
+    }
     copy(toolkit, ProjectFiles.found(toolkit), to.resolve(root.relativize(toolkit)));
   }
 

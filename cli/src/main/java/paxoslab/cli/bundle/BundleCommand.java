@@ -23,7 +23,6 @@ import paxoslab.cli.common.LabPrerequisites;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.FaultsCommand;
-import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionException;
@@ -124,13 +123,11 @@ public final class BundleCommand extends ZipCommand {
     byte[] zip = bundle.zip();
     ZipFile.write(file, zip, force);
     out().printf("%s: %d files, %s%n", out, bundle.files().size(), size(zip.length));
+    BundledCourse.in(root()).summary().forEach(out()::println);
     out().println("folder    " + bundle.folder());
     out().println("sha256    " + ZipFile.sha256(zip));
     printWrapped("left out  " + leftOut(bundle));
-    for (ConsensusProtocol one : Labs.handedOut(root().resolve(CourseFile.NAME), root())) {
-      out()
-          .printf("holds     the reference %s, as classes: course.json asks for it%n", one.title());
-    }
+
     out()
         .printf(
             "checked   no text file contains a passage from the %d staff files%n",

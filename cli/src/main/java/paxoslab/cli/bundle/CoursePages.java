@@ -43,8 +43,10 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
       {labs}
       The simulator in this folder runs your code on a network that loses, delays, duplicates and reorders
       messages. It reports the first violated invariant, with a line of your code to look at. You can watch
-      every run, and replay it exactly, also in a debugger. You need a JDK, 17 or newer. Type these commands
-      in a terminal, in this folder:
+      every run, and replay it exactly, also in a debugger.
+
+      You need a JDK, 17 or newer, and your code must be Java 17. On Windows on ARM, use an x64 JDK, because
+      the visualizer has no build for ARM there. Type these commands in a terminal, in this folder:
 
       ```sh
       ./lab test                                      # grade the lab that you have begun
@@ -79,12 +81,15 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
    * @param dates the dates of the course
    */
   String handout(String dates, String ofPaxos) {
+    // The list refers to the Paxos handout by its title, so the two must differ.
+    String overview =
+        overview(heading(ofPaxos).equals("# " + title) ? "The labs of this course" : title, dates);
     if (labs.get(0).part() != null) {
-      return overview(dates) + ofPaxos;
+      return overview + ofPaxos;
     }
     // Without a name the commands would mean the lab that was begun.
     boolean handedIn = labs.stream().anyMatch(one -> one.part() != null);
-    return overview(dates)
+    return overview
         + OF_FIRST
             .matcher(ofPaxos)
             .replaceAll(
@@ -112,7 +117,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
                         ? known.getOrDefault(number(section), section)
                         : section)
             .collect(Collectors.joining());
-    return overview(dates) + CourseExamples.of(labs.get(0)).in(sections);
+    return overview(title, dates) + CourseExamples.of(labs.get(0)).in(sections);
   }
 
   private static String heading(String section) {
@@ -125,8 +130,8 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     return number.lookingAt() ? number.group(1) : heading(section);
   }
 
-  private String overview(String dates) {
-    return "# " + title + "\n\n" + (dates.isEmpty() ? "" : dates + "\n\n") + order(false) + "\n";
+  private String overview(String heading, String dates) {
+    return "# " + heading + "\n\n" + (dates.isEmpty() ? "" : dates + "\n\n") + order(false) + "\n";
   }
 
   private String order(boolean readme) {

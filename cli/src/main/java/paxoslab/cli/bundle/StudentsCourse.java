@@ -162,6 +162,12 @@ public record StudentsCourse(CourseFile course, JsonObject json, List<String> ba
               base ->
                   files.computeIfPresent(page, (path, old) -> belowTitle(old, base.sentence(lab))));
     }
+    for (LabContents lab : TaughtLabs.in(root)) {
+      String dates = String.join(" ", new BundledCourse(course, root).deadlines(lab.name()));
+      if (!dates.isEmpty()) {
+        files.computeIfPresent(lab.handout(), (path, old) -> belowTitle(old, dates));
+      }
+    }
     files.put(HANDOUT, handout.getBytes(StandardCharsets.UTF_8));
     files.put(CourseFile.NAME, students.withoutSecrets().getBytes(StandardCharsets.UTF_8));
     return files;

@@ -57,6 +57,7 @@ class BundleCommandTest {
 
     assertThat(lab.out())
         .containsPattern("out\\.zip: \\d+ files, \\d+\\.\\d MB\\R")
+        .contains("labs      A B D")
         .containsPattern("folder    paxos-lab-[0-9.]+-[0-9a-f]{7}\\R")
         .containsPattern("sha256    [0-9a-f]{64}\\R")
         .containsPattern(

@@ -8,8 +8,13 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.release.Site.Chapter;
 import paxoslab.visualizer.release.Site.Lecture;
 
-/** The site's first page: the students' zip, then each lab's handout and lectures. */
-record DownloadPage(String title, StudentsZip students, List<Chapter> chapters) {
+/**
+ * The site's first page: the students' zip, then each lab's deadlines, handout and lectures.
+ *
+ * @param references the protocols whose compiled reference solution is in the zip
+ */
+record DownloadPage(
+    String title, StudentsZip students, List<Chapter> chapters, List<String> references) {
   private static final String BODY =
       """
       <main class="front">
@@ -23,12 +28,12 @@ record DownloadPage(String title, StudentsZip students, List<Chapter> chapters) 
       <p>Unpack the zip, and run this in its folder (in cmd or PowerShell, type <code>.\\lab</code>):</p>
       <pre><code>./lab test    # grade your code
       ./lab view    # open the visualizer</code></pre>
-      <p>Every test fails until you implement the stubs. %s has the other commands.
+      <p>Every test fails until you implement the stubs. %s has the other commands,
+      and %s explains the simulator and how to hand in.
       The lectures below play in the browser.</p>
       </header>
       %s<footer class="quiet">
-      <p>This site has no solutions. Instructors find them, with the grader, in the staff's package,
-      which is published separately.</p>
+      <p>%s</p>
       <p>SHA-256 of %s: <code>%s</code></p>
       </footer>
       </main>
@@ -52,15 +57,27 @@ record DownloadPage(String title, StudentsZip students, List<Chapter> chapters) 
             Html.url(students.name()),
             Math.round(zip.length / 1e6),
             Html.link(MarkdownPages.pageOf(Site.README), "The README"),
+            Html.link(MarkdownPages.pageOf(Site.HANDOUT), "the main handout"),
             sections,
+            Html.escaped(solutions()),
             Html.escaped(students.name()),
             ZipFile.sha256(zip));
     return Html.page(title, "", body);
   }
 
+  private String solutions() {
+    return references.isEmpty()
+        ? "This site has no solutions."
+        : "The zip includes the reference %s as compiled classes, for other labs to run on."
+            .formatted(String.join(" and ", references));
+  }
+
   private static String section(Chapter chapter) {
     StringBuilder html = new StringBuilder("<section>\n<div>\n");
     html.append("<h2>").append(Html.escaped(chapter.title())).append("</h2>\n");
+    for (String sentence : chapter.deadlines()) {
+      html.append("<p>").append(Html.escaped(sentence)).append("</p>\n");
+    }
     if (chapter.handout() != null) {
       html.append("<p>").append(Html.link(chapter.handout(), "Read the handout")).append("</p>\n");
     }

@@ -12,6 +12,7 @@ import paxoslab.bundle.ProjectCopy;
 import paxoslab.bundle.StaffMaterial;
 import paxoslab.bundle.StaffPackage;
 import paxoslab.cli.Main;
+import paxoslab.cli.bundle.BundledCourse;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
@@ -86,8 +87,11 @@ public final class ReleaseCommand extends LabCommand {
     StudentsZip students = StudentsZip.unpack(zip, work.resolve("students"));
     Path site = work.resolve(ReleaseFolder.SITE);
     String staffZip = "";
+    BundledCourse course = BundledCourse.in(project);
+    List<String> warnings = new ArrayList<>();
     try (Progress progress = progress()) {
-      List<Site.Chapter> chapters = new Site(students, project, site).write(progress::now);
+      List<Site.Chapter> chapters =
+          new Site(students, course, site, warnings::add).write(progress::now);
       progress.now("comparing the site with the staff's files");
       List<Problem> problems = StaffMaterial.in(site, project);
       if (!problems.isEmpty()) {
@@ -107,12 +111,13 @@ public final class ReleaseCommand extends LabCommand {
       }
       kept.addAll(folder.replaceSite(site));
       progress.clear();
+      warnings.forEach(warning -> tell("warning: " + warning));
       kept.forEach(
           file ->
               tell(
                   "warning: the release needs the name of a file that you added or edited; yours is now "
                       + file));
-      printSummary(chapters, students.name(), staffZip);
+      printSummary(course, chapters, students.name(), staffZip);
     }
     return ExitStatus.PASSED;
   }
@@ -133,11 +138,16 @@ public final class ReleaseCommand extends LabCommand {
     return new Main(there).run("bundle", zip.toString());
   }
 
-  private void printSummary(List<Site.Chapter> chapters, String studentsZip, String staffZip) {
+  private void printSummary(
+      BundledCourse course, List<Site.Chapter> chapters, String studentsZip, String staffZip) {
     Path site = named.resolve(ReleaseFolder.SITE);
     int lectures = chapters.stream().mapToInt(chapter -> chapter.lectures().size()).sum();
+    course.summary().forEach(out()::println);
     out().println("site      " + site.resolve(Site.INDEX));
-    out().printf("          handouts: %d, lectures: %d, no solution%n", chapters.size(), lectures);
+    out()
+        .printf(
+            "          handouts: %d, lectures: %d%s%n",
+            chapters.size(), lectures, course.references().isEmpty() ? ", no solution" : "");
     out().println("students  " + site.resolve(studentsZip));
     if (!staffZip.isEmpty()) {
       out().println("staff     " + named.resolve(staffZip));

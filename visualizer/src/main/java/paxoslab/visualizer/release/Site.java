@@ -1,5 +1,6 @@
 package paxoslab.visualizer.release;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import paxoslab.cli.bundle.BundledCourse;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.lab.Labs;
@@ -27,14 +29,15 @@ import paxoslab.visualizer.playback.source.RunSources;
  * Writes the pages of the static site, from the files in the students' zip. All links are relative,
  * so the site also works from a folder.
  *
- * @param project the staff's tree, whose labs supply the labels of diagrams
+ * @param course the course in the staff's tree, whose labs supply the labels of diagrams
  * @param folder the folder to write
  */
-record Site(StudentsZip students, Path project, Path folder) {
+record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<String> warnings) {
   static final String INDEX = "index.html";
   static final String STYLE = "paxos-lab.css";
   static final String README = "README.md";
 
+  static final String HANDOUT = "handout.md";
   static final int PREVIEW_WIDTH = 960;
   static final int PREVIEW_HEIGHT = 540;
 
@@ -48,7 +51,8 @@ record Site(StudentsZip students, Path project, Path folder) {
    *
    * @param handout null for lectures that belong to no lab
    */
-  record Chapter(String title, @Nullable String handout, List<Lecture> lectures) {}
+  record Chapter(
+      String title, @Nullable String handout, List<String> deadlines, List<Lecture> lectures) {}
 
   /** An exported run; {@code path} lacks the file's extension. */
   record Lecture(String title, String path) {
@@ -70,19 +74,23 @@ record Site(StudentsZip students, Path project, Path folder) {
     }
     MarkdownPages pages = new MarkdownPages(students.folder(), folder);
     pages.publish(README);
+    pages.publish(HANDOUT);
     List<Chapter> chapters = new ArrayList<>();
     for (LabContents lab : TaughtLabs.in(students.folder())) {
       // If course.json names no labs, the list also has those that the zip omits.
       if (Files.exists(students.folder().resolve(lab.handout()))) {
         String handout = pages.publish(lab.handout());
-        chapters.add(new Chapter(lab.title(), handout, lectures(lab, progress)));
+        chapters.add(
+            new Chapter(
+                lab.title(), handout, course.deadlines(lab.name()), lectures(lab, progress)));
       }
     }
     List<Lecture> own = lectures(OWN_RUNS, progress);
     if (!own.isEmpty()) {
-      chapters.add(new Chapter(OWN_RUNS.title(), null, own));
+      chapters.add(new Chapter(OWN_RUNS.title(), null, List.of(), own));
     }
-    String index = new DownloadPage(pages.siteTitle(), students, chapters).html();
+    String index =
+        new DownloadPage(pages.siteTitle(), students, chapters, course.references()).html();
     Files.writeString(folder.resolve(INDEX), index);
     return chapters;
   }
@@ -93,8 +101,13 @@ record Site(StudentsZip students, Path project, Path folder) {
       String name = file.getFileName().toString().replaceFirst("\\.jsonl$", "");
       progress.accept("exporting the lecture " + name);
       Trace trace = TraceFile.open(file).trace();
-      Labs.useToShow(trace.header(), project);
-      Timeline run = new Timeline(trace, Notes.of(file));
+      Labs.useToShow(trace.header(), course.root());
+      Notes notes = Notes.of(file, trace);
+      // The instructor has these files in the project, not in this temporary folder.
+      notes
+          .doubts(trace)
+          .forEach(doubt -> warnings.accept(doubt.replace(students.folder() + File.separator, "")));
+      Timeline run = new Timeline(trace, notes);
       String title = trace.header().title().isBlank() ? name : trace.header().title();
       Lecture lecture = new Lecture(title, "lectures/" + lab.name() + "/" + name);
       export(run, SnapshotOptions.DEFAULT, ExportKind.HTML, lecture.page());

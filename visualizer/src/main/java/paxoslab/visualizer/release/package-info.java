@@ -2,9 +2,10 @@
  * The command {@code release}: the students' zip, the staff's package, and a static site. The site
  * is made only from the students' zip, so it shows nothing that students don't get anyway.
  *
- * <p>Imports {@code bundle}, {@code cli}, {@code cli.common}, {@code lab}, {@code solution}, {@code
- * trace}, {@code trace.files}, {@code visualizer.drawing.canvas}, {@code visualizer.image}, {@code
- * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.source}.
+ * <p>Imports {@code bundle}, {@code cli}, {@code cli.bundle}, {@code cli.common}, {@code lab},
+ * {@code solution}, {@code trace}, {@code trace.files}, {@code visualizer.drawing.canvas}, {@code
+ * visualizer.image}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.source}.
  *
  * <pre>{@code
  * ./lab release target/release

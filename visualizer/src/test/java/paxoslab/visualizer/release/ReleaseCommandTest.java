@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -52,7 +53,10 @@ class ReleaseCommandTest {
   void aCoursesSiteHasItsZipHandoutsAndLecturesAndNoSolution() throws Exception {
     Path project = project();
     Files.writeString(
-        project.resolve("course.json"), "{\"assignment\": \"R&D <4711>\", \"labs\": \"counter\"}");
+        project.resolve("course.json"),
+        """
+        {"assignment": "R&D <4711>", "labs": [{"lab": "counter", "due": "2027-02-07T23:59:00+01:00"}]}
+        """);
     Path own = Files.createDirectory(project.resolve("docs/gallery/yours"));
     Files.copy(ROOT.resolve("labs/counter/gallery/late-copy.jsonl"), own.resolve("01-own.jsonl"));
     Path site = folder.resolve("release/site");
@@ -63,6 +67,10 @@ class ReleaseCommandTest {
         .content()
         .contains("<h1>R&amp;D &lt;4711&gt;</h1>", "href=\"labs/counter/handout.html\"")
         .contains("href=\"lectures/yours/01-own.html\"");
+    assertThat(output.toString()).contains("labs      counter", "no solution");
+    for (String page : List.of("index.html", "labs/counter/handout.html")) {
+      assertThat(site.resolve(page)).content().contains("Due Sunday 7 February 2027, 23:59");
+    }
     assertThat(site.resolve("labs/raft")).doesNotExist();
     assertThat(files(site.resolve("lectures"), ".html")).hasSize(runs("counter").size() + 1);
     assertIsCompleteWithoutSolutions(site);
@@ -115,6 +123,15 @@ class ReleaseCommandTest {
         .anyMatch(problem -> problem.what().contains("is from reference-solution/src"));
   }
 
+  @Test
+  void theFirstPageNamesAReferenceThatStudentsGet() throws IOException {
+    StudentsZip zip = new StudentsZip(Files.createFile(folder.resolve("a.zip")), folder);
+
+    assertThat(new DownloadPage("Labs", zip, List.of(), List.of("Raft")).html())
+        .contains("the reference Raft")
+        .doesNotContain("no solutions");
+  }
+
   private static void assertIsCompleteWithoutSolutions(Path site) throws IOException {
     for (Path page : files(site, ".html")) {
       LINK.matcher(Files.readString(page))
@@ -132,7 +149,11 @@ class ReleaseCommandTest {
     try (ZipFile zip = new ZipFile(zips.get(0).toFile())) {
       assertThat(zip.stream().map(ZipEntry::getName))
           .anyMatch(name -> name.endsWith("/lab"))
-          .noneMatch(name -> name.matches(".*/(reference|faults|hidden|commonmark).*"));
+          .noneMatch(name -> name.matches(".*/(reference|faults|hidden|commonmark|autolink).*"));
+      String top = zips.get(0).getFileName().toString().replace(".zip", "");
+      assertThat(zip.getInputStream(zip.getEntry(top + "/lib/THIRD-PARTY.txt")))
+          .asString(StandardCharsets.UTF_8)
+          .contains("SIL Open Font License", "github.com/junit-team");
     }
     // The check rejects archives.
     Files.delete(zips.get(0));
@@ -174,6 +195,8 @@ class ReleaseCommandTest {
     Path project = folder.resolve("project");
     ProjectCopy.write(ROOT, new Build(ROOT, System.getenv(), System.err).toolkit(), project);
     Files.deleteIfExists(project.resolve("course.json"));
+    // Without git, the files that a test adds are handed out too.
+    Folders.delete(project.resolve(".git"));
     return project;
   }
 

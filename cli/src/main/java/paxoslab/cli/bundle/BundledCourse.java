@@ -1,0 +1,70 @@
+package paxoslab.cli.bundle;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.LabPrerequisites;
+import paxoslab.course.rubric.CourseRubric;
+import paxoslab.lab.ConsensusProtocol;
+import paxoslab.lab.Labs;
+import paxoslab.runner.LessonMethod;
+import paxoslab.store.Assignment;
+
+/** Describes the course in a students' zip, alike for the commands, the handouts and the site. */
+public record BundledCourse(CourseFile course, Path root) {
+  public static BundledCourse in(Path root) throws IOException {
+    return new BundledCourse(CourseFile.in(root), root);
+  }
+
+  /** The titles of the protocols whose reference solution students get as classes. */
+  public List<String> references() {
+    return Labs.handedOut(root.resolve(CourseFile.NAME), root).stream()
+        .map(ConsensusProtocol::title)
+        .toList();
+  }
+
+  /** The lines of a command's summary that name the packed labs and solutions. */
+  public List<String> summary() {
+    String labs = course.labs().stream().map(Assignment::name).collect(Collectors.joining(" "));
+    String hint =
+        course.named().isEmpty() ? " (Paxos); \"labs\" in course.json chooses others" : "";
+    List<String> lines = new ArrayList<>(List.of("labs      " + labs + hint));
+    List<String> bases = LabPrerequisites.of(course.labs(), root).handedOut();
+    if (!bases.isEmpty()) {
+      lines.add("ungraded  " + String.join(" ", bases));
+    }
+    for (String title : references()) {
+      lines.add("holds     the reference %s, as classes: course.json asks for it".formatted(title));
+    }
+    return lines;
+  }
+
+  /** Sentences on the due dates of a lab or its stages, and on late work; none without a date. */
+  public List<String> deadlines(String lab) {
+    CourseRubric rubric =
+        course.rubrics().getOrDefault(lab, course.rubric().orElse(CourseRubric.SUITE));
+    List<LessonMethod> tests =
+        course.labs().stream()
+            .filter(one -> one.name().equals(lab))
+            .flatMap(one -> course.taught(one).stream())
+            .toList();
+    List<LessonMethod> visible = tests.stream().filter(test -> !course.hides(test)).toList();
+    List<String> sentences = new ArrayList<>();
+    for (CourseRubric.Stage stage : rubric.stages()) {
+      // A lab inherits the course's stages, also those with only another lab's tests.
+      if (stage.due() != null && !rubric.at(stage.name()).taught(visible).isEmpty()) {
+        sentences.add("%s: due %s.".formatted(stage.name(), rubric.zone().text(stage.due())));
+      }
+    }
+    if (rubric.due() != null && !tests.isEmpty()) {
+      sentences.add("Due %s.".formatted(rubric.zone().text(rubric.due())));
+    }
+    if (!sentences.isEmpty() && !rubric.late().inWords().isEmpty()) {
+      sentences.add(rubric.late().inWords());
+    }
+    return sentences;
+  }
+}
