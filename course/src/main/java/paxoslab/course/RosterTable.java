@@ -145,7 +145,9 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     List<Row> rows = new ArrayList<>();
     try (CSVParser parser = CSVParser.parse(text, format)) {
       for (CSVRecord read : parser) {
-        if (!read.stream().allMatch(String::isBlank)) {
+        // A table that was copied from a page or a chat may keep its code fence.
+        boolean isFence = read.size() == 1 && read.get(0).startsWith("```");
+        if (!isFence && !read.stream().allMatch(String::isBlank)) {
           rows.add(new Row(parser.getCurrentLineNumber(), read.toList()));
         }
       }

@@ -312,7 +312,9 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
     // With anonymous marking there are no names, and the status comes first.
     boolean hasNames =
         RosterColumn.NAME.in(table.header()) >= 0
-            || (grade > 2 && !table.header().get(1).equalsIgnoreCase("Status"));
+            || (grade > 2
+                && !table.header().get(1).equalsIgnoreCase("Status")
+                && RosterColumn.EMAIL.in(table.header()) != 1);
     String name = hasNames ? candidates(row, RosterColumn.NAME, 1).get(0).strip() : "";
     // A name may contain "@" too.
     String email =

@@ -67,4 +67,9 @@ class RosterCellsTest {
 
     assertThat(first(text).student().email()).isEqualTo("mei@x");
   }
+
+  @Test
+  void codeFenceIsNoStudent() throws IOException {
+    assertThat(Roster.table(file("```csv\nname,email\nAnn,ann@x\n```\n")).rows()).hasSize(1);
+  }
 }
