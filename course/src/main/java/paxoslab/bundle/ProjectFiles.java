@@ -56,6 +56,11 @@ final class ProjectFiles {
   static void trackAll(Path folder) throws IOException {
     git(folder, "init", "--quiet");
     git(folder, "add", "--force", "--intent-to-add", ".");
+    // Git's objects are read-only, which on Windows would prevent deleting the folder.
+    Path objects = folder.resolve(".git/objects");
+    for (String object : found(objects)) {
+      objects.resolve(object).toFile().setWritable(true);
+    }
   }
 
   static boolean hasGit(Path root) {
