@@ -2,6 +2,7 @@ package paxoslab.diagnose;
 
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
+import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
@@ -20,6 +21,10 @@ public final class Question {
 
   /** A {@code Law} may share its id with a Paxos rule, so its own question takes precedence. */
   private static String template(Finding finding, boolean ofStore) {
+    if (finding.rule().equals(LabRules.PROGRESS.id())
+        && Cause.SERVER_SILENT.id().equals(finding.cause())) {
+      return "What does the server's handler wait for, and which code should end that wait?";
+    }
     String own = finding.law() == null ? "" : finding.law().question();
     return own.isEmpty() ? Cause.question(finding.ruleInWords(ofStore), finding.cause()) : own;
   }

@@ -257,9 +257,9 @@ public final class Law {
   }
 
   /**
-   * Adds facts to the report of an operation that servers keep rejecting, if no invariant explains
-   * that. The function gets the client's name when the run is over. It changes neither the violated
-   * rule nor the points.
+   * Adds facts to the report of an operation that servers keep rejecting or ignoring, if no
+   * invariant explains that. The function gets the client's name when the run is over. It changes
+   * neither the violated rule nor the points.
    */
   public Law describesRejections(Function<String, Optional<RejectionContext>> context) {
     contexts.add(context);

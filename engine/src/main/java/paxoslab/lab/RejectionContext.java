@@ -11,22 +11,25 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Facts from a run's messages about an operation that servers keep rejecting. They blame no node.
+ * Facts from a run's messages about an operation that servers keep rejecting or ignoring. They
+ * blame no node.
  *
  * @param text whole sentences
  * @param evidence the moments that get a row in the report
  */
 public record RejectionContext(String text, List<Moment> evidence) {
+  private static final List<Cause> CAUSES = List.of(Cause.SERVER_REFUSES, Cause.SERVER_SILENT);
+
   public RejectionContext {
     evidence = List.copyOf(evidence);
   }
 
-  /** Adds the invariants' facts to a violation that only counts rejections, after the run. */
+  /** Adds the invariants' facts to a violation that only counts requests, after the run. */
   static Finding addedTo(Finding finding, List<Law> laws, Header header, List<TraceEvent> run) {
     // After a warning the run continued, so its end says nothing about that operation.
     if (finding.severity() == Severity.ADVICE
         || finding.kind() != Finding.Kind.PROGRESS
-        || !Cause.SERVER_REFUSES.id().equals(finding.cause())) {
+        || CAUSES.stream().noneMatch(cause -> cause.id().equals(finding.cause()))) {
       return finding;
     }
     Optional<String> client =
