@@ -1,5 +1,6 @@
 package design;
 
+import paxoslab.junit.CrashPoint;
 import static design.Steps.names;
 import static design.Steps.readAll;
 import static design.Steps.work;
@@ -78,7 +79,7 @@ class SafetyLessons {
     }
   }
 
-  @Lesson(id = "I06", points = 8, title = "Completed operations survive a crash of all servers")
+  @Lesson(id = "I06", points = 5, title = "Completed operations survive a crash of all servers")
   void powerCut(@Servers(value = 3, clients = 2) Service<Store> store) {
     for (int round = 0; round < 4; round++) {
       readAll(store, 0);
@@ -88,6 +89,12 @@ class SafetyLessons {
       IntStream.range(0, 3).forEach(store::restart);
       store.await();
     }
+    readAll(store, 0);
+  }
+
+  @Lesson(id = "I14", splitFrom = "I06", points = 3, seeds = 1, title = "An operation survives a crash at each write")
+  void operationAtEachWrite(@Servers(value = 3, clients = 1) Service<Store> store) {
+    CrashPoint.eachOfOperation(store, number -> store.client(0).ask(c -> c.append("a", "A" + number)));
     readAll(store, 0);
   }
 }

@@ -242,10 +242,15 @@ public final class HonestRaft implements HonestServer {
 
   /** The state after the entries up to an index. */
   private Snapshot after(int last) {
+    return snapshotOf(log.subList(0, last));
+  }
+
+  /** The snapshot that replaces these first entries of a log. */
+  public static Snapshot snapshotOf(List<Entry> entries) {
     Set<List<Integer>> done = new HashSet<>();
     Map<Integer, Answered> latest = new TreeMap<>();
     String text = "";
-    for (Entry entry : log.subList(0, last)) {
+    for (Entry entry : entries) {
       if (done.add(List.of(entry.clientId(), entry.opId()))) {
         text += entry.word();
         latest.merge(
@@ -254,7 +259,8 @@ public final class HonestRaft implements HonestServer {
             (old, its) -> its.opId() < old.opId() && entry.word().isEmpty() ? old : its);
       }
     }
-    return new Snapshot(last, place(last).term(), text, List.copyOf(latest.values()));
+    int lastTerm = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).term();
+ return new Snapshot(entries.size(), lastTerm, text, List.copyOf(latest.values()));
   }
 
   /**

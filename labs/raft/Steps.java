@@ -23,7 +23,7 @@ public final class Steps {
 
   private Steps() {}
 
-  private static void runUntil(Service<Writer> raft, int most, BooleanSupplier done) {
+  static void runUntil(Service<Writer> raft, int most, BooleanSupplier done) {
     for (int waited = 0; waited < most && !done.getAsBoolean(); waited += STEP_MILLIS) {
       raft.run(millis(STEP_MILLIS));
     }

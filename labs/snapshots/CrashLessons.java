@@ -1,5 +1,9 @@
 package snapshots;
 
+import raft.api.Snapshot;
+import raft.api.Entry;
+import raft.ScriptedLeaders;
+import java.util.List;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -55,7 +59,7 @@ class CrashLessons {
     }
   }
 
-  @Lesson(id = "U08", points = 5, seeds = 4, title = "A follower crashes as it installs a snapshot")
+  @Lesson(id = "U08", points = 2, seeds = 4, title = "A follower crashes as it installs a snapshot")
   void followerCrashes(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     int away = (firstLeader(raft) + 1) % 3;
     fill(raft, 0, 2);
@@ -115,5 +119,49 @@ class CrashLessons {
               clients = 8)
           Service<Writer> raft) {
     Swarm.of(raft).withCrashes().play();
+  }
+
+  @Lesson(id = "U12", splitFrom = "U08", points = 3, seeds = 1, title = "A crash at each write of a snapshot")
+  void snapshotAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
+    ScriptedLeaders others = new ScriptedLeaders(raft);
+    others.commit(1);
+    others.replicate();
+    // The log of s0 is shorter than the snapshot, or longer and in conflict with it.
+    for (int conflicting : List.of(0, 4)) {
+      others.crashAtEachWrite(
+          millis(50),
+          () -> {
+            others.appendStale(conflicting);
+            others.commit(2);
+            return snapshotWithout(0, others);
+          });
+    }
+    // It is longer and matches, so its last entries must stay.
+    others.crashAtEachWrite(
+        millis(50),
+        () -> {
+          others.commit(4);
+          others.replicate();
+          return snapshotWithout(2, others);
+        });
+    // s0 takes its own snapshot.
+    others.crashAtEachWrite(
+        millis(250),
+        () -> {
+          others.commit(MANY);
+          others.replicate();
+          return others.missingEntries(others.committed().size() - 2);
+        });
+    others.commit(1);
+    others.sendTwice(others.missingEntries(others.committed().size()));
+    raft.run(millis(1_100));
+    expectShort(raft, 0);
+  }
+
+  /** The leader's snapshot of all committed entries but the last few. */
+  private static SnapshotArgs snapshotWithout(int entries, ScriptedLeaders others) {
+    List<Entry> log = others.committed();
+    Snapshot snapshot = HonestRaft.snapshotOf(log.subList(0, log.size() - entries));
+    return new SnapshotArgs(others.term(), others.leader(), snapshot);
   }
 }

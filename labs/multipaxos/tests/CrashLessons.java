@@ -1,5 +1,6 @@
 package multipaxos.tests;
 
+import paxoslab.junit.CrashPoint;
 import static multipaxos.tests.Steps.append;
 import static multipaxos.tests.Steps.complete;
 import static multipaxos.tests.Steps.favour;
@@ -29,7 +30,7 @@ import paxoslab.sim.Latency;
 /** Tests servers that crash and restart from their disks. */
 @Topic(value = "Crashes", stage = 4)
 class CrashLessons {
-  @Lesson(id = "H12", points = 5, seeds = 4, title = "All servers crash, and the log survives")
+  @Lesson(id = "H12", points = 3, seeds = 4, title = "All servers crash, and the log survives")
   void allCrash(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     for (int round = 0; round < 3; round++) {
       complete(paxos, 0, 2);
@@ -145,5 +146,10 @@ class CrashLessons {
     reboot(paxos, 0);
     paxos.heal();
     new ScriptedLeaders(paxos).prepare(1);
+  }
+
+  @Lesson(id = "H24", splitFrom = "H12", points = 2, seeds = 1, title = "A command survives a crash at each write")
+  void commandAtEachWrite(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
+    CrashPoint.eachOfOperation(paxos, number -> append(paxos, 0, "A" + number));
   }
 }

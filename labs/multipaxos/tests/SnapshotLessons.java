@@ -1,5 +1,8 @@
 package multipaxos.tests;
 
+import multipaxos.api.AcceptArgs;
+import java.util.ArrayList;
+import paxoslab.junit.CrashPoint;
 import static multipaxos.tests.Steps.append;
 import static multipaxos.tests.Steps.complete;
 import static multipaxos.tests.Steps.favour;
@@ -123,7 +126,7 @@ class SnapshotLessons {
     complete(paxos, 0, 2);
   }
 
-  @Lesson(id = "H19", points = 3, seeds = 6, title = "Stale messages; a crash during a snapshot")
+  @Lesson(id = "H19", points = 2, seeds = 6, title = "Stale messages; a crash during a snapshot")
   void staleMessages(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     List<Entry> log = entries(1, 10 + MANY);
     ScriptedLeaders script = new ScriptedLeaders(paxos);
@@ -195,5 +198,56 @@ class SnapshotLessons {
     paxos.heal();
     paxos.await();
     complete(paxos, 1, 1);
+  }
+
+  @Lesson(id = "H25", splitFrom = "H19", points = 1, seeds = 1, title = "A crash at each write of an accept or snapshot")
+  void acceptorAtEachWrite(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
+    ScriptedLeaders script = new ScriptedLeaders(paxos);
+    List<Entry> log = new ArrayList<>();
+    // s0 accepts a slot again, at a ballot whose prepare it has missed.
+    CrashPoint.each(
+        paxos,
+        point -> {
+          int old = script.lead(1);
+          List<Entry> added = extend(script, old, log, 1);
+          AcceptArgs again = new AcceptArgs(script.leadUnnoticed(2), added);
+          point.crashDuring(0, millis(50), () -> paxos.say(2, 0, again));
+          script.prepare(1);
+        });
+    // It installs a snapshot, and must keep the later slots.
+    CrashPoint.each(
+        paxos,
+        point -> {
+          extend(script, script.lead(1), log, 3);
+          Record install = new SnapshotArgs(snapshot(log, log.size() - 1));
+          point.crashDuring(0, millis(50), () -> paxos.say(1, 0, install));
+          catchUpAfterCrash(script, log);
+        });
+    // It takes its own.
+    CrashPoint.each(
+        paxos,
+        point -> {
+          int ballot = script.lead(1);
+          List<Entry> added = extend(script, ballot, log, Snapshot.MOST_SLOTS + 2);
+          Record chosen = new HeartbeatArgs(ballot, paxos.name(1), added.subList(0, added.size() - 1));
+          point.crashDuring(0, millis(100), () -> paxos.say(1, 0, chosen));
+          catchUpAfterCrash(script, log);
+        });
+  }
+
+  /** All servers accept this many new slots, and s0 doesn't learn that they are chosen. */
+  private static List<Entry> extend(ScriptedLeaders script, int ballot, List<Entry> log, int slots) {
+    List<Entry> added = entries(log.size() + 1, log.size() + slots);
+    script.propose(ballot, added.toArray(Entry[]::new));
+    script.choose(ballot, added);
+    log.addAll(added);
+    return added;
+  }
+
+  /** The promise shows the invariants what s0 has kept. */
+  private static void catchUpAfterCrash(ScriptedLeaders script, List<Entry> log) {
+    int ballot = script.lead(2);
+    script.install(2, snapshot(log, log.size()));
+    script.announce(ballot, List.of(), log.size());
   }
 }

@@ -154,6 +154,8 @@ final class SnapshotLaws {
   }
 
   private static Law covers(SentEntries entries) {
+    // By node: snapshots that it is installing. After a crash, it may ignore one that it has written.
+    Set<List<Object>> unanswered = new HashSet<>();
     Map<String, Kept> kept = new HashMap<>();
     return follows(
         Law.of(
@@ -164,13 +166,24 @@ final class SnapshotLaws {
             .shows("term")
             .asks(
                 "Where does {p} look for the index and term of an entry that its snapshot covers, and what sets those fields?")
+            .receives(
+                SnapshotArgs.class,
+                (now, args) -> unanswered.add(List.of(now.node(), last(args.snapshot()))))
+            .answers(
+                SnapshotArgs.class,
+                (now, args, reply) -> {
+                  if (reply.term() == args.term()) {
+                    unanswered.remove(List.of(now.node(), last(args.snapshot())));
+                  }
+                })
             .answers(
                 EntriesArgs.class,
                 (now, args, reply) -> {
                   Kept its = kept.get(now.node());
                   // A follower may wait for its disk before it uses a snapshot that it has written.
                   if (its != null
-                      && !reply.ok()
+                      && !unanswered.contains(List.of(now.node(), its.last()))
+&& !reply.ok()
                       && reply.term() == args.term()
                       && args.prevLogIndex() > 0
                       && args.prevLogIndex() <= its.last().index()
@@ -194,7 +207,8 @@ final class SnapshotLaws {
                   Place end = new Place(vote.lastLogIndex(), vote.lastLogTerm());
                   // A candidate may install a later leader's snapshot while it waits for its disk.
                   if (its != null
-                      && its.last().term() < vote.term()
+                      && !unanswered.contains(List.of(now.node(), its.last()))
+&& its.last().term() < vote.term()
                       && (end.index() < its.last().index() || end.term() < its.last().term())
                       && now.time().minus(its.since().time()).toMillis() > TO_SYNC_MILLIS) {
                     // An older term after the snapshot may belong to an entry that the server

@@ -1,5 +1,8 @@
 package raft.tests;
 
+import raft.ScriptedLeaders;
+import paxoslab.junit.CrashPoint;
+import java.util.List;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -85,7 +88,7 @@ class DiskLessons {
     raft.cut(other, one);
   }
 
-  @Lesson(id = "T23", points = 5, seeds = 10, title = "A follower crashes while clients write")
+  @Lesson(id = "T23", points = 3, seeds = 10, title = "A follower crashes while clients write")
   void followerCrashes(@Servers(value = 3, clients = 2) Service<Writer> raft) {
     int follower = (firstLeader(raft) + 1) % 3;
     write(raft, 1, 1);
@@ -112,7 +115,7 @@ class DiskLessons {
     raft.run(millis(300));
   }
 
-  @Lesson(id = "T24", points = 5, seeds = 10, title = "The leader crashes while clients write")
+  @Lesson(id = "T24", points = 3, seeds = 10, title = "The leader crashes while clients write")
   void leaderCrashes(@Servers(value = 3, clients = 2) Service<Writer> raft) {
     write(raft, 1, 1);
     raft.await();
@@ -145,5 +148,48 @@ class DiskLessons {
               clients = 8)
           Service<Writer> raft) {
     Swarm.of(raft).withCrashes().play();
+  }
+
+  @Lesson(id = "T27", splitFrom = "T23", points = 2, seeds = 1, title = "A voter or follower crashes at each write")
+  void followerAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
+    ScriptedLeaders others = new ScriptedLeaders(raft);
+    // s0 moves from its vote in one term to a vote in the next. Rivals then ask in both.
+    CrashPoint.each(
+        raft,
+        point -> {
+          int old = others.nextTerm();
+          others.requestVote(1, old);
+          int term = others.nextTerm();
+          point.crashDuring(0, millis(50), () -> others.sendTwice(others.voteRequest(2, term)));
+          others.requestVote(2, old);
+          others.requestVote(3, term);
+        });
+    // The same when its next vote is for itself.
+    CrashPoint.each(
+        raft,
+        point -> {
+          int old = others.nextTerm();
+          others.requestVote(1, old);
+          point.crashDuring(0, seconds(1), () -> {});
+          others.requestVote(2, old);
+          others.requestVote(3, Math.max(old, others.candidacy()));
+        });
+    others.commit(2);
+    others.replicate();
+    // s0 appends entries, and then replaces a longer, conflicting tail.
+    for (int conflicting : List.of(0, 3)) {
+      others.crashAtEachWrite(
+          millis(50),
+          () -> {
+            others.appendStale(conflicting);
+            others.commit(conflicting == 0 ? 2 : 1);
+            return others.missingEntries(0);
+          });
+    }
+  }
+
+  @Lesson(id = "T28", splitFrom = "T24", points = 2, seeds = 1, title = "A command survives a crash at each write")
+  void commandAtEachWrite(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    CrashPoint.eachOfOperation(raft, number -> write(raft, number, number));
   }
 }

@@ -35,6 +35,8 @@ public enum Cause {
   WRITTEN_LATE,
   UNWRITTEN,
   WRITTEN_WRONG,
+  RECORD_UNREAD(
+      "Which records does {p} read from its disk after a restart, and how does it find their names?"),
   HALF_WRITTEN,
   DELETED_EARLY,
 

@@ -26,13 +26,18 @@ public final class DiskImage {
     return written;
   }
 
+  /** The number of writes that are durable, or that a crash has lost. */
+  long settled() {
+    return written - unsynced.size();
+  }
+
   int atRisk() {
     return unsynced.size();
   }
 
   /** Makes the run's first {@code upTo} writes durable. */
   public void synced(long upTo) {
-    keep((int) Math.max(0, upTo - (written - unsynced.size())));
+    keep((int) Math.max(0, upTo - settled()));
   }
 
   private void keep(int count) {

@@ -1,5 +1,6 @@
 package paxoslab.sim;
 
+import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
@@ -18,6 +19,9 @@ final class Disks {
   /** Similar to a message's latency on a fast link, so that either can finish first. */
   private static final long SYNC_MICROS = 2_000;
 
+  /** Several round trips, and far less than any timeout. */
+  private static final long STALL_MICROS = 10_000;
+
   private final World world;
   private final List<DiskImage> disks;
   private final int[] crashes;
@@ -35,6 +39,21 @@ final class Disks {
 
   private double crashProbability;
   private long mostDownMicros;
+
+  /** The crash point that the run is heading for, if any. */
+  private @Nullable Stall stall;
+
+  /** A disk that finishes no sync beyond its first {@code writes} writes. */
+  private static final class Stall {
+    final int node;
+    final long writes;
+    boolean began;
+
+    Stall(int node, long writes) {
+      this.node = node;
+      this.writes = writes;
+    }
+  }
 
   Disks(World world) {
     this.world = world;
@@ -88,6 +107,22 @@ final class Disks {
     world.traffic.schedule(micros, new Agenda.DiskSynced(node, s.timer(), upTo, event));
   }
 
+  long written(int node) {
+    return disks.get(node).written();
+  }
+
+  /** See {@link World#crashAtWrite}. */
+  void crashAtWrite(int node, long writes, BooleanSupplier done, long atMostMicros) {
+    Stall planned = new Stall(node, writes);
+    stall = planned;
+    world.runUntil(() -> planned.began || done.getAsBoolean(), atMostMicros);
+    world.run(STALL_MICROS);
+    stall = null;
+    if (!world.loop.isStopped()) {
+      world.crash(node, (int) Math.max(0, writes - disks.get(node).settled()));
+    }
+  }
+
   /** See {@link World#slowSyncs}. */
   void slowSyncs(long longestMicros) {
     longestSyncMicros = longestMicros;
@@ -111,6 +146,9 @@ final class Disks {
   /** Completes a sync and returns its stimulus; null if the peer has crashed meanwhile. */
   @Nullable PendingStimulus synced(Agenda.DiskSynced s) {
     if (world.dead[s.peer()] || world.lifetimes.isOfEarlierLife(s.peer(), s.sync())) {
+      return null;
+    } else if (stall != null && stall.node == s.peer() && s.upTo() > stall.writes) {
+      stall.began = true;
       return null;
     }
     disks.get(s.peer()).synced(s.upTo());

@@ -65,6 +65,10 @@ final class RunLoop implements Conductor {
     stopped = true;
   }
 
+  boolean isStopped() {
+    return stopped;
+  }
+
   /** True if no node is about to receive a stimulus. */
   boolean isEmpty() {
     return immediate.isEmpty();

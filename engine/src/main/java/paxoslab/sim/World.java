@@ -236,6 +236,20 @@ public final class World implements AutoCloseable {
     lifetimes.crash(peer, kept);
   }
 
+  /** The number of a node's writes and deletions so far, including those that a crash undid. */
+  public long writes(int node) {
+    return disks.written(node);
+  }
+
+  /**
+   * Lets time pass, and crashes a node so that its disk keeps only its first {@link #writes}. The
+   * crash comes during the first sync that would save more, which is slow. Without such a sync, it
+   * comes soon after {@code done} holds or the time is up.
+   */
+  public void crashAtWrite(int node, long writes, BooleanSupplier done, long atMostMicros) {
+    disks.crashAtWrite(node, writes, done, atMostMicros);
+  }
+
   /** Constructs a dead peer again, with what its disk has kept. */
   public void restart(int peer) {
     lifetimes.restart(peer);

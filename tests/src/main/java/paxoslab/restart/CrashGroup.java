@@ -1,5 +1,7 @@
 package paxoslab.restart;
 
+import java.util.stream.Stream;
+import java.util.Iterator;
 import paxoslab.junit.Cluster;
 
 /** Steps on several peers that the crash tests share. */
@@ -27,5 +29,10 @@ final class CrashGroup {
     for (int peer = 0; peer < cluster.size(); peer++) {
       cluster.peer(peer).done(seq);
     }
+  }
+
+  /** Unused instances for the rounds of a test: 0, {@code step}, and so on. */
+  static Iterator<Integer> instances(int step) {
+    return Stream.iterate(0, seq -> seq + step).iterator();
   }
 }

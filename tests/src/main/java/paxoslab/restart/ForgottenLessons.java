@@ -1,5 +1,8 @@
 package paxoslab.restart;
 
+import paxoslab.junit.CrashPoint;
+import java.util.List;
+import java.util.Iterator;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.requests;
@@ -138,5 +141,37 @@ class ForgottenLessons {
     CrashGroup.crash(cluster, 0, 1, 2);
     cluster.peer(1).start(21, "again");
     cluster.awaitDecided(21, 3);
+  }
+
+  @Lesson(id = "Q06", splitFrom = "Q01")
+  void forgettingAtEachWrite(@Peers(3) Cluster cluster) {
+    Iterator<Integer> pairs = CrashGroup.instances(3);
+    // The last done number that p0 needs is its own, or arrives in a message.
+    for (int last : List.of(0, 1)) {
+      CrashPoint.each(cluster, point -> forgetTwo(cluster, point, pairs.next(), last));
+    }
+  }
+
+  private static void forgetTwo(Cluster cluster, CrashPoint point, int first, int last) {
+    int second = first + 1;
+    // Only p0 can forget, and p2 misses the decisions.
+    cluster.rule(requests(SeqArgs.class).from(0).lost());
+    cluster.rule(requests(AcceptArgs.class).to(2).lost());
+    cluster.rule(requests(ChooseArgs.class).to(2).lost());
+    cluster.peer(1).start(first, "a");
+    cluster.peer(1).start(second, "b");
+    cluster.awaitRangeDecided(first, second + 1, 2);
+    cluster.peer(2).done(second);
+    cluster.peer(1 - last).done(second);
+    cluster.run(seconds(1));
+    point.crashDuring(0, seconds(1), () -> cluster.peer(last).done(second));
+    cluster.partition("0 2 | 1");
+    cluster.peer(2).start(first, "c"); // the application lost its state
+    cluster.peer(2).start(second, "d");
+    cluster.run(millis(600));
+    cluster.clearRules();
+    cluster.heal();
+    cluster.peer(0).done(second + 1); // The handout only makes a peer send a new number.
+    cluster.awaitMin(second + 1);
   }
 }

@@ -1,5 +1,14 @@
 package paxoslab.restart;
 
+import paxoslab.restart.ScriptedProposers.Round;
+import paxoslab.junit.CrashPoint;
+import paxoslab.api.Status;
+import paxoslab.api.Fate;
+import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.NavigableMap;
+import java.util.Map;
+import java.util.Iterator;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -189,5 +198,109 @@ class OnePeerLessons {
     }
     cluster.awaitAllDecided(5, 2);
     cluster.peer(1).restart();
+  }
+
+  @Lesson(id = "P10", splitFrom = "P05")
+  void gapsAndValues(@Peers(3) Cluster cluster) {
+    // As names on a disk, these numbers sort differently, and some are prefixes of others.
+    NavigableMap<Integer, Object> values = new TreeMap<>();
+    values.put(1, "first");
+    values.put(2, 7);
+    values.put(9, 7L);
+    values.put(10, "");
+    values.put(11, " null, a/b:c;d|e=\"\u00e9\"\n");
+    values.put(20, List.of());
+    values.put(100, List.of(List.of('c', 0.5f), (byte) 1, (short) -1));
+    values.put(128, false);
+    values.put(1_000, Fate.PENDING);
+    values.put(65_538, new Status(Fate.PENDING, null));
+    values.put(1_000_000, -0.5);
+    cluster.partition("0 1 | 2");
+    values.forEach(cluster.peer(0)::start);
+    values.keySet().forEach(seq -> cluster.awaitDecided(seq, 2));
+    CrashGroup.crash(cluster, 0, 1, 2);
+    cluster.heal();
+    decideAgain(cluster, values);
+    CrashGroup.doneEverywhere(cluster, 2);
+    cluster.awaitMin(3);
+    cluster.peer(0).start(5, "its syncs cover the deletions");
+    cluster.awaitDecided(5, 3);
+    CrashGroup.crash(cluster, 0, 1, 2);
+    decideAgain(cluster, values.tailMap(3));
+  }
+
+  private static void decideAgain(Cluster cluster, Map<Integer, Object> values) {
+    values.forEach(
+        (seq, value) -> {
+          CrashGroup.startEverywhere(cluster, seq, "w");
+          cluster.awaitDecided(seq, cluster.size());
+          cluster.expectValue(seq, value);
+        });
+  }
+
+  @Lesson(id = "P11", splitFrom = "P02")
+  void acceptorAtEachWrite(@Peers(5) Cluster cluster) {
+    // An acceptor that never votes would violate nothing below.
+    Iterator<Integer> instances = CrashGroup.instances(1);
+    cluster.peer(0).start(instances.next(), "first");
+    cluster.awaitDecided(0, 5);
+    cluster.run(seconds(1));
+    ScriptedProposers others = new ScriptedProposers(cluster);
+    for (Function<Round, Record> phase : List.<Function<Round, Record>>of(Round::prepare, Round::accept)) {
+      for (AfterRestart next : AfterRestart.values()) {
+        CrashPoint.each(
+            cluster,
+            point -> {
+              int seq = instances.next();
+              Round accepted = others.round(1, seq, "a");
+              others.deliver(accepted, accepted.prepare());
+              others.deliver(accepted, accepted.accept());
+              Round late = others.round(2, seq, "b");
+              Round current = others.round(3, seq, "c");
+              Record request = phase.apply(current);
+              point.crashDuring(
+                  0,
+                  millis(50),
+                  () -> {
+                    cluster.say(current.proposer(), 0, request);
+                    cluster.say(current.proposer(), 0, request);
+                  });
+              if (next == AfterRestart.RETRY) {
+                others.deliver(current, request);
+                CrashGroup.crash(cluster, 0);
+              }
+              if (next != AfterRestart.NEW_PREPARE) {
+                others.deliver(late, late.accept());
+              }
+              Round last = others.round(4, seq, "d");
+              others.deliver(last, last.prepare());
+            });
+      }
+    }
+  }
+
+  /** The first request that a restarted acceptor gets. Each may repair what another would expose. */
+  private enum AfterRestart {
+    NEW_PREPARE,
+    LATE_ACCEPT,
+    RETRY
+  }
+
+  @Lesson(id = "P12", splitFrom = "P04")
+  void proposerAtEachWrite(@Peers(3) Cluster cluster) {
+    Iterator<Integer> instances = CrashGroup.instances(1);
+    CrashPoint.each(
+        cluster,
+        point -> {
+          int seq = instances.next();
+          cluster.partition("0 1 | 2");
+          point.crashDuring(0, seconds(2), () -> cluster.peer(0).start(seq, "a"));
+          cluster.partition("0 2 | 1");
+          cluster.peer(0).start(seq, "b");
+          cluster.run(seconds(2));
+          cluster.heal();
+          CrashGroup.startEverywhere(cluster, seq, "v");
+          cluster.awaitDecided(seq, 3);
+        });
   }
 }

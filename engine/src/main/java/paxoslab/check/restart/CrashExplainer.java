@@ -33,6 +33,7 @@ public final class CrashExplainer {
           Cause.WRITTEN_LATE,
           Cause.UNWRITTEN,
           Cause.WRITTEN_WRONG,
+          Cause.RECORD_UNREAD,
           Cause.HALF_WRITTEN,
           Cause.DELETED_EARLY);
 

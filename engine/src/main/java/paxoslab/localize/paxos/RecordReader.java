@@ -1,5 +1,6 @@
 package paxoslab.localize.paxos;
 
+import paxoslab.rules.Cause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +31,7 @@ import paxoslab.wire.Value;
  * fail.
  */
 public record RecordReader(FailedRun run) {
-  /** Returns the violation with that line; empty if the record lacks the data, or isn't read. */
+  /** Returns the violation with that line, or says that the record is unused. Empty if it lacks the data. */
   public Optional<Finding> explain() {
     PeerReplay peer = run.peer();
     // A missed deadline's event may precede the restart.
@@ -94,6 +95,9 @@ public record RecordReader(FailedRun run) {
     replay.set(
         restart, new IsolatedPeer.Turn(now, new Stimulus.Restart(disk, restartStimulus.watched())));
     List<List<Effect>> turns = run.peer().untilFault(replay);
+    if (turns.equals(run.peer().untilFault(run.peer().upTo(last)))) {
+      return Optional.of(unused(name, run.peer().heard(restart).event()));
+    }
     int event = run.peer().heard(turns.size() - 1).event();
     return turns.get(turns.size() - 1).stream()
         .flatMap(effect -> effect instanceof Effect.Fault f ? f.stack().stream() : Stream.empty())
@@ -108,5 +112,20 @@ public record RecordReader(FailedRun run) {
         .extended(run.finding.text(), new Finding.Step(event, step).blamed(true))
         .shownBy(FailedRun.with(run.finding.evidence(), event), run.finding.where())
         .blaming(line);
+  }
+
+  /** The write is correct, and a missing read has no line, so only the violation's own remains. */
+  private Finding unused(String name, int restart) {
+    String peer = run.index.name(run.finding.peer());
+    String text =
+        " The record %s survived the crash, but %s did not read it back, or ignored it: a replay with other data in that record behaves the same."
+            .formatted(name, peer);
+    String step = "%s restarted, and did not use %s on its disk".formatted(peer, name);
+    return run.finding
+        .extended(run.finding.text() + text, new Finding.Step(restart, step))
+        .shownBy(
+            FailedRun.with(run.finding.evidence(), restart),
+            run.index.event(run.finding.at()).map(TraceEvent::at).orElse(null))
+        .because(Cause.RECORD_UNREAD.id());
   }
 }

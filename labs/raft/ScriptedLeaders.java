@@ -1,0 +1,189 @@
+package raft;
+
+import paxoslab.junit.CrashPoint;
+import java.util.function.Supplier;
+import java.time.Duration;
+import static paxoslab.graded.Durations.millis;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import paxoslab.junit.Service;
+import raft.api.EntriesArgs;
+import raft.api.EntriesReply;
+import raft.api.Entry;
+import raft.api.VoteArgs;
+import raft.api.VoteReply;
+import raft.api.Writer;
+
+/**
+ * Scripts s1 to s4 of five servers, to give s0 exactly the log that a test needs. They ignore the
+ * requests of s0. s2 leads and commits with s3 and s4; the entries of s1 reach only s0.
+ */
+public final class ScriptedLeaders {
+  /** The client of all entries, which takes no part in the test. */
+  private static final int CLIENT = 9;
+
+  private static final int STALE = 1;
+  private static final int LEADER = 2;
+  private static final List<Integer> VOTERS = List.of(3, 4);
+
+  private final Service<Writer> raft;
+  private final List<Entry> committed = new ArrayList<>();
+  private int term;
+  private int operations;
+
+  /** The number of committed entries that s0 has acknowledged. */
+  private int acknowledged;
+
+  private @Nullable Record scripted;
+
+  public ScriptedLeaders(Service<Writer> raft) {
+    this.raft = raft;
+    for (int server = 1; server < raft.servers(); server++) {
+      raft.play(server, this::answer);
+    }
+  }
+
+  private @Nullable Record answer(Record request) {
+    if (!request.equals(scripted)) {
+      return null;
+    }
+    return request instanceof VoteArgs ? new VoteReply(term, true) : new EntriesReply(term, true);
+  }
+
+  public int term() {
+    return term;
+  }
+
+  public String leader() {
+    return raft.name(LEADER);
+  }
+
+  public List<Entry> committed() {
+    return List.copyOf(committed);
+  }
+
+  /** Begins a term above all others, also if s0 is just starting an election. */
+  public int nextTerm() {
+    term = Math.max(term, candidacy()) + 2;
+    return term;
+  }
+
+  /** The latest term in which s0 has requested votes, or 0. */
+  public int candidacy() {
+    return raft.latest(VoteArgs.class, vote -> raft.name(0).equals(vote.candidateId()))
+        .map(VoteArgs::term)
+        .orElse(0);
+  }
+
+  /** The request of a candidate that has all committed entries. */
+  public VoteArgs voteRequest(int candidate, int inTerm) {
+    return new VoteArgs(inTerm, raft.name(candidate), committed.size(), termAt(committed.size()));
+  }
+
+  /** s2 wins a new term and commits this many entries, all without s0. */
+  public void commit(int entries) {
+    tell(LEADER, VOTERS, voteRequest(LEADER, nextTerm()));
+    EntriesArgs request = request(LEADER, committed.size(), newEntries(entries), committed.size());
+    tell(LEADER, List.of(STALE, 3, 4), request);
+    committed.addAll(request.entries());
+  }
+
+  /** s1 wins a new term, and gives s0 this many entries that will never be committed. */
+  public void appendStale(int entries) {
+    tell(STALE, VOTERS, voteRequest(STALE, nextTerm()));
+    ask(STALE, request(STALE, committed.size(), newEntries(entries), acknowledged));
+  }
+
+  /** The leader's request with the entries that s0 has not acknowledged. */
+  public EntriesArgs missingEntries(int leaderCommit) {
+    List<Entry> missing = List.copyOf(committed.subList(acknowledged, committed.size()));
+    return request(LEADER, acknowledged, missing, leaderCommit);
+  }
+
+  /** Sends s0 the missing entries, without telling it that they are committed. */
+  public void replicate() {
+    EntriesArgs request = missingEntries(acknowledged);
+    raft.expect(
+        ask(LEADER, request) instanceof EntriesReply reply && reply.ok(),
+        "s0 did not accept AppendEntries of the latest term, %d, although it had acknowledged all entries up to prevLogIndex %d"
+            .formatted(term, acknowledged),
+        "When does a follower accept entries, and which log does it rebuild from its disk after a crash between two writes?");
+    acknowledged = committed.size();
+  }
+
+  /** Sends s0 a request of the leader and a duplicate, without waiting. */
+  public void sendTwice(Record request) {
+    raft.say(LEADER, 0, request);
+    raft.say(LEADER, 0, request);
+  }
+
+  /**
+   * Tries each crash point of one request of the leader, with and without a retry after the restart.
+   * Then s0 must follow the next leader.
+   *
+   * @param prepare sets up the logs, and returns the request
+   */
+  public void crashAtEachWrite(Duration atMost, Supplier<Record> prepare) {
+    for (boolean retries : List.of(false, true)) {
+      CrashPoint.each(
+          raft,
+          point -> {
+            Record request = prepare.get();
+            point.crashDuring(0, atMost, () -> sendTwice(request));
+            if (retries) {
+              // A server that finds half of the work done may skip the rest.
+              ask(LEADER, request);
+              raft.crash(0);
+              raft.restart(0);
+            }
+            awaitCandidacy();
+            commit(1);
+            replicate();
+          });
+    }
+  }
+
+  /** Asks s0 for its vote, and waits for the reply. */
+  public void requestVote(int candidate, int inTerm) {
+    ask(candidate, voteRequest(candidate, inTerm));
+  }
+
+  /** Waits for s0's election timeout, because RequestVote shows the invariants how its log ends. */
+  private void awaitCandidacy() {
+    int before = candidacy();
+    raft.run(millis(150));
+    Steps.runUntil(raft, 2_000, () -> candidacy() > before);
+  }
+
+  private List<Entry> newEntries(int count) {
+    List<Entry> entries = new ArrayList<>();
+    while (entries.size() < count) {
+      String letter = Character.toString('a' + operations % 26);
+      entries.add(new Entry(term, letter, CLIENT, ++operations));
+    }
+    return entries;
+  }
+
+  private EntriesArgs request(int leader, int after, List<Entry> entries, int leaderCommit) {
+    return new EntriesArgs(term, raft.name(leader), after, termAt(after), entries, leaderCommit);
+  }
+
+  private int termAt(int index) {
+    return index == 0 ? 0 : committed.get(index - 1).term();
+  }
+
+  private void tell(int from, List<Integer> others, Record request) {
+    scripted = request;
+    others.forEach(other -> raft.say(from, other, request));
+    raft.run(millis(5));
+  }
+
+  private @Nullable Record ask(int from, Record request) {
+    List<Record> replies = new ArrayList<>();
+    raft.say(from, 0, request, replies::add);
+    Steps.runUntil(raft, 500, () -> !replies.isEmpty());
+    return replies.isEmpty() ? null : replies.get(0);
+  }
+}

@@ -1,0 +1,55 @@
+package paxoslab.restart;
+
+import static paxoslab.graded.Durations.millis;
+
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.junit.Cluster;
+
+/**
+ * Scripts p1 to p4 of five peers. They form majorities in phase 1, but their accepts reach only p0,
+ * so no value is chosen and each ballot may have its own.
+ */
+final class ScriptedProposers {
+  private static final int PEERS = 5;
+
+  private final Cluster cluster;
+  private @Nullable PrepareArgs latest;
+
+  ScriptedProposers(Cluster cluster) {
+    this.cluster = cluster;
+    for (int peer = 1; peer < PEERS; peer++) {
+      cluster.play(peer, this::answer);
+    }
+  }
+
+  private @Nullable Record answer(Record request) {
+    return request instanceof PrepareArgs prepare && prepare.equals(latest)
+        ? new PrepareReply(true, prepare.n(), -1, null)
+        : null;
+  }
+
+  /** One round of a scripted proposer. */
+  record Round(int proposer, PrepareArgs prepare, AcceptArgs accept) {}
+
+  /** Runs phase 1 without p0. Proposers take their turns in order, each with a higher ballot. */
+  Round round(int proposer, int seq, String value) {
+    int ballot = PEERS + proposer;
+    PrepareArgs prepare = new PrepareArgs(seq, ballot);
+    latest = prepare;
+    cluster.peer(proposer).start(seq, value);
+    for (int peer = 1; peer <= cluster.majority(); peer++) {
+      cluster.say(proposer, peer, prepare);
+    }
+    cluster.run(millis(5));
+    return new Round(proposer, prepare, new AcceptArgs(seq, ballot, value));
+  }
+
+  /** Sends a round's request to p0, and leaves time for the reply. */
+  void deliver(Round round, Record request) {
+    cluster.say(round.proposer(), 0, request);
+    cluster.run(millis(50));
+  }
+}
