@@ -1,6 +1,5 @@
 package design;
 
-import paxoslab.junit.CrashPoint;
 import static design.Steps.names;
 import static design.Steps.readAll;
 import static design.Steps.work;
@@ -10,6 +9,7 @@ import static paxoslab.graded.Durations.seconds;
 import design.api.Store;
 import java.util.List;
 import java.util.stream.IntStream;
+import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -92,9 +92,15 @@ class SafetyLessons {
     readAll(store, 0);
   }
 
-  @Lesson(id = "I14", splitFrom = "I06", points = 3, seeds = 1, title = "An operation survives a crash at each write")
+  @Lesson(
+      id = "I14",
+      splitFrom = "I06",
+      points = 3,
+      seeds = 1,
+      title = "An operation survives a crash at each write")
   void operationAtEachWrite(@Servers(value = 3, clients = 1) Service<Store> store) {
-    CrashPoint.eachOfOperation(store, number -> store.client(0).ask(c -> c.append("a", "A" + number)));
+    CrashPoint.eachOfOperation(
+        store, number -> store.client(0).ask(c -> c.append("a", "A" + number)));
     readAll(store, 0);
   }
 }

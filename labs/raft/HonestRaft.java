@@ -260,7 +260,7 @@ public final class HonestRaft implements HonestServer {
       }
     }
     int lastTerm = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).term();
- return new Snapshot(entries.size(), lastTerm, text, List.copyOf(latest.values()));
+    return new Snapshot(entries.size(), lastTerm, text, List.copyOf(latest.values()));
   }
 
   /**

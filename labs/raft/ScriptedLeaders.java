@@ -1,13 +1,13 @@
 package raft;
 
-import paxoslab.junit.CrashPoint;
-import java.util.function.Supplier;
-import java.time.Duration;
 import static paxoslab.graded.Durations.millis;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Service;
 import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
@@ -120,8 +120,8 @@ public final class ScriptedLeaders {
   }
 
   /**
-   * Tries each crash point of one request of the leader, with and without a retry after the restart.
-   * Then s0 must follow the next leader.
+   * Tries each crash point of one request of the leader, with and without a retry after the
+   * restart. Then s0 must follow the next leader.
    *
    * @param prepare sets up the logs, and returns the request
    */
@@ -134,7 +134,7 @@ public final class ScriptedLeaders {
             point.crashDuring(0, atMost, () -> sendTwice(request));
             if (retries) {
               // A server that finds half of the work done may skip the rest.
-              ask(LEADER, request);
+              deliver(request);
               raft.crash(0);
               raft.restart(0);
             }
@@ -143,6 +143,11 @@ public final class ScriptedLeaders {
             replicate();
           });
     }
+  }
+
+  /** Sends s0 a request of the leader, and waits for the reply. */
+  public void deliver(Record request) {
+    ask(LEADER, request);
   }
 
   /** Asks s0 for its vote, and waits for the reply. */

@@ -1,9 +1,5 @@
 package snapshots;
 
-import raft.api.Snapshot;
-import raft.api.Entry;
-import raft.ScriptedLeaders;
-import java.util.List;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -15,6 +11,7 @@ import static snapshots.Logs.MANY;
 import static snapshots.Logs.expectShort;
 import static snapshots.Logs.fill;
 
+import java.util.List;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -22,6 +19,9 @@ import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 import paxoslab.sim.Channel;
 import raft.HonestRaft;
+import raft.ScriptedLeaders;
+import raft.api.Entry;
+import raft.api.Snapshot;
 import raft.api.SnapshotArgs;
 import raft.api.Writer;
 
@@ -121,16 +121,27 @@ class CrashLessons {
     Swarm.of(raft).withCrashes().play();
   }
 
-  @Lesson(id = "U12", splitFrom = "U08", points = 3, seeds = 1, title = "A crash at each write of a snapshot")
+  @Lesson(
+      id = "U12",
+      splitFrom = "U08",
+      points = 3,
+      seeds = 1,
+      title = "A crash at each write of a snapshot")
   void snapshotAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
     ScriptedLeaders others = new ScriptedLeaders(raft);
-    others.commit(1);
+    others.commit(MANY);
     others.replicate();
+    for (int beat = 0; beat < 10; beat++) {
+      others.deliver(others.missingEntries(MANY));
+      raft.run(millis(100));
+    }
+    expectShort(raft, 0);
     // The log of s0 is shorter than the snapshot, or longer and in conflict with it.
     for (int conflicting : List.of(0, 4)) {
       others.crashAtEachWrite(
           millis(50),
           () -> {
+            shortenLog(others);
             others.appendStale(conflicting);
             others.commit(2);
             return snapshotWithout(0, others);
@@ -140,6 +151,7 @@ class CrashLessons {
     others.crashAtEachWrite(
         millis(50),
         () -> {
+          shortenLog(others);
           others.commit(4);
           others.replicate();
           return snapshotWithout(2, others);
@@ -148,14 +160,21 @@ class CrashLessons {
     others.crashAtEachWrite(
         millis(250),
         () -> {
+          shortenLog(others);
           others.commit(MANY);
           others.replicate();
           return others.missingEntries(others.committed().size() - 2);
         });
-    others.commit(1);
-    others.sendTwice(others.missingEntries(others.committed().size()));
-    raft.run(millis(1_100));
-    expectShort(raft, 0);
+  }
+
+  /**
+   * Leaves s0 one entry. Otherwise interrupted deletions would pile up, and each round would have
+   * more writes.
+   */
+  private static void shortenLog(ScriptedLeaders others) {
+    others.commit(2);
+    others.deliver(snapshotWithout(1, others));
+    others.replicate();
   }
 
   /** The leader's snapshot of all committed entries but the last few. */

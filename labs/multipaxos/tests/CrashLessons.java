@@ -1,6 +1,5 @@
 package multipaxos.tests;
 
-import paxoslab.junit.CrashPoint;
 import static multipaxos.tests.Steps.append;
 import static multipaxos.tests.Steps.complete;
 import static multipaxos.tests.Steps.favour;
@@ -20,6 +19,7 @@ import multipaxos.api.Command;
 import multipaxos.api.HeartbeatReply;
 import multipaxos.api.PrepareArgs;
 import multipaxos.api.Proposal;
+import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -148,7 +148,12 @@ class CrashLessons {
     new ScriptedLeaders(paxos).prepare(1);
   }
 
-  @Lesson(id = "H24", splitFrom = "H12", points = 2, seeds = 1, title = "A command survives a crash at each write")
+  @Lesson(
+      id = "H24",
+      splitFrom = "H12",
+      points = 2,
+      seeds = 1,
+      title = "A command survives a crash at each write")
   void commandAtEachWrite(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     CrashPoint.eachOfOperation(paxos, number -> append(paxos, 0, "A" + number));
   }

@@ -1,8 +1,5 @@
 package multipaxos.tests;
 
-import multipaxos.api.AcceptArgs;
-import java.util.ArrayList;
-import paxoslab.junit.CrashPoint;
 import static multipaxos.tests.Steps.append;
 import static multipaxos.tests.Steps.complete;
 import static multipaxos.tests.Steps.favour;
@@ -14,9 +11,11 @@ import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import multipaxos.api.AcceptArgs;
 import multipaxos.api.Appender;
 import multipaxos.api.Command;
 import multipaxos.api.Entry;
@@ -26,6 +25,7 @@ import multipaxos.api.Snapshot;
 import multipaxos.api.SnapshotArgs;
 import multipaxos.api.SubmitArgs;
 import paxoslab.junit.Attested;
+import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -200,19 +200,27 @@ class SnapshotLessons {
     complete(paxos, 1, 1);
   }
 
-  @Lesson(id = "H25", splitFrom = "H19", points = 1, seeds = 1, title = "A crash at each write of an accept or snapshot")
+  @Lesson(
+      id = "H25",
+      splitFrom = "H19",
+      points = 1,
+      seeds = 1,
+      title = "A crash at each write of an accept or snapshot")
   void acceptorAtEachWrite(@Servers(value = 3, clients = 1) Service<Appender> paxos) {
     ScriptedLeaders script = new ScriptedLeaders(paxos);
     List<Entry> log = new ArrayList<>();
-    // s0 accepts a slot again, at a ballot whose prepare it has missed.
+    // s0 replaces a proposal, at a ballot whose prepare it has missed.
     CrashPoint.each(
         paxos,
         point -> {
-          int old = script.lead(1);
-          List<Entry> added = extend(script, old, log, 1);
+          int slot = log.size() + 1;
+          script.propose(script.lead(1), ScriptedLeaders.entry(slot, slot, "lost,"));
+          List<Entry> added = entries(slot, slot);
           AcceptArgs again = new AcceptArgs(script.leadUnnoticed(2), added);
+          script.choose(again.ballot(), added);
+          log.addAll(added);
           point.crashDuring(0, millis(50), () -> paxos.say(2, 0, again));
-          script.prepare(1);
+          catchUpAfterCrash(script, log);
         });
     // It installs a snapshot, and must keep the later slots.
     CrashPoint.each(
@@ -229,14 +237,16 @@ class SnapshotLessons {
         point -> {
           int ballot = script.lead(1);
           List<Entry> added = extend(script, ballot, log, Snapshot.MOST_SLOTS + 2);
-          Record chosen = new HeartbeatArgs(ballot, paxos.name(1), added.subList(0, added.size() - 1));
+          Record chosen =
+              new HeartbeatArgs(ballot, paxos.name(1), added.subList(0, added.size() - 1));
           point.crashDuring(0, millis(100), () -> paxos.say(1, 0, chosen));
           catchUpAfterCrash(script, log);
         });
   }
 
   /** All servers accept this many new slots, and s0 doesn't learn that they are chosen. */
-  private static List<Entry> extend(ScriptedLeaders script, int ballot, List<Entry> log, int slots) {
+  private static List<Entry> extend(
+      ScriptedLeaders script, int ballot, List<Entry> log, int slots) {
     List<Entry> added = entries(log.size() + 1, log.size() + slots);
     script.propose(ballot, added.toArray(Entry[]::new));
     script.choose(ballot, added);

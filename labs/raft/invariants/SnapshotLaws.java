@@ -154,7 +154,8 @@ final class SnapshotLaws {
   }
 
   private static Law covers(SentEntries entries) {
-    // By node: snapshots that it is installing. After a crash, it may ignore one that it has written.
+    // By node: snapshots that it is installing. After a crash, it may ignore one that it has
+    // written.
     Set<List<Object>> unanswered = new HashSet<>();
     Map<String, Kept> kept = new HashMap<>();
     return follows(
@@ -168,7 +169,12 @@ final class SnapshotLaws {
                 "Where does {p} look for the index and term of an entry that its snapshot covers, and what sets those fields?")
             .receives(
                 SnapshotArgs.class,
-                (now, args) -> unanswered.add(List.of(now.node(), last(args.snapshot()))))
+                (now, args) -> {
+                  Kept its = kept.get(now.node());
+                  if (its == null || its.last().index() < args.snapshot().lastIncludedIndex()) {
+                    unanswered.add(List.of(now.node(), last(args.snapshot())));
+                  }
+                })
             .answers(
                 SnapshotArgs.class,
                 (now, args, reply) -> {
@@ -183,7 +189,7 @@ final class SnapshotLaws {
                   // A follower may wait for its disk before it uses a snapshot that it has written.
                   if (its != null
                       && !unanswered.contains(List.of(now.node(), its.last()))
-&& !reply.ok()
+                      && !reply.ok()
                       && reply.term() == args.term()
                       && args.prevLogIndex() > 0
                       && args.prevLogIndex() <= its.last().index()
@@ -208,7 +214,7 @@ final class SnapshotLaws {
                   // A candidate may install a later leader's snapshot while it waits for its disk.
                   if (its != null
                       && !unanswered.contains(List.of(now.node(), its.last()))
-&& its.last().term() < vote.term()
+                      && its.last().term() < vote.term()
                       && (end.index() < its.last().index() || end.term() < its.last().term())
                       && now.time().minus(its.since().time()).toMillis() > TO_SYNC_MILLIS) {
                     // An older term after the snapshot may belong to an entry that the server

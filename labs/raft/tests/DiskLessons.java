@@ -1,8 +1,5 @@
 package raft.tests;
 
-import raft.ScriptedLeaders;
-import paxoslab.junit.CrashPoint;
-import java.util.List;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
@@ -12,12 +9,15 @@ import static raft.Steps.leader;
 import static raft.Steps.write;
 
 import java.time.Duration;
+import java.util.List;
+import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
 import raft.HonestRaft;
+import raft.ScriptedLeaders;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.Writer;
@@ -150,7 +150,12 @@ class DiskLessons {
     Swarm.of(raft).withCrashes().play();
   }
 
-  @Lesson(id = "T27", splitFrom = "T23", points = 2, seeds = 1, title = "A voter or follower crashes at each write")
+  @Lesson(
+      id = "T27",
+      splitFrom = "T23",
+      points = 2,
+      seeds = 1,
+      title = "A voter or follower crashes at each write")
   void followerAtEachWrite(@Servers(value = 5, clients = 1) Service<Writer> raft) {
     ScriptedLeaders others = new ScriptedLeaders(raft);
     // s0 moves from its vote in one term to a vote in the next. Rivals then ask in both.
@@ -188,7 +193,12 @@ class DiskLessons {
     }
   }
 
-  @Lesson(id = "T28", splitFrom = "T24", points = 2, seeds = 1, title = "A command survives a crash at each write")
+  @Lesson(
+      id = "T28",
+      splitFrom = "T24",
+      points = 2,
+      seeds = 1,
+      title = "A command survives a crash at each write")
   void commandAtEachWrite(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     CrashPoint.eachOfOperation(raft, number -> write(raft, number, number));
   }

@@ -1,14 +1,14 @@
 package paxoslab.junit;
 
-import java.util.function.IntConsumer;
-import java.util.Iterator;
 import static java.util.concurrent.TimeUnit.MICROSECONDS;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import paxoslab.sim.World;
 import paxoslab.trace.RunIndex;
@@ -81,9 +81,11 @@ public final class CrashPoint {
   /**
    * Tries each crash point of one operation in any replicated service, first at the server that
    * sends the most requests, such as a leader, and then at another. The third server is down. After
-   * the crash it replaces the survivor, so only the crashed server's disk has the latest operations.
+   * the crash it replaces the survivor, so only the crashed server's disk has the latest
+   * operations.
    *
-   * @param numbered starts operation 1, 2 and so on. Its result must depend on the earlier ones, as that of an append does
+   * @param numbered starts operation 1, 2 and so on. Its result must depend on the earlier ones, as
+   *     that of an append does
    * @throws IllegalArgumentException unless the service has three servers
    */
   public static void eachOfOperation(Service<?> service, IntConsumer numbered) {
@@ -113,7 +115,8 @@ public final class CrashPoint {
     operation.run();
     service.await();
     service.restart(survivor);
-    service.run(Duration.ofMillis(200)); // Its catching up must not count as the next round's writes.
+    service.run(
+        Duration.ofMillis(200)); // Its catching up must not count as the next round's writes.
   }
 
   private static int busiestDuring(Service<?> service, Runnable operation) {

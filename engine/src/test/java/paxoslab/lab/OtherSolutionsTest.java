@@ -91,6 +91,7 @@ class OtherSolutionsTest {
     "snapshots/reference/leader-disregards.txt, raft, T06, 2",
     "snapshots/keeps-its-leader/probes-first.txt, snapshots, U10, 1",
     "snapshots/reference/spare-snapshot.txt, snapshots, U01, 1",
+    "snapshots/tasks, snapshots, U12, 1",
     "raft/reference/beats-itself.txt, raft, T04, 1",
     "kv/plain-gets/unnumbered-gets.txt, kv, J01, 3",
     "counter/reference/doubles-its-pauses.txt, counter, Z07, 1",

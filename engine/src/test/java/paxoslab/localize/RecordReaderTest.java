@@ -17,6 +17,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
+import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.RecordedStimulus;
@@ -61,17 +62,29 @@ class RecordReaderTest {
     assertThat(explain(trace, late, restart, new Value.Scalar(-1)).line()).isNotEqualTo(READS);
   }
 
+  @Test
+  void recordThatIsNeverReadIsNamedInsteadOfItsWrite() {
+    Finding found = explain("other", BALLOT, new Value.Text("a"));
+    assertThat(found.cause()).isEqualTo(Cause.RECORD_UNREAD.id());
+    assertThat(found.text()).contains("The record other survived the crash");
+  }
+
   private static Finding explain(Value... record) {
+    return explain("vote", record);
+  }
+
+  private static Finding explain(String name, Value... record) {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
-    run.disk(1, DiskOp.WRITE, "vote", run.deliver(accept).last()).accepted(accept);
+    run.disk(1, DiskOp.WRITE, name, run.deliver(accept).last()).accepted(accept);
     int restart = run.kill(1).restart(1).last();
     run.prepare(2, 1, 5);
     return explain(run.trace(), run.findings().get(0), restart, record);
   }
 
   private static Finding explain(Trace trace, Finding finding, int restart, Value... record) {
-    Map<String, Value> disk = Map.of("vote", new Value.Sequence(List.of(record)));
+    Value saved = new Value.Sequence(List.of(record));
+    Map<String, Value> disk = Map.of("vote", saved, "other", saved);
     Peer peer =
         new Peer(
             List.of(

@@ -1,7 +1,7 @@
 package paxoslab.restart;
 
-import java.util.stream.Stream;
 import java.util.Iterator;
+import java.util.stream.Stream;
 import paxoslab.junit.Cluster;
 
 /** Steps on several peers that the crash tests share. */

@@ -1,16 +1,16 @@
 package paxoslab.restart;
 
-import paxoslab.junit.CrashPoint;
-import java.util.List;
-import java.util.Iterator;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.util.Iterator;
+import java.util.List;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.SeqArgs;
 import paxoslab.junit.Cluster;
+import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;

@@ -1,27 +1,27 @@
 package paxoslab.restart;
 
-import paxoslab.restart.ScriptedProposers.Round;
-import paxoslab.junit.CrashPoint;
-import paxoslab.api.Status;
-import paxoslab.api.Fate;
-import java.util.function.Function;
-import java.util.TreeMap;
-import java.util.NavigableMap;
-import java.util.Map;
-import java.util.Iterator;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
+import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
+import paxoslab.api.Status;
 import paxoslab.junit.Cluster;
+import paxoslab.junit.CrashPoint;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
+import paxoslab.restart.ScriptedProposers.Round;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
 
@@ -246,7 +246,8 @@ class OnePeerLessons {
     cluster.awaitDecided(0, 5);
     cluster.run(seconds(1));
     ScriptedProposers others = new ScriptedProposers(cluster);
-    for (Function<Round, Record> phase : List.<Function<Round, Record>>of(Round::prepare, Round::accept)) {
+    for (Function<Round, Record> phase :
+        List.<Function<Round, Record>>of(Round::prepare, Round::accept)) {
       for (AfterRestart next : AfterRestart.values()) {
         CrashPoint.each(
             cluster,
@@ -279,7 +280,9 @@ class OnePeerLessons {
     }
   }
 
-  /** The first request that a restarted acceptor gets. Each may repair what another would expose. */
+  /**
+   * The first request that a restarted acceptor gets. Each may repair what another would expose.
+   */
   private enum AfterRestart {
     NEW_PREPARE,
     LATE_ACCEPT,

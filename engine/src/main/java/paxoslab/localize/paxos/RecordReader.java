@@ -1,6 +1,5 @@
 package paxoslab.localize.paxos;
 
-import paxoslab.rules.Cause;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +14,7 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
+import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
@@ -31,7 +31,10 @@ import paxoslab.wire.Value;
  * fail.
  */
 public record RecordReader(FailedRun run) {
-  /** Returns the violation with that line, or says that the record is unused. Empty if it lacks the data. */
+  /**
+   * Returns the violation with that line, or says that the record is unused. Empty if it lacks the
+   * data.
+   */
   public Optional<Finding> explain() {
     PeerReplay peer = run.peer();
     // A missed deadline's event may precede the restart.
