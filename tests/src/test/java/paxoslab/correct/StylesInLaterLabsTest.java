@@ -30,6 +30,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Part;
+import paxoslab.trace.Finding;
 
 /**
  * Every correct consensus protocol serves as the base of every correct service: the stores of part
@@ -59,23 +60,53 @@ class StylesInLaterLabsTest {
   /** The later stages of part A have its long runs. */
   private static final int SAMPLED_STAGES = 2;
 
-  /** This peer waits for every other one, so part A already fails it for being too slow. */
-  private static final String TOO_SLOW = "waitall";
-
   /**
-   * By peer: the test of part B whose stated limit it exceeds. The first never stops sending its
-   * done number, and an idle store must be quiet. The others call one peer after another, against
-   * the handout's advice, so with two dead peers their rounds outlast their backoff.
+   * A test whose stated limit a service exceeds on one base with seed 1, and the rule that says so.
    */
-  private static final Map<String, String> OVER_A_LIMIT =
-      Map.of("peers/gossip", "O06", "peers/sequential", "N09", "durable/onerecord", "N09");
+  private record OverALimit(String service, String base, String test, String rule) {}
+
+  private static final List<OverALimit> OVER_A_LIMIT =
+      Stream.of(
+              // It never stops sending its done number, and an idle store must be quiet.
+              over(
+                  "peers/gossip",
+                  "O06",
+                  "rpc-budget",
+                  "B/reference",
+                  "B/batching",
+                  "B/eachhandler",
+                  "B/askall",
+                  "B/patient"),
+              // These call peers in turn, so with two dead peers their rounds outlast their
+              // backoff.
+              over("peers/sequential", "N09", "kv-progress", "B/eachhandler"),
+              over("durable/onerecord", "N09", "kv-progress", "B/eachhandler", "B/patient"),
+              // It waits for every peer, which fails part A too, so clients get their replies late.
+              over(
+                  "peers/waitall",
+                  "J05 J06",
+                  "progress",
+                  "kv/reference",
+                  "kv/plain-gets",
+                  "kv/plain-gets/unnumbered-gets.txt"),
+              over(
+                  "peers/waitall",
+                  "W04 W11",
+                  "progress",
+                  "shards/pulls",
+                  "shards/retries-through-log",
+                  "shards/retries-through-log/retries-from-memory.txt"))
+          .flatMap(List::stream)
+          .toList();
+
+  private static List<OverALimit> over(String base, String tests, String rule, String... services) {
+    return Stream.of(tests.split(" "))
+        .flatMap(test -> Stream.of(services).map(one -> new OverALimit(one, base, test, rule)))
+        .toList();
+  }
 
   /** A service on a base, which runs every {@code step}th test, beginning with {@code first}. */
   private record Pair(String service, String base, int first, int step) {
-    String lab() {
-      return folder(service);
-    }
-
     @Override
     public String toString() {
       return service + " on " + base;
@@ -109,7 +140,7 @@ class StylesInLaterLabsTest {
     List<String> peers =
         Stream.concat(
                 Styles.durable().stream().map("durable/"::concat),
-                Styles.names().stream().filter(one -> !one.equals(TOO_SLOW)).map("peers/"::concat))
+                Styles.names().stream().map("peers/"::concat))
             .toList();
     List<String> logs = new ArrayList<>(List.of("durable/" + REFERENCE));
     logs.addAll(peers);
@@ -149,25 +180,51 @@ class StylesInLaterLabsTest {
   @ParameterizedTest
   @MethodSource("pairs")
   void servicePassesOnTheBase(Pair pair, @TempDir Path folder) throws IOException {
-    if (pair.lab().equals("B")) {
-      List<LessonMethod> lessons = new ArrayList<>(share(Part.B.lessons(), pair.first, pair.step));
-      lessons.removeIf(test -> CorrectStoresTest.mustFail(name(pair.service), test.id()));
-      lessons.removeIf(test -> test.id().equals(OVER_A_LIMIT.get(pair.base)));
-      assertPasses(store(name(pair.service), pair.base), lessons);
-      return;
+    Setup setup = setup(pair.service, pair.base, folder);
+    List<LessonMethod> lessons = new ArrayList<>(share(setup.tests, pair.first, pair.step));
+    lessons.removeIf(test -> CorrectStoresTest.mustFail(name(pair.service), test.id()));
+    for (OverALimit known : OVER_A_LIMIT) {
+      if (known.service.equals(pair.service) && known.base.equals(pair.base)) {
+        lessons.removeIf(test -> test.id().equals(known.test));
+      }
     }
-    String protocol = protocol(pair.base);
-    Path course =
-        Files.writeString(folder.resolve("course.json"), "{\"on\": \"" + protocol + "\"}");
-    InstalledLab lab = Labs.find(pair.lab(), ROOT, course);
-    List<LessonMethod> lessons =
-        new ArrayList<>(share(LessonMethod.of(lab), pair.first, pair.step));
     if (folder(pair.base).equals("peers")) {
       // The peers of part A keep nothing on disk.
       lessons.removeIf(
           test -> test.method().getDeclaringClass().getName().endsWith("CrashLessons"));
     }
-    assertPasses(service(pair.service, lab, protocol).onPeersOf(base(pair.base)), lessons);
+    assertPasses(setup.solution, lessons);
+  }
+
+  /** Those of the later labs take seconds each. */
+  static Stream<OverALimit> exemptions() {
+    return OVER_A_LIMIT.stream()
+        .filter(one -> TestLevel.NIGHTLY || folder(one.service).equals("B"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("exemptions")
+  void exemptedCombinationStillFails(OverALimit known, @TempDir Path folder) throws IOException {
+    Setup setup = setup(known.service, known.base, folder);
+    LessonMethod test =
+        setup.tests.stream().filter(one -> one.id().equals(known.test)).findFirst().orElseThrow();
+
+    assertThat(new LessonRunner(setup.solution, pool).run(test, 1).failure())
+        .map(Finding::rule)
+        .contains(known.rule);
+  }
+
+  private record Setup(Solution solution, List<LessonMethod> tests) {}
+
+  private Setup setup(String service, String base, Path folder) throws IOException {
+    if (folder(service).equals("B")) {
+      return new Setup(store(name(service), base), Part.B.lessons());
+    }
+    String protocol = protocol(base);
+    Path course =
+        Files.writeString(folder.resolve("course.json"), "{\"on\": \"" + protocol + "\"}");
+    InstalledLab lab = Labs.find(folder(service), ROOT, course);
+    return new Setup(service(service, lab, protocol).onPeersOf(base(base)), LessonMethod.of(lab));
   }
 
   private void assertPasses(Solution solution, List<LessonMethod> lessons) {
