@@ -146,7 +146,8 @@ public final class HostCodecs {
           record(Stimulus.FollowTexts.class, list(TEXT)),
           record(Stimulus.AuditTexts.class, BOOL),
           record(Stimulus.CompareTwins.class, BOOL),
-          record(Stimulus.HoldTasks.class, INT));
+          record(Stimulus.HoldTasks.class, INT),
+          record(Stimulus.Unbatched.class));
 
   private static final Codec<@Nullable String> LINE = optional(text(LONGEST_LINE));
 

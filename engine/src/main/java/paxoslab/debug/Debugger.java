@@ -277,7 +277,7 @@ public final class Debugger {
                   : "From event %d on, the test acts as %s, so your code no longer runs there."
                       .formatted(end, name)));
     }
-    run.replay.divergence.ifPresent(event -> notices.add(divergence(event)));
+    run.replay.divergence.ifPresent(event -> notices.add(divergence(event, run.replay)));
     notices.addAll(aboutCode(run));
     return new Recording(
         node, tape, new RunIndex(trace.events()), end, notices, failingLine().orElse(null));
@@ -301,7 +301,13 @@ public final class Debugger {
     }
   }
 
-  private Notice divergence(int event) {
+  private Notice divergence(int event, Replay replay) {
+    if (replay.isOfOtherVersion) {
+      return new Notice(
+          Notice.Kind.DIVERGES,
+          "From event %d on, the replay differs, so only earlier events can be shown. %s Use that version, or run the test again for a new trace."
+              .formatted(event, OtherVersion.CAUSE));
+    }
     String text =
         "From event %d on, the code (%s) behaves differently from the recorded run, so only earlier events can be shown. Test it again to get a new trace, or name the run's code with --solution.";
     return new Notice(Notice.Kind.DIVERGES, text.formatted(event, debuggee.sources().name()));

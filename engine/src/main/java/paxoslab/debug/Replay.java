@@ -71,7 +71,11 @@ final class Replay {
   /** The first recorded event that the replay doesn't have; empty if it has all. */
   final Optional<Integer> divergence;
 
+  /** True if a divergence isn't the code's doing. */
+  final boolean isOfOtherVersion;
+
   Replay(Trace recorded, Trace again, Listener stimuli) {
+    this.isOfOtherVersion = OtherVersion.explains(recorded, again);
     this.stimuli = stimuli;
     this.events = again.events();
     stimuli.heard.forEach(heard -> triggers.add(heard.event()));

@@ -9,8 +9,11 @@ import paxoslab.wire.Value;
 
 /** An input to a host. Messages and values are in neutral form. */
 public sealed interface Stimulus {
-  /** The peer is constructed. Always the first stimulus. */
+  /** The peer is constructed. Only stimuli that configure the host come earlier. */
   record Created() implements Stimulus {}
+
+  /** A group on Paxos proposes each command by itself, to replay a run of an older version. */
+  record Unbatched() implements Stimulus {}
 
   /** The peer ends without notice: none of its code runs any more. */
   record Crash() implements Stimulus {}

@@ -183,6 +183,11 @@ public final class Choices {
     return fromRecord(LASTS) - 1;
   }
 
+  /** See {@link Choice#UNBATCHED}. */
+  boolean isUnbatched() {
+    return fromRecord(Choice.UNBATCHED) != 0;
+  }
+
   /** Takes a shortcut if the run may; call it at most once for each. */
   public boolean take(Shortcut shortcut) {
     return fromRecord(shortcut.key) != 0;

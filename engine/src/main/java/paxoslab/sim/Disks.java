@@ -1,8 +1,8 @@
 package paxoslab.sim;
 
-import java.util.function.BooleanSupplier;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

@@ -98,6 +98,9 @@ public final class World implements AutoCloseable {
 
   /** Constructs the peers. Must be called first. */
   public void begin() {
+    if (choices.isUnbatched()) {
+      tellAll(new Stimulus.Unbatched());
+    }
     tellAll(new Stimulus.Created());
   }
 

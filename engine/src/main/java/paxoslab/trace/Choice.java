@@ -7,4 +7,7 @@ package paxoslab.trace;
  *     type, instance, ballot, occurrence
  * @param value what was chosen; the default of every kind is 0
  */
-public record Choice(String key, long value) {}
+public record Choice(String key, long value) {
+  /** Groups on Paxos propose each command by itself, as older versions did without recording it. */
+  public static final String UNBATCHED = "unbatched/all";
+}

@@ -91,6 +91,7 @@ class FramesTest {
         new Stimulus.FollowTexts(List.of("old")),
         new Stimulus.AuditTexts(true),
         new Stimulus.CompareTwins(true),
+        new Stimulus.Unbatched(),
         Stimulus.Invoke.of(0, Stimulus.Op.GET, "k", null),
         Stimulus.Invoke.of(1, Stimulus.Op.APPEND, "", "\ud83d"),
         new Stimulus.Deliver(7, new GetArgs("k", "c0", Long.MAX_VALUE)),

@@ -1,6 +1,7 @@
 package paxoslab.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -10,15 +11,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultFileException;
 import paxoslab.faults.FaultTrial;
 import paxoslab.junit.TestLevel;
+import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 
@@ -33,7 +38,15 @@ class ReleasedFaultsTest {
 
   /** The newest first; the older ones are slow, because few of their files name a test. */
   private static final List<String> RELEASES =
-      List.of("30db568f2", "751631b69", "3e9a8d03", "c31cd0d3", "cf20d1da", "230b6fa3", "3b84161");
+      List.of(
+          "cc2603f9b",
+          "30db568f2",
+          "751631b69",
+          "3e9a8d03",
+          "c31cd0d3",
+          "cf20d1da",
+          "230b6fa3",
+          "3b84161");
 
   /** These edit code that 3e9a8d03 rewrote in the reference, so they can't be applied. */
   private static final Set<String> WITHOUT_TARGET =
@@ -56,7 +69,7 @@ class ReleasedFaultsTest {
   static List<Released> changedSinceTheirRelease() throws IOException {
     List<Released> changed = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
-    for (String release : TestLevel.CI ? RELEASES : RELEASES.subList(0, 3)) {
+    for (String release : TestLevel.CI ? RELEASES : RELEASES.subList(0, 4)) {
       try (FileSystem zip = FileSystems.newFileSystem(RELEASED.resolve(release + "/faults.zip"));
           Stream<Path> all = Files.walk(zip.getPath(""))) {
         for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
@@ -94,6 +107,20 @@ class ReleasedFaultsTest {
             || trial(lab, lab.lessons()).runUntilDetected(fault).asDemanded();
 
     assertThat(isDetected).isTrue();
+  }
+
+  @ParameterizedTest
+  @FieldSource("WITHOUT_TARGET")
+  void exemptedFileStillHasNoTarget(String entry) throws IOException {
+    List<String> words = List.of(entry.split(" "));
+    String lab = words.get(1);
+    Map<String, String> reference = Labs.find(lab, ROOT).referenceAsStudents(ROOT).files();
+    try (FileSystem zip =
+        FileSystems.newFileSystem(RELEASED.resolve(words.get(0) + "/faults.zip"))) {
+      FaultFile fault = FaultFile.read(zip.getPath("labs", lab, "faults", words.get(2) + ".fault"));
+
+      assertThatThrownBy(() -> fault.apply(reference)).isInstanceOf(FaultFileException.class);
+    }
   }
 
   private static FaultTrial trial(Assignment lab, List<LessonMethod> lessons) {

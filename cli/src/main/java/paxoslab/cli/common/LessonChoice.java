@@ -173,10 +173,6 @@ public final class LessonChoice {
     return wanted.stream().anyMatch(word -> LessonMethod.named(word, all).isEmpty());
   }
 
-  public static LessonMethod exactly(Path root, String id) {
-    return Part.find(id, root).orElseThrow(() -> none(Part.all(), id));
-  }
-
   private static UserError none(List<LessonMethod> all, String id) {
     return new UserError(
         "no test %s; did you mean %s? There are %s"

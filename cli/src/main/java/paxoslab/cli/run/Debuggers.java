@@ -12,6 +12,7 @@ import paxoslab.debug.DebugException;
 import paxoslab.debug.Debuggee;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.Notice.Kind;
+import paxoslab.debug.OtherVersion;
 import paxoslab.diagnose.Hints;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.Schedules;
@@ -169,7 +170,8 @@ public final class Debuggers {
           new LessonRunner(solution, pool, hosts).replay(lesson.get(), trace, listener);
     } else if (!id.equals(Scope.SCENARIO) && !id.equals(LiveRun.SCENARIO)) {
       throw new DebugException(
-          Kind.NOT_REPLAYABLE, "This project has no test %s, which the trace names.".formatted(id));
+          Kind.NOT_REPLAYABLE,
+          "No replay is possible, because " + OtherVersion.missingTest(trace.header()) + ".");
     } else if (sandboxed) {
       throw new DebugException(
           Kind.NOT_REPLAYABLE,

@@ -14,8 +14,8 @@ import paxoslab.child.ChildLimits;
 import paxoslab.child.Jail;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
-import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
+import paxoslab.debug.OtherVersion;
 import paxoslab.diagnose.Output;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.Schedules;
@@ -216,7 +216,11 @@ public final class ReplayCommand extends LabCommand {
     LessonMethod lesson =
         Assignment.of(recorded.header(), root())
             .lesson(id, root())
-            .orElseGet(() -> LessonChoice.exactly(root(), id));
+            .orElseThrow(
+                () ->
+                    new UserError(
+                        "%s: %s; watch it with ./lab view"
+                            .formatted(file, OtherVersion.missingTest(recorded.header()))));
     if (!child && peer == null) {
       return new LessonRunner(found, pool).replay(lesson, recorded).trace();
     }

@@ -1,19 +1,15 @@
 package paxoslab.cli.run;
 
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
+import paxoslab.debug.OtherVersion;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.Scope;
-import paxoslab.rules.Cause;
-import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
 import paxoslab.runner.AnyOperations;
-import paxoslab.solution.SolutionName;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -56,7 +52,7 @@ public final class ReplayText {
   }
 
   /** The first difference up to the recorded end: another version may watch a run for longer. */
-  static Optional<Difference> difference(Trace recorded, Trace again) {
+  public static Optional<Difference> difference(Trace recorded, Trace again) {
     return TraceDiff.first(recorded, again).filter(d -> !d.left().equals(TraceDiff.NOTHING));
   }
 
@@ -90,33 +86,16 @@ public final class ReplayText {
         : afterChange(recorded, again);
   }
 
-  /** Deterministic code repeats its run, unless the test or the simulator has changed. */
   private static String versionNote(Trace recorded, Trace again) {
-    if (recorded.header().solutionSha256() == null
-        || recorded.failure().filter(ReplayText::mayVary).isPresent()
-        || !Objects.equals(baseOf(recorded), baseOf(again))
-        || isSame(recorded, again)) {
-      return "";
-    }
-    return "\nThe solution is unchanged, so unless it is nondeterministic, this run was"
-        + "\nrecorded with another version of the test or of Paxos Lab.\nNext, "
-        + next(recorded.header());
-  }
-
-  /** Memory is sampled, so a run that fills it may end at another event. */
-  private static boolean mayVary(Finding failure) {
-    return failure.rule().equals(HostRules.DETERMINISTIC.id())
-        || Cause.MEMORY_FILLED.id().equals(failure.cause());
-  }
-
-  private static @Nullable String baseOf(Trace run) {
-    return SolutionName.parse(String.valueOf(run.header().solution())).base();
+    return OtherVersion.explains(recorded, again) && !isSame(recorded, again)
+        ? "\n" + OtherVersion.CAUSE_IN_LINES + "\nNext, " + next(recorded.header())
+        : "";
   }
 
   /** Compares a trace whose file has lost its end, which would say whether the run passed. */
   static String withoutVerdict(Trace recorded, Trace again) {
     if (difference(recorded, again).isPresent()) {
-      return compared(recorded, again);
+      return compared(recorded, again) + versionNote(recorded, again);
     }
     return String.format(
         Locale.ROOT,

@@ -11,6 +11,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
@@ -93,9 +95,10 @@ class OwnIdsTest {
     assertThat(Part.find("B27", root).orElseThrow().isOwn()).isTrue();
   }
 
-  @Test
-  void ownTestOfALabIsGradedWithThatLab() throws IOException {
-    addLock("30db568f2");
+  @ParameterizedTest
+  @ValueSource(strings = {"30db568f2", "cc2603f9b"})
+  void ownTestOfALabIsGradedWithThatLab(String release) throws IOException {
+    addLock(release);
     write(
         "lessons/src/Mine.java",
         """

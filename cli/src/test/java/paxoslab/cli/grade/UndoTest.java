@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
@@ -80,9 +82,10 @@ class UndoTest {
     assertThat(text("grades.csv")).isEqualTo(table);
   }
 
-  @Test
-  void undoInAnotherLabBringsBackTheFailureWithItsTrace() throws IOException {
-    unpack("30db568f2");
+  @ParameterizedTest
+  @ValueSource(strings = {"30db568f2", "cc2603f9b"})
+  void undoInAnotherLabBringsBackTheFailureWithItsTrace(String release) throws IOException {
+    unpack(release);
     Files.createDirectory(root.resolve("labs"));
     VerdictWorkers.copy(
         ProjectRoot.ofProcess().resolve("labs/counter"), root.resolve("labs/counter"));

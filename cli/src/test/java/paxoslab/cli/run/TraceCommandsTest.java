@@ -235,7 +235,7 @@ class TraceCommandsTest {
     Files.writeString(other, Files.readString(root.resolve(TRACE)).replace("\"A01\"", "\"A99\""));
 
     assertThat(lab.run("replay", "other.jsonl")).isEqualTo(2);
-    assertThat(lab.err()).contains("no test A99; did you mean A0").hasLineCount(1);
+    assertThat(lab.err()).contains("no test A99", "another version").hasLineCount(1);
   }
 
   @Test

@@ -48,6 +48,8 @@ public final class LocalHost implements Host, Host.InThisJvm {
   /** The calls of start and done that the application makes before any task runs. */
   private int callsBeforeTasks;
 
+  private boolean batches = true;
+
   /** A host for the node of this index; {@code seed} is that of its own random numbers. */
   public LocalHost(Stage stage, Solution solution, NodeList cast, int me, long seed) {
     this(stage, solution, cast, me, seed, new MachineHistory(), null);
@@ -108,6 +110,8 @@ public final class LocalHost implements Host, Host.InThisJvm {
       node.watches.watch(w.seq());
     } else if (stimulus instanceof Stimulus.Ask a) {
       ask = a.what();
+    } else if (stimulus instanceof Stimulus.Unbatched) {
+      batches = false;
     } else if (stimulus instanceof Stimulus.Created) {
       created = true;
       node.inline("the constructor", () -> resident = construct());
@@ -152,7 +156,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
 
   private StudentObjects construct() {
     return StudentObjects.of(
-        loaded, node.cast, node.me, env(), peer -> new WatchedPaxos(node, peer));
+        loaded, node.cast, node.me, env(), peer -> new WatchedPaxos(node, peer), batches);
   }
 
   private void operate(Stimulus.Invoke what) {

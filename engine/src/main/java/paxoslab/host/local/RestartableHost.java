@@ -63,7 +63,9 @@ public final class RestartableHost implements Host {
       seed = new SplittableRandom(seed).nextLong();
       life = new LocalHost(stage, solution, cast, me, seed, history, tracer);
       changes.forEach(change -> life.begin(nowMicros, change));
-    } else if (stimulus instanceof Stimulus.Change || stimulus instanceof Stimulus.FollowTexts) {
+    } else if (stimulus instanceof Stimulus.Change
+        || stimulus instanceof Stimulus.FollowTexts
+        || stimulus instanceof Stimulus.Unbatched) {
 
       changes.add(stimulus);
     }

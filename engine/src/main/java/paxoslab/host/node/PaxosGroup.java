@@ -2,10 +2,14 @@ package paxoslab.host.node;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
@@ -60,17 +64,19 @@ final class PaxosGroup implements Group {
   /** Runs one proposal at a time, because all would be for {@code next}. Empty is a read. */
   private final Batcher<Optional<Object>, @Nullable Object> commands;
 
-  /** The name of this server's entry that isn't applied yet, if there is one. */
-  private @Nullable String open;
+  /** The names of this server's entries that aren't applied yet: at most one, if it batches. */
+  private final Set<Object> open = new HashSet<>();
 
-  /** The results of that entry's commands, from when it is applied until they are returned. */
-  private List<@Nullable Object> results = List.of();
+  /** The results of such an entry's commands, from when it is applied until they are returned. */
+  private final Map<Object, List<@Nullable Object>> results = new HashMap<>();
 
-  PaxosGroup(Paxos paxos, String me, NodeEnv env) {
+  PaxosGroup(Paxos paxos, String me, NodeEnv env, boolean batches) {
     this.paxos = paxos;
     this.me = me;
     this.env = env;
-    this.commands = new Batcher<>(env, 1, one -> one.map(env::letters).orElse(0L), this::agree);
+    int inFlight = batches ? 1 : Integer.MAX_VALUE;
+    this.commands =
+        new Batcher<>(env, inFlight, one -> one.map(env::letters).orElse(0L), this::agree);
   }
 
   @Override
@@ -107,21 +113,21 @@ final class PaxosGroup implements Group {
    */
   private List<@Nullable Object> agree(List<Optional<Object>> batch) {
     // The time keeps names unique across restarts.
-    open = "%s %d.%d".formatted(me, env.now().toMillis(), ++submitted);
+    String name = "%s %d.%d".formatted(me, env.now().toMillis(), ++submitted);
+    open.add(name);
     List<Object> entry =
-        Stream.concat(Stream.of(open), batch.stream().flatMap(Optional::stream)).toList();
+        Stream.concat(Stream.of(name), batch.stream().flatMap(Optional::stream)).toList();
     String at = env.line();
     int slowLosses = 0;
-    while (open != null) {
+    while (open.contains(name)) {
       Duration began = env.now();
       propose(entry, at);
       boolean slow = env.now().minus(began).compareTo(SLOW_INSTANCE) >= 0;
-      if (slow && open != null && ++slowLosses >= SLOW_LOSSES_BEFORE_BATCHES) {
+      if (slow && open.contains(name) && ++slowLosses >= SLOW_LOSSES_BEFORE_BATCHES) {
         startBatch();
       }
     }
-    Iterator<@Nullable Object> result = results.iterator();
-    results = List.of(); // A test may check that the server has released a value.
+    Iterator<@Nullable Object> result = Objects.requireNonNull(results.remove(name)).iterator();
     List<@Nullable Object> all = new ArrayList<>();
     batch.forEach(command -> all.add(command.isPresent() ? result.next() : null));
     return all;
@@ -158,9 +164,8 @@ final class PaxosGroup implements Group {
       for (Object command : entry.subList(1, entry.size())) {
         applied.add(machine().apply(command));
       }
-      if (entry.get(0).equals(open)) {
-        open = null;
-        results = applied;
+      if (open.remove(entry.get(0))) {
+        results.put(entry.get(0), applied);
       }
     }
   }
@@ -179,7 +184,7 @@ final class PaxosGroup implements Group {
       applyDecided();
       int max = paxos.max();
       // The only server that knows the latest decision may be cut off, and no command may follow.
-      boolean stalled = next == max && next == before && open == null;
+      boolean stalled = next == max && next == before && open.isEmpty();
       stalledPolls = stalled ? stalledPolls + 1 : 0;
       if (next < max || stalledPolls == POLLS_FOR_LATEST) {
         paxos.start(next, NOTHING);

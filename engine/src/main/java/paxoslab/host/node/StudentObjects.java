@@ -57,12 +57,18 @@ public record StudentObjects(
    * Calls the constructors of this node's objects; their exceptions pass through.
    *
    * @param watch wraps the peer for the server that calls it
+   * @param batches whether the waiting commands of a group on Paxos share an instance
    */
   public static StudentObjects of(
-      Solution.LoadedPeer loaded, NodeList cast, int me, NodeEnv env, UnaryOperator<Paxos> watch) {
+      Solution.LoadedPeer loaded,
+      NodeList cast,
+      int me,
+      NodeEnv env,
+      UnaryOperator<Paxos> watch,
+      boolean batches) {
     List<String> names = cast.names();
     if (!loaded.kit().isPaxos()) {
-      return ofLab(loaded, names, me, env, watch);
+      return ofLab(loaded, names, me, env, watch, batches);
     } else if (cast.isClient(me)) {
       Class<?>[] parameters = {List.class, String.class, Env.class};
       String id = cast.name(me);
@@ -84,7 +90,8 @@ public record StudentObjects(
       List<String> servers,
       int me,
       NodeEnv env,
-      UnaryOperator<Paxos> watch) {
+      UnaryOperator<Paxos> watch,
+      boolean batches) {
     SolutionRole role = loaded.kit().role(me, servers.size());
     Class<?> type = loaded.named(role.type().replace('/', '.'));
     int index = me < servers.size() ? me : me - servers.size();
@@ -93,7 +100,7 @@ public record StudentObjects(
       Object student = construct(loaded.classOf(role), parameters, servers, index, env);
       return new StudentObjects(null, null, null, new LabObject(student, type));
     }
-    return replicated(loaded, role, servers, me, env, watch);
+    return replicated(loaded, role, servers, me, env, watch, batches);
   }
 
   /** A server that has replicas: they agree by Paxos, or by the servers of another lab. */
@@ -103,7 +110,8 @@ public record StudentObjects(
       List<String> servers,
       int me,
       NodeEnv env,
-      UnaryOperator<Paxos> watch) {
+      UnaryOperator<Paxos> watch,
+      boolean batches) {
     List<Integer> nodes =
         loaded.kit().groups(servers.size()).stream()
             .filter(group -> group.contains(me))
@@ -121,7 +129,9 @@ public record StudentObjects(
       paxos = (Paxos) construct(loaded.peerClass(), parameters, replicas, place, ofPeer);
       Paxos watched = watch.apply(paxos);
       log =
-          wantsGroup ? new PaxosGroup(watched, servers.get(me), env.withFolder("group")) : watched;
+          wantsGroup
+              ? new PaxosGroup(watched, servers.get(me), env.withFolder("group"), batches)
+              : watched;
     } else {
       boolean hasOtherGroups = loaded.kit().groups(servers.size()).size() > 1;
       base = new LabGroup(loaded, replicas, place, env, hasOtherGroups);

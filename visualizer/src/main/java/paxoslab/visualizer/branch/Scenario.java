@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
 import paxoslab.config.ProjectRoot;
+import paxoslab.debug.OtherVersion;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
@@ -31,8 +32,7 @@ public interface Scenario {
     Path root = ProjectRoot.ofProcess();
     Optional<LessonMethod> lesson = Assignment.of(header, root).lesson(header.scenario(), root);
     if (lesson.isEmpty()) {
-      throw new NoWhatIfException(
-          "No what-if: this lab has no test " + header.scenario() + ", which the trace names.");
+      throw new NoWhatIfException("No what-if, because " + OtherVersion.missingTest(header) + ".");
     }
     return of(lesson.get(), solution);
   }

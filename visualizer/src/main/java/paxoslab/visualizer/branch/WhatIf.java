@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.debug.OtherVersion;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveStep;
 import paxoslab.solution.Solution;
@@ -85,6 +86,11 @@ public final class WhatIf {
     if (difference.isPresent()) {
       int left = difference.get().leftId();
       int event = left == TraceEvent.NONE ? difference.get().rightId() : left;
+      if (OtherVersion.explains(trace, again)) {
+        throw new NoWhatIfException(
+            "No what-if: the replay differs from event %d on. %s Run the test again for a new trace."
+                .formatted(event, OtherVersion.CAUSE));
+      }
       String why = "No what-if: %s produces another run, from event %d on";
       throw new NoWhatIfException(why.formatted(solution.name(), event) + REMEDY);
     }

@@ -13,15 +13,18 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.run.Debuggers;
+import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
+import paxoslab.debug.OtherVersion;
 import paxoslab.explore.LiveScript;
 import paxoslab.report.Shell;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.LiveSession;
@@ -190,8 +193,14 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
         () -> started(LiveSession.resume(trace, solution, root), end),
         started -> {
           showLive(started).goTo(Math.min(micros, end));
+          Trace again = started.run().timeline().trace();
           if (!started.session().solution().sha256().equals(trace.header().solutionSha256())) {
             say("The code has changed since this run was saved. It gets the same commands.");
+          } else if (ReplayText.difference(trace, again)
+                  .filter(d -> d.part() == TraceDiff.Part.EVENT)
+                  .isPresent()
+              && OtherVersion.explains(trace, again)) {
+            say("The same commands now give another run. " + OtherVersion.CAUSE);
           }
         });
   }

@@ -322,6 +322,15 @@ class WhatIfTest {
   }
 
   @Test
+  void runOfAChangedTestNamesTheVersion() throws Exception {
+    Path file = ROOT.resolve("engine/src/test/released/cc2603f9b/traces/F03-1.jsonl.gz");
+    Trace trace = TraceReader.read(file).trace();
+    assertThatThrownBy(() -> WhatIf.of(trace, REFERENCE))
+        .isInstanceOf(NoWhatIfException.class)
+        .hasMessageContaining("another version");
+  }
+
+  @Test
   void anotherSolutionIsRefused() throws Exception {
     Trace trace = Runs.of("B02", REFERENCE);
     Solution other = Runs.faulty("learner-announces-to-nobody");
