@@ -24,7 +24,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceDiff;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.cluster.live.LiveSession;
@@ -197,7 +197,7 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
           if (!started.session().solution().sha256().equals(trace.header().solutionSha256())) {
             say("The code has changed since this run was saved. It gets the same commands.");
           } else if (ReplayText.difference(trace, again)
-                  .filter(d -> d.part() == TraceDiff.Part.EVENT)
+                  .filter(d -> d.rightId() != TraceEvent.NONE)
                   .isPresent()
               && OtherVersion.explains(trace, again)) {
             say("The same commands now give another run. " + OtherVersion.CAUSE);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.runner.LessonRunner;
@@ -27,6 +29,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
 
@@ -328,6 +331,19 @@ class WhatIfTest {
     assertThatThrownBy(() -> WhatIf.of(trace, REFERENCE))
         .isInstanceOf(NoWhatIfException.class)
         .hasMessageContaining("another version");
+  }
+
+  @Test
+  void liveRunFromBeforeBatchingCanBranchAndContinue() throws Exception {
+    Path file = ROOT.resolve("engine/src/test/released/30db568f2/runs/cluster-shards-9-1.jsonl.gz");
+    Trace trace = TraceReader.read(file).trace();
+    long end = trace.events().get(trace.events().size() - 1).t();
+
+    assertThat(WhatIf.of(trace, null, ROOT).original().trace().choices())
+        .contains(new Choice(Choice.UNBATCHED, 1));
+    assertThat(ReplayText.difference(trace, LiveSession.resume(trace, null, ROOT).run(end)))
+        .map(TraceDiff.Difference::part)
+        .isNotEqualTo(Optional.of(TraceDiff.Part.EVENT));
   }
 
   @Test
