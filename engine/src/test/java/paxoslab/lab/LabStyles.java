@@ -66,7 +66,7 @@ public final class LabStyles {
         new Sources(style, lab.studentPackage(), files(style), List.of(), lab.kit()));
   }
 
-  private static Map<String, String> files(String style) throws IOException {
+  static Map<String, String> files(String style) throws IOException {
     Path path = ALL.resolve(style);
     boolean variant = isVariant(style);
     Map<String, String> files = new TreeMap<>(labOf(style).referenceAsStudents(ROOT).files());

@@ -2,12 +2,12 @@ package paxoslab.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,14 +33,15 @@ class RareMomentsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "cut-link, design, read-index, read-confirmed-by-old-reply, I07",
-    "cut-link, design, read-index, lease-outlasts-election, I07",
+    "cut-link, design, reference/read-index.txt, read-confirmed-by-old-reply, I07",
+    "cut-link, design, reference/read-index.txt, lease-outlasts-election, I07",
     "torn-writes, design, viewstamped, view-saved-before-log, I07",
-    "late-rival, raft, , resigning-clears-vote, T26",
-    "failed-takeovers, multipaxos, , deposed-leader-rolls-back, H21",
-    "held-reply, shards, , old-delete-hits-later-move, W19",
+    "late-rival, raft, reference, resigning-clears-vote, T26",
+    "failed-takeovers, multipaxos, reference, deposed-leader-rolls-back, H21",
+    "held-reply, shards, reference, old-delete-hits-later-move, W19",
   })
-  void momentExposesBug(String kind, String name, String style, String bug, String id) {
+  void momentExposesBug(String kind, String name, String style, String bug, String id)
+      throws IOException {
     InstalledLab lab = Labs.find(name, ROOT);
     LessonMethod test = FaultyRun.lesson(lab, id);
     try (CarrierPool pool = new CarrierPool()) {
@@ -68,14 +69,10 @@ class RareMomentsTest {
     return cycles.get(cycles.size() - 1);
   }
 
-  /** The style is null for the reference. */
-  private static Solution withBug(InstalledLab lab, String style, String bug) {
+  private static Solution withBug(InstalledLab lab, String style, String bug) throws IOException {
     Sources reference = lab.referenceAsStudents(ROOT);
     Path folder = STYLES.resolve(lab.name());
-    Map<String, String> files = new TreeMap<>(reference.files());
-    if (style != null) {
-      files.putAll(lab.sources(folder.resolve(style).toString(), ROOT).files());
-    }
+    Map<String, String> files = LabStyles.files(lab.name() + "/" + style);
     FaultFile fault = FaultFile.read(folder.resolve("bugs/" + bug + ".fault"));
     return SolutionCompiler.compile(reference.with(bug, fault.apply(files)));
   }

@@ -73,7 +73,7 @@ class MendingTest {
     List<LessonMethod> lessons = GradedSuite.lessons().stream().filter(played).toList();
     List<FaultFile> mistakes = FaultFile.all(STUDENTS.resolve(student));
     List<Map<String, String>> versions = new ArrayList<>();
-    versions.add(Map.of(PEER, Files.readString(STUDENTS.resolve(student).resolve(PEER))));
+    versions.add(peer(student));
     mistakes.forEach(mistake -> versions.add(mistake.apply(versions.get(versions.size() - 1))));
 
     List<Grading> gradings =
@@ -90,6 +90,14 @@ class MendingTest {
           .as("the report on " + mistakes.get(i).title())
           .anyMatch(named(mistakes.get(i)));
     }
+  }
+
+  /** A peer that is nearly the same as highest-accepted is stored as edits to that one. */
+  private static Map<String, String> peer(String student) throws IOException {
+    Path edits = STUDENTS.resolve(student).resolve("peer.txt");
+    return Files.exists(edits)
+        ? FaultFile.read(edits).apply(peer("highest-accepted"))
+        : Map.of(PEER, Files.readString(edits.resolveSibling(PEER)));
   }
 
   /** The lessons whose points change with each mend, and those that still fail after the last. */
