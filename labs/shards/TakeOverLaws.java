@@ -101,15 +101,16 @@ final class TakeOverLaws {
     }
     Moment took = all.get(0).moment();
     if (!took.node().equals(now.node())) {
-      took.explains(
-          now,
-          "%s acknowledged shard %d, but %s, in the same group, later rejected %s's %s."
-              .formatted(
-                  took.node(),
-                  all.get(0).shard().number(),
-                  now.node(),
-                  now.other(),
-                  now.operation().replaceFirst("\"(\\w+)\"", "$1")));
+      took.involves(now.node())
+          .explains(
+              now,
+              "%s acknowledged shard %d, but %s, in the same group, later rejected %s's %s."
+                  .formatted(
+                      took.node(),
+                      all.get(0).shard().number(),
+                      now.node(),
+                      now.other(),
+                      now.operation().replaceFirst("\"(\\w+)\"", "$1")));
     }
   }
 

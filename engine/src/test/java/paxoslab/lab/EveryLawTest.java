@@ -22,6 +22,7 @@ import paxoslab.host.CarrierPool;
 import paxoslab.rules.RuleEntry;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
+import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 
@@ -70,9 +71,10 @@ class EveryLawTest {
         .isEmpty();
   }
 
+  /** {@link DeclaredFacts} checks what each one declares. */
   @ParameterizedTest
   @MethodSource("labs")
-  void eachInvariantDeclaresItsFacts(String name) {
+  void noLabHasItsFactsGuessed(String name) {
     List<Law> laws = Labs.find(name, ROOT).declaration().laws();
 
     assertThat(laws.stream().filter(law -> !law.declaresFacts).map(law -> law.rule().id()))
@@ -89,12 +91,15 @@ class EveryLawTest {
 
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(wrong, pool);
-      assertThat(
-              LongStream.rangeClosed(1, test.seeds())
-                  .mapToObj(seed -> runner.run(test, seed).failure().map(Finding::rule))
-                  .anyMatch(failure -> failure.filter(rule::equals).isPresent()))
-          .as("a run of %s violates %s", test.id(), rule)
-          .isTrue();
+      SeedRun failed =
+          LongStream.rangeClosed(1, test.seeds())
+              .mapToObj(seed -> runner.run(test, seed))
+              .filter(run -> run.failure().map(Finding::rule).filter(rule::equals).isPresent())
+              .findFirst()
+              .orElseThrow(
+                  () -> new AssertionError("no run of " + test.id() + " violates " + rule));
+      DeclaredFacts.assertHaveTheHeadlinesServers(
+          lab, failed.failure().orElseThrow(), failed.trace());
     }
   }
 

@@ -140,7 +140,10 @@ class LabsTest {
     assertThat(played)
         .map(trial::runUntilDetected)
         .allMatch(FaultVerdict::asDemanded)
-        .noneMatch(FaultVerdict::isOutdated);
+        .noneMatch(FaultVerdict::isOutdated)
+        .allSatisfy(
+            one ->
+                DeclaredFacts.assertHaveTheHeadlinesServers(lab, one.finding(), one.run().trace()));
   }
 
   @ParameterizedTest
