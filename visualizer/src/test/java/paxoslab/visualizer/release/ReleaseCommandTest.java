@@ -18,7 +18,6 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.ProjectCopy;
 import paxoslab.bundle.StaffMaterial;
@@ -27,6 +26,7 @@ import paxoslab.cli.common.Build;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
 import paxoslab.trace.Folders;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.image.ExportKind;
@@ -77,16 +77,17 @@ class ReleaseCommandTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("ci")
   void withoutACourseFileTheReleaseHasAllLabs() throws Exception {
+    Path project = Boolean.getBoolean("lab.nightly") ? project() : smallProject();
     Path site = folder.resolve("release/site");
 
-    assertThat(lab(project(), "release", "release")).as(output::toString).isZero();
+    assertThat(lab(project, "release", "release")).as(output::toString).isZero();
 
-    for (LabContents lab : LabContents.all(ROOT)) {
+    for (LabContents lab : LabContents.all(project)) {
       assertThat(site.resolve(MarkdownPages.pageOf(lab.handout()))).exists();
       assertThat(files(site.resolve("lectures/" + lab.name()), ".html"))
-          .hasSameSizeAs(lab.runs(ROOT));
+          .hasSameSizeAs(lab.runs(project));
     }
     assertThat(site.getParent()).isDirectoryContaining("glob:**/paxos-lab-staff-*.zip");
     assertIsCompleteWithoutSolutions(site);
@@ -94,9 +95,9 @@ class ReleaseCommandTest {
 
   /** Entities hide the name from the check of the zip, but not from readers of the site. */
   @Test
-  @EnabledIfSystemProperty(named = "lab.nightly", matches = "true")
+  @Tag("ci")
   void nothingIsWrittenIfAPageWouldRevealStaffMaterial() throws Exception {
-    Path project = project();
+    Path project = smallProject();
     Files.writeString(project.resolve("course.json"), "{\"labs\": \"counter\"}");
     Files.writeString(
         project.resolve("labs/counter/handout.md"), "Avoid acceptor&#45;accept-ignores-promise.");
@@ -197,6 +198,22 @@ class ReleaseCommandTest {
     Files.deleteIfExists(project.resolve("course.json"));
     // Without git, the files that a test adds are handed out too.
     Folders.delete(project.resolve(".git"));
+    return project;
+  }
+
+  /** Paxos and the counter, with one lecture for each handout. */
+  private Path smallProject() throws IOException, InterruptedException {
+    Path project = project();
+    for (String name : Labs.names(project)) {
+      if (!name.equals("counter")) {
+        Folders.delete(project.resolve(Labs.FOLDER).resolve(name));
+      }
+    }
+    for (LabContents lab : LabContents.all(project)) {
+      for (Path run : lab.runs(project).stream().skip(1).toList()) {
+        Files.delete(run);
+      }
+    }
     return project;
   }
 
