@@ -281,7 +281,13 @@ class ArchitectureTest {
   @Test
   void packagesAreSmall() {
     assertThat(packages)
-        .allSatisfy(one -> assertThat(one.classes()).hasSizeLessThanOrEqualTo(MOST_CLASSES));
+        .allSatisfy(
+            one ->
+                assertThat(one.classes())
+                    .as(
+                        "%s is full: split it by subject, and don't move a class to where there is room",
+                        one.name())
+                    .hasSizeLessThanOrEqualTo(MOST_CLASSES));
   }
 
   @Test
