@@ -8,6 +8,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /** What the debugger shows. In the counter's test Z01, client 1 adds 5 and then 2 at server 0. */
@@ -56,6 +57,26 @@ class RecordingTest {
     assertThat(server.history("latest[0].reply.sum"))
         .extracting(RecordingTest::after)
         .containsExactly("5", "7");
+  }
+
+  @Test
+  void aDurationThatIsOnceInThePastIsNoDeadline() throws DebugException {
+    DebuggedRun run =
+        DebuggedRun.of(
+            "counter",
+            "Z01",
+            FIELD,
+            FIELD + "java.time.Duration backOff = java.time.Duration.ofHours(1), due;",
+            ADDITION,
+            ADDITION
+                + "due = java.time.Duration.ofSeconds(sum);"
+                + "backOff = sum == 5 ? java.time.Duration.ofNanos(1_000) : due.plusHours(1);");
+    Recording server = run.debugger().record(0);
+
+    Deadlines found =
+        new Deadlines(server, new NodeFields(server), new RunIndex(run.trace().events()));
+
+    assertThat(found.at(run.lastEvent()).map(Deadlines.Countdown::end)).hasValue(7_000_000L);
   }
 
   @Test

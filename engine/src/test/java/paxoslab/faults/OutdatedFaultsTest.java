@@ -27,6 +27,8 @@ class OutdatedFaultsTest {
     "kv, saved-state-forgets-the-values, J02, same-answer, true, true",
     "kv, saved-state-forgets-the-values, J02, message-budget, false, false",
     "counter, server-adds-each-time, Z04, progress, false, false",
+    "multipaxos, server-reads-locally, H08, once, true, true",
+    "counter, server-remembers-before-it-adds, Z01, once, false, false",
   })
   void faultThatNamesThisRuleAsHard(
       String name, String bug, String id, String rule, boolean noticed, boolean outdated) {

@@ -119,6 +119,14 @@ class RingSlideTest {
   }
 
   @Test
+  void aMajorityOfPromisesAppearsOnceTheProposerHasThem() throws IOException {
+    assertThat(words("docs/gallery/01-one-proposer", 15, false))
+        .doesNotContain("A majority has promised");
+    assertThat(words("docs/gallery/01-one-proposer", 23, false))
+        .contains("A majority has promised", "p0, p1: ballot 3");
+  }
+
+  @Test
   void theQuestionWhetherAValueIsChosenHidesTheMajority() throws IOException {
     assertThat(words("docs/gallery/01-one-proposer", 32, true))
         .noneMatch(it -> it.contains("is chosen"));

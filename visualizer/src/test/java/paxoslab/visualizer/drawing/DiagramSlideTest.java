@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.cli.common.LabContents;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
+import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Theme;
@@ -33,6 +34,9 @@ class DiagramSlideTest {
 
   /** The room below the headline in a window of 1280 by 720. */
   private static final DrawingOptions FRAME = new DrawingOptions(1280, 470, Theme.DARK, 1.5);
+
+  /** The largest gap between a move and its label, in pixels. */
+  private static final double BESIDE = 20;
 
   static Stream<Path> lectures() {
     return LabContents.all(ROOT).stream().flatMap(lab -> lab.runs(ROOT).stream());
@@ -81,10 +85,26 @@ class DiagramSlideTest {
         .toList();
   }
 
+  /** Groups show no messages but a shard's move, whose label is beside its arrival. */
+  private static boolean isLabelledMove(Arrow arrow, DiagramLayout slide) {
+    GroupRows rows = slide.view().rows();
+    for (var move : rows.parts().moves()) {
+      if (arrow.start() == move.leaves() || arrow.start() == move.arrives()) {
+        Box group = rows.box(move.to());
+        double arrival = slide.x(move.arrives());
+        return slide.labels().stream()
+            .filter(label -> label.meant().y() > group.y() && label.meant().y() < group.bottom())
+            .map(Labels.Written::box)
+            .anyMatch(box -> box.x() - BESIDE < arrival && arrival < box.right() + BESIDE);
+      }
+    }
+    return false;
+  }
+
   /** The messages of a broadcast share one label. */
   private static boolean isLabelled(Arrow arrow, DiagramLayout slide, Timeline run) {
     if (slide.view().rows() != null) {
-      return true; // A group has one row, without its servers' messages.
+      return isLabelledMove(arrow, slide);
     }
     for (Route route : slide.routes()) {
       int sent = route.arrow().start();
