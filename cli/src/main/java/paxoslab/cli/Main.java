@@ -66,12 +66,13 @@ import picocli.CommandLine.UnmatchedArgumentException;
     subcommands = CommandLine.HelpCommand.class,
     description = "Test and grade distributed-systems labs, and replay any failure exactly.",
     synopsisSubcommandLabel = "COMMAND",
-    commandListHeading = "%nCommands:%n",
+    commandListHeading = "",
     footer = {
       "",
       "Examples:",
       "[[  ./lab demo                          see a bug found and explained]]",
       "  ./lab test                          grade your code in lab-skeleton",
+      "  ./lab test --watch                  test again after each save",
       "  ./lab test --only B02 --seeds 100   run one test with 100 seeds",
       "  ./lab help test                     explain a command",
       "",
@@ -223,6 +224,7 @@ public final class Main implements Runnable, RootCommand {
         CommandLine.Model.UsageMessageSpec.SECTION_KEY_FOOTER,
         help ->
             course.fitted(String.join("\n", help.commandSpec().usageMessage().footer())) + "\n");
+    sections.put(CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::list);
     return sections;
   }
 

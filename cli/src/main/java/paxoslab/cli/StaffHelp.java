@@ -15,17 +15,13 @@ import picocli.CommandLine.Model.OptionSpec;
  * @param shown true in a tree that has the reference solution
  */
 record StaffHelp(boolean shown) {
-  /** Commands that need the reference, and those for a whole course. */
-  private static final List<String> COMMANDS =
-      List.of(
-          "demo", "faults", "new", "bundle", "release", "gallery", "grade", "autograder", "bench");
 
   private static final Pattern MARKED = Pattern.compile("\\[\\[(.*?)]]");
 
   /** Hidden commands stay, so that a student who calls one learns why it can't run. */
   void fit(CommandLine line) {
     CommandSpec command = line.getCommandSpec();
-    if (!shown && COMMANDS.contains(command.name())) {
+    if (!shown && CommandGroup.isForStaff(command.name())) {
       command.usageMessage().hidden(true);
     }
     command

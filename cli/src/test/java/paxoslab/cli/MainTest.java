@@ -85,6 +85,28 @@ class MainTest {
   }
 
   @Test
+  void helpGroupsCommandsByWhoUsesThem() throws IOException {
+    lab.run("--help");
+    assertThat(lab.out()).contains("For students:").doesNotContain("For instructors", "For lab");
+
+    Files.createDirectories(root.resolve("reference-solution"));
+    lab.run("--help");
+    assertThat(lab.out())
+        .containsSubsequence(
+            "For students:",
+            "  test ",
+            "  submit ",
+            "For instructors:",
+            "  bundle ",
+            "  grade ",
+            "For lab authors",
+            "  new ",
+            "  bench ")
+        .as("only help is in no group")
+        .containsPattern("For everybody:\\R  help .*\\R\\RExamples:");
+  }
+
+  @Test
   void tellsItsVersion() {
     assertThat(lab.run("--version")).isZero();
     assertThat(lab.out()).matches("Paxos Lab \\d+\\.\\d+\\.\\d+\\RJava \\d+.*\\R");
