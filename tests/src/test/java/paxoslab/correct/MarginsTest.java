@@ -20,7 +20,12 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
-/** The largest tests keep correct peers far from the limits of the simulator and of a computer. */
+/**
+ * The largest tests keep correct peers far from the limits of the simulator and of a computer.
+ *
+ * <p>Only the limits below have a checked margin. Memory, processor time and the labs' own
+ * deadlines have none.
+ */
 @Tag("slow")
 class MarginsTest {
   /** The threads that macOS allows a process with 8 GB of memory. */

@@ -12,7 +12,12 @@ import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.wire.Value;
 
-/** A line below a peer's name that shows the contents of its store or disk. */
+/**
+ * A line below a peer's name that shows the contents of its store or disk.
+ *
+ * <p>A line "wrote …" shows a write that is unsynced, or after whose sync the server has sent
+ * nothing.
+ */
 record StorageLine(String kind, String text, boolean strong, boolean muted) {
 
   /**

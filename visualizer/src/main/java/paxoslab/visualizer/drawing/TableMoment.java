@@ -12,6 +12,10 @@ import paxoslab.visualizer.playback.state.StateTable;
  * The moment that the table beside the lanes shows. At a violation it is the moment that the
  * proof's cards describe, which needn't be the current event.
  *
+ * <p>That is usually after the writes that directly follow the violating event, but before any
+ * write that follows a send. If {@code min()} missed a deadline, it is the end of the trace.
+ * Neither applies to a view that hides later events, such as a lecture.
+ *
  * @param index the event after which the state is shown
  * @param legendNote a note for the legend; "" for the current event
  */

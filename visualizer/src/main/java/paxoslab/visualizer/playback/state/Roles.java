@@ -22,6 +22,10 @@ import paxoslab.wire.Value;
 /**
  * Infers each server's role and view or term from its messages and disk writes. A change counts
  * from the delivery or timer that began the server's step (its response to that stimulus).
+ *
+ * <p>A term that a server receives counts only if that step sends or writes it. If servers save no
+ * such number, a message that names the leader is enough, unless it is rejected. A leader keeps its
+ * role until it crashes, or a message or write shows another term or leader.
  */
 public final class Roles {
   private final ChangingValues<Integer, Role> roles = new ChangingValues<>(Role.NONE);
