@@ -22,6 +22,9 @@ public final class Brief {
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
+  /** A string that can't be taken for a number or a boolean without its quotes. */
+  private static final Pattern QUOTED_NAME = Pattern.compile("^\"(?!\\d|true\"|false\")(\\w+)\"$");
+
   private Brief() {}
 
   /**
@@ -164,7 +167,7 @@ public final class Brief {
         part.value() instanceof Value.Nil
             || (part.value() instanceof Value.Text text && text.text().isEmpty())
             || (part.value() instanceof Value.Sequence list && list.items().isEmpty());
-    String value = shown.apply(part.value()).replaceAll("^\"(\\w+)\"$", "$1");
+    String value = QUOTED_NAME.matcher(shown.apply(part.value())).replaceAll("$1");
     // A label such as "snapshot up to 5" already names its field.
     return !empty
         ? (value.startsWith(name + " ") || value.equals("no " + name) ? value : name + " " + value)

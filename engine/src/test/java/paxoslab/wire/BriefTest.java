@@ -29,6 +29,10 @@ class BriefTest {
     assertThat(sevens)
         .map(seven -> Brief.of(Encoder.encode(List.of(seven))))
         .doesNotHaveDuplicates();
+    record Stored(Object value) {}
+    assertThat(List.of(7, "7", true, "true"))
+        .map(value -> Brief.parts(Encoder.encode(new Stored(value))))
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -108,6 +108,7 @@ class ArchitectureTest {
           "junit.Client",
           "junit.Cluster",
           "junit.Store",
+          "junit.swarm.EdgeValues",
           "localize.Causes",
           "localize.StoppedRun",
           "recorder.ObjectReader",
