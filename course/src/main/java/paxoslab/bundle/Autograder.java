@@ -72,7 +72,7 @@ public record Autograder(SortedMap<String, byte[]> files) {
     return made;
   }
 
-  /** Adds the sources of these labs, without their solutions, for the container to compile. */
+  /** Adds these labs without their solutions, and compiled, because each container starts anew. */
   public Autograder with(List<InstalledLab> labs) throws IOException {
     Autograder all = new Autograder(new TreeMap<>(files));
     // A lab needs the one that it continues, and the one that it builds on.
@@ -91,6 +91,7 @@ public record Autograder(SortedMap<String, byte[]> files) {
         }
       }
     }
+    PrecompiledLabs.addTo(all.files, LIBRARIES);
     return all;
   }
 

@@ -67,7 +67,6 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
       }
       if (part.getKey() != JarKind.WINDOW) {
         // Eclipse and VS Code attach no sources to a jar from a folder, but find those inside it.
-        // Javac prefers a class to a source that isn't newer, and all entries have the same time.
         classes.putAll(sources);
       }
       jars.put(name + ".jar", ZipFile.compress(classes));

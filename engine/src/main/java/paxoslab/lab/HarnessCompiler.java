@@ -11,7 +11,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -27,6 +26,7 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
+import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 import paxoslab.solution.ClassFiles;
 import paxoslab.solution.CompileErrorText;
@@ -82,13 +82,11 @@ public final class HarnessCompiler {
    * @param folder the lab's folder, which is named after its package
    */
   static Map<String, byte[]> compileOnly(String name, Path folder, List<Path> sources) {
-    String labs = folder.resolveSibling(".").toString();
-    return compile(
-        name, folder, sources, List.of(), List.of("-implicit:none", "-sourcepath", labs));
+    return compile(name, folder, sources, List.of(), List.of(folder.resolveSibling(".")));
   }
 
   private static Map<String, byte[]> compile(
-      String name, Path folder, List<Path> sources, List<Path> compiled, List<String> more) {
+      String name, Path folder, List<Path> sources, List<Path> compiled, List<Path> sourcePath) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw new SolutionException("this Java has no compiler; use a JDK, 17 or newer");
@@ -98,13 +96,14 @@ public final class HarnessCompiler {
     String classPath =
         System.getProperty("java.class.path")
             + compiled.stream().map(jar -> File.pathSeparator + jar).collect(joining());
-    boolean plain = compiled.isEmpty() && more.isEmpty();
+    boolean plain = compiled.isEmpty() && sourcePath.isEmpty();
     List<String> options =
-        new ArrayList<>(plain ? Javac.options() : Javac.options("-classpath", classPath));
-    options.addAll(more);
+        plain ? Javac.options() : Javac.options("-classpath", classPath, "-implicit:none");
     try (StandardJavaFileManager files =
             compiler.getStandardFileManager(found, Locale.ROOT, StandardCharsets.UTF_8);
         Memory memory = new Memory(plain ? Javac.libraries(compiler) : files)) {
+      // Without a source path, javac would compile the sources that our jars hold for editors.
+      files.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourcePath);
       var units = files.getJavaFileObjectsFromPaths(sources);
       if (!compiler.getTask(null, memory, found, options, null, units).call()) {
         throw new SolutionException(
@@ -195,7 +194,7 @@ public final class HarnessCompiler {
       if (name.startsWith("paxoslab.student.")) {
         throw new ClassNotFoundException(name);
       }
-      // Javac may also have compiled sources from the harness's jar, which must stay one class.
+      // A copy of one of the engine's classes must not replace it.
       if (name.startsWith("paxoslab.") || !provides(name)) {
         return super.loadClass(name, resolve);
       }

@@ -1,5 +1,6 @@
 package paxoslab.lab;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Constructor;
@@ -18,14 +19,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.api.Request;
 import paxoslab.history.Model;
-import paxoslab.intake.Digest;
 import paxoslab.lab.HarnessCompiler.Loader;
-import paxoslab.solution.ClassFiles;
-import paxoslab.solution.CompileCache;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionRole;
-import paxoslab.solution.bytecode.RecordMethods;
 import paxoslab.wire.Words;
 
 /** Compiles the folder of a lab, and rejects a declaration that the engine can't run. */
@@ -54,7 +51,7 @@ final class LabLoader {
     String name = folder.getFileName().toString();
     String shown = Labs.FOLDER + "/" + name;
     Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
-    Map<String, byte[]> compiled = compile(shown, origin, folder, kept);
+    Map<String, byte[]> compiled = new LabClasses(folder).get(kept);
     Loader loader = new Loader(compiled);
     Lab lab = declaration(shown, loader.all());
     // The tests of a lab that this one continues don't belong to it.
@@ -120,33 +117,6 @@ final class LabLoader {
         .forEach((type, label) -> Words.keys(type).forEach(key -> Words.addForReports(key, label)));
   }
 
-  /** Compiles a lab, together with the one that it continues. */
-  static Map<String, byte[]> compile(String shown, Path origin, Path folder, Path kept) {
-    if (sources(folder).isEmpty()) {
-      throw new SolutionException(shown + " has no Java file; ./lab new NAME writes a whole lab");
-    }
-    List<Path> folders = Stream.of(folder, origin).distinct().toList();
-    List<Path> sources = folders.stream().flatMap(one -> sources(one).stream()).toList();
-    Map<String, String> texts = texts(folder, sources);
-    for (Path one : folders) {
-      Path jar = one.resolve(HarnessCompiler.COMPILED);
-      if (Files.exists(jar)) {
-        texts.put(folder.relativize(jar).toString(), Digest.ofBytes(ClassFiles.inJar(jar)));
-      }
-    }
-    String digest = Digest.ofTexts(texts);
-    return CompileCache.classes(
-        kept.resolve("compiled-lab-" + folder.getFileName()),
-        CompileCache.harness() + " " + digest,
-        () -> CompileCache.shared(() -> digest, () -> build(shown, folders, sources)));
-  }
-
-  private static Map<String, byte[]> build(String shown, List<Path> folders, List<Path> sources) {
-    Map<String, byte[]> classes = HarnessCompiler.compile(shown, folders, sources);
-    classes.replaceAll((name, bytes) -> RecordMethods.writtenOut(bytes));
-    return classes;
-  }
-
   static List<Path> sources(Path folder) {
     return HarnessCompiler.sources(folder).stream()
         .filter(file -> !SOLUTIONS.contains(folder.relativize(file).getName(0).toString()))
@@ -197,7 +167,7 @@ final class LabLoader {
     Map<String, String> texts = new TreeMap<>();
     for (Path source : sources) {
       try {
-        texts.put(folder.relativize(source).toString(), Files.readString(source));
+        texts.put(relative(folder, source), Files.readString(source));
       } catch (CharacterCodingException e) {
         throw new SolutionException(source + " is not UTF-8; save it as UTF-8");
       } catch (IOException e) {
@@ -205,6 +175,11 @@ final class LabLoader {
       }
     }
     return texts;
+  }
+
+  /** A file's path from a folder, the same on every system. */
+  static String relative(Path folder, Path file) {
+    return folder.relativize(file).toString().replace(File.separatorChar, '/');
   }
 
   static Lab declaration(String shown, List<Class<?>> classes) {

@@ -1,6 +1,5 @@
 package paxoslab.lab;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -29,12 +28,12 @@ record LabOutline(Lab declaration, Model model) {
   static LabOutline load(Path folder, Path kept) {
     String shown = Labs.FOLDER + "/" + folder.getFileName();
     Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
-    Supplier<Map<String, byte[]>> whole = () -> LabLoader.compile(shown, origin, folder, kept);
-    boolean partlyCompiled =
-        Stream.of(folder, origin)
-            .anyMatch(one -> Files.exists(one.resolve(HarnessCompiler.COMPILED)));
-    Loader loader =
-        new OnDemand(partlyCompiled ? whole.get() : compile(shown, origin, folder, kept), whole);
+    LabClasses whole = new LabClasses(folder);
+    Map<String, byte[]> outline =
+        whole.lacksSources()
+            ? whole.get(kept)
+            : whole.packaged().orElseGet(() -> compile(shown, origin, folder, kept));
+    Loader loader = new OnDemand(outline, () -> whole.get(kept));
     Lab lab = LabLoader.declaration(shown, loader.all());
     LabLoader.registerLabels(shown, lab);
     return new LabOutline(lab, new LabModel(shown, lab.model(), lab.client().type()));
@@ -53,7 +52,7 @@ record LabOutline(Lab declaration, Model model) {
                 file ->
                     file.startsWith(origin.resolve(InstalledLab.API))
                         || DECLARES
-                            .matcher(texts.getOrDefault(folder.relativize(file).toString(), ""))
+                            .matcher(texts.getOrDefault(LabLoader.relative(folder, file), ""))
                             .find())
             .toList();
     String digest = "outline-" + Digest.ofTexts(texts);

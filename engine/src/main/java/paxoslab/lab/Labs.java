@@ -63,7 +63,8 @@ public final class Labs {
     return labs;
   }
 
-  private static boolean isLab(Path folder) {
+  /** True if a folder holds a lab. */
+  public static boolean isLab(Path folder) {
     return Files.isDirectory(folder.resolve(InstalledLab.API))
         || Files.isRegularFile(folder.resolve(Continuation.FILE));
   }

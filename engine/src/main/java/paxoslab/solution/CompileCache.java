@@ -1,6 +1,7 @@
 package paxoslab.solution;
 
 import java.io.BufferedInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +52,24 @@ public final class CompileCache {
     }
   }
 
+  /**
+   * The classes that came with a packaged distribution, unless their sources have changed. They lie
+   * beside the engine's jar, so they were compiled against it.
+   *
+   * @param name of a file with the content that {@link #encode} returned for this key
+   */
+  public static Optional<Map<String, byte[]>> packaged(String name, String key) {
+    return Optional.ofNullable(read(location(CompileCache.class).resolveSibling(name), key));
+  }
+
+  private static Path location(Class<?> type) {
+    try {
+      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+    } catch (URISyntaxException e) {
+      throw new IllegalStateException(type + " comes from no file", e);
+    }
+  }
+
   /** Identifies this JDK and this build of the engine and the student API. */
   public static String harness() {
     return Harness.BUILD;
@@ -62,14 +82,13 @@ public final class CompileCache {
 
     /** Changes whenever the jar or directory of the class does. */
     private static String stamp(Class<?> type) {
-      try {
-        Path place = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        try (Stream<Path> files = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
-          long sum = files.map(Path::toFile).mapToLong(f -> f.lastModified() + f.length()).sum();
-          return place + " " + sum;
-        }
-      } catch (IOException | URISyntaxException e) {
-        throw new IllegalStateException(type + " comes from no file", e);
+      Path place = location(type);
+      try (Stream<Path> files = Files.walk(place, FileVisitOption.FOLLOW_LINKS)) {
+        return place
+            + " "
+            + files.map(Path::toFile).mapToLong(f -> f.lastModified() + f.length()).sum();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
       }
     }
   }
@@ -93,7 +112,7 @@ public final class CompileCache {
    */
   public static Map<String, byte[]> classes(
       Path file, String key, Supplier<Map<String, byte[]>> compile) {
-    Map<String, byte[]> before = Files.isRegularFile(file) ? read(file, key) : null;
+    Map<String, byte[]> before = read(file, key);
     if (before != null) {
       return before;
     }
@@ -124,6 +143,9 @@ public final class CompileCache {
   }
 
   private static @Nullable Map<String, byte[]> read(Path file, String key) {
+    if (!Files.isRegularFile(file)) {
+      return null;
+    }
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
       if (!in.readUTF().equals(key)) {
@@ -145,20 +167,23 @@ public final class CompileCache {
 
   private static void write(Path file, String key, Map<String, byte[]> classes) {
     try {
-      WholeFile.write(
-          file,
-          stream -> {
-            DataOutputStream out = new DataOutputStream(stream);
-            out.writeUTF(key);
-            out.writeInt(classes.size());
-            for (Map.Entry<String, byte[]> one : classes.entrySet()) {
-              out.writeUTF(one.getKey());
-              out.writeInt(one.getValue().length);
-              out.write(one.getValue());
-            }
-          });
+      WholeFile.write(file, out -> out.write(encode(key, classes)));
     } catch (IOException notKept) {
       // The next start only takes longer; a full disk is reported where results would be lost.
     }
+  }
+
+  /** The content of a cache file. */
+  public static byte[] encode(String key, Map<String, byte[]> classes) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    DataOutputStream out = new DataOutputStream(bytes);
+    out.writeUTF(key);
+    out.writeInt(classes.size());
+    for (Map.Entry<String, byte[]> one : classes.entrySet()) {
+      out.writeUTF(one.getKey());
+      out.writeInt(one.getValue().length);
+      out.write(one.getValue());
+    }
+    return bytes.toByteArray();
   }
 }

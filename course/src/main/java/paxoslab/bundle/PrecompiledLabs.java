@@ -1,0 +1,66 @@
+package paxoslab.bundle;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import paxoslab.lab.LabClasses;
+import paxoslab.lab.Labs;
+import paxoslab.solution.SolutionException;
+import paxoslab.trace.Folders;
+import paxoslab.trace.OutputFolder;
+
+/**
+ * Compiles the labs of a distribution, so that its first command needn't. Only the distribution's
+ * own files are compiled, so the classes reveal nothing that those don't.
+ */
+final class PrecompiledLabs {
+  private PrecompiledLabs() {}
+
+  /** Adds the labs' classes to a distribution that has the files of {@link LabJars}. */
+  static void addTo(Map<String, byte[]> files) throws IOException {
+    String index = FileTexts.of(Objects.requireNonNull(files.get(LabJars.INDEX)));
+    addTo(files, LabJars.LIB + index.substring(0, index.indexOf(' ')) + "/");
+  }
+
+  /**
+   * Adds the labs' classes to a distribution.
+   *
+   * @param files its contents by path
+   * @param jars the folder of the harness's jar, with a final slash
+   */
+  static void addTo(Map<String, byte[]> files, String jars) throws IOException {
+    Path copy = Files.createTempDirectory("lab-compile-");
+    try {
+      for (Path folder : writeLabs(files, copy)) {
+        try {
+          LabClasses classes = new LabClasses(folder);
+          files.put(jars + classes.fileName(), classes.pack(OutputFolder.of(copy)));
+        } catch (SolutionException unfinished) {
+          // Staff may pack a lab that they are still writing. Any command that uses it reports
+          // this.
+        }
+      }
+    } finally {
+      Folders.delete(copy);
+    }
+  }
+
+  /** Writes the labs' files below a folder, and returns the labs' folders. */
+  private static List<Path> writeLabs(Map<String, byte[]> files, Path root) throws IOException {
+    Path labs = Files.createDirectory(root.resolve(Labs.FOLDER));
+    for (Map.Entry<String, byte[]> file : files.entrySet()) {
+      if (file.getKey().startsWith(Labs.FOLDER + "/")) {
+        Path path = root.resolve(file.getKey());
+        Files.createDirectories(path.getParent());
+        Files.write(path, file.getValue());
+      }
+    }
+    try (Stream<Path> folders = Files.list(labs)) {
+      return folders.filter(Labs::isLab).toList();
+    }
+  }
+}
