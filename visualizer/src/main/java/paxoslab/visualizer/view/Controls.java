@@ -49,7 +49,7 @@ record Controls(LabPane window, RunFiles files) {
   private boolean blanks(KeyEvent key) {
     boolean dot = key.getCode() == KeyCode.PERIOD || ".".equals(key.getText());
     boolean b = key.getCode() == KeyCode.B && !key.isShiftDown();
-    if (window.screens.wantsAll() && !key.isShortcutDown() && (dot || b)) {
+    if (window.screens.wantsAll() && !KeyEvents.hasControl(key) && (dot || b)) {
       window.screens.blank(true);
     }
     return window.screens.isBlank();

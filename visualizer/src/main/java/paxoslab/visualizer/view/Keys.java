@@ -16,7 +16,7 @@ final class Keys {
   /** Runs a key's action; false if it has none. */
   static boolean press(KeyEvent key, LabPane window) {
     Runnable plain = window.watches() ? typed(key, window) : anywhere(key, window);
-    Runnable action = key.isShortcutDown() ? withControl(key, window) : plain;
+    Runnable action = KeyEvents.hasControl(key) ? withControl(key, window) : plain;
     if (action != null) {
       action.run();
     }

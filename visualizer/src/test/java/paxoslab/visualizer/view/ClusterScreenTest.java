@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.input.KeyCode;
+import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +103,23 @@ class ClusterScreenTest {
     assertThat(pane.cluster.player().takesCommands()).isTrue();
     assertThat(pane.cluster.player().now().micros()).isEqualTo(micros);
     Toolkit.await(pane, () -> pane.cluster.player().run().end() > micros);
+  }
+
+  @Test
+  void neitherControlNorCommandWithCCrashesAServer() throws Exception {
+    open(Map.of("cluster", "true", "lab", "A", "solution", "reference"));
+    Toolkit.await(pane, pane.cluster::isShown);
+    press(KeyCode.SPACE, KeyCode.DIGIT2);
+
+    for (boolean control : new boolean[] {true, false}) {
+      KeyEvent key =
+          new KeyEvent(KeyEvent.KEY_PRESSED, "", "", KeyCode.C, false, control, false, !control);
+      Toolkit.onScreen(() -> pane.screen().fireEvent(key));
+    }
+    Toolkit.await(pane, () -> !pane.cluster.player().isBehind());
+
+    assertThat(pane.cluster.player().session().orElseThrow().script(Long.MAX_VALUE).steps())
+        .isEmpty();
   }
 
   @Test

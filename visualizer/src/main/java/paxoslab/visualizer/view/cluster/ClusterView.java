@@ -27,6 +27,7 @@ import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Icon;
+import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -254,7 +255,7 @@ public final class ClusterView extends BorderPane {
     } else if (pressOnCards(key)) {
       update();
       return true;
-    } else if (key.isShortcutDown() || key.isAltDown()) {
+    } else if (KeyEvents.hasControl(key) || key.isAltDown()) {
       return false;
     }
     switch (key.getCode()) {

@@ -230,10 +230,10 @@ final class CommandBar extends StackPane {
   /** Runs a key's command; false if it has none. Ctrl+Z and Ctrl+S work too. */
   boolean press(KeyEvent key) {
     KeyCode code = key.getCode();
-    if (key.isShortcutDown() && code == KeyCode.R) {
+    if (KeyEvents.hasControl(key) && code == KeyCode.R) {
       window.rerun();
       return true;
-    } else if (key.isShortcutDown() && code != KeyCode.Z && code != KeyCode.S) {
+    } else if (KeyEvents.hasControl(key) && code != KeyCode.Z && code != KeyCode.S) {
       return false;
     } else if (code == KeyCode.ENTER && player.isAtStub() && !(key.getTarget() instanceof Button)) {
       window.showLecture();

@@ -157,7 +157,8 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
       if (action != null
           && mouse.getButton() == MouseButton.PRIMARY
           && !mouse.isShiftDown()
-          && !mouse.isShortcutDown()) {
+          && !mouse.isControlDown()
+          && !mouse.isMetaDown()) {
         mouse.consume();
         action.run();
       }

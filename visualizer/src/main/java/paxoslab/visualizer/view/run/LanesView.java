@@ -113,7 +113,7 @@ public final class LanesView extends CanvasView {
     setOnMouseReleased(e -> setCursor(null));
     setOnScroll(
         wheel -> {
-          if (wheel.isShortcutDown() && wheel.getDeltaY() != 0) {
+          if ((wheel.isControlDown() || wheel.isMetaDown()) && wheel.getDeltaY() != 0) {
             zoom(wheel.getDeltaY() > 0 ? 1 : -1);
             wheel.consume();
           } else {

@@ -284,7 +284,7 @@ final class MessageFatePrompt {
 
   /** The action of a key, or null. */
   @Nullable Runnable press(KeyEvent key) {
-    if (key.isShortcutDown()) {
+    if (KeyEvents.hasControl(key)) {
       return switch (key.getCode()) {
         case Z -> branches::undo;
         case S -> branches::save;

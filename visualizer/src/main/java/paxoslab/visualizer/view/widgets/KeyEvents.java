@@ -30,4 +30,9 @@ public final class KeyEvents {
     String typed = key.getText().isEmpty() ? key.getCode().getName() : key.getText();
     return typed.matches("[1-9]") ? Integer.parseInt(typed) : 0;
   }
+
+  /** True with Control or Command: labels say Ctrl, but users of a Mac try either. */
+  public static boolean hasControl(KeyEvent key) {
+    return key.isControlDown() || key.isMetaDown();
+  }
 }
