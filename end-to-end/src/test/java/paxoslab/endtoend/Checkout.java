@@ -13,6 +13,9 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * lab.checkout} names another project to copy, such as an earlier commit.
  */
 final class Checkout implements AutoCloseable {
+  /** The students' zip without a {@code course.json}. */
+  private static final String DEFAULT_ZIP = "target/default.zip";
+
   private final Terminal built;
 
   private Checkout() throws IOException, InterruptedException {
@@ -22,19 +25,26 @@ final class Checkout implements AutoCloseable {
         "tar -C '%s' --exclude=.git --exclude=target --exclude=./course.json -cf - . | tar -xf -"
             .formatted(project));
     // The first bundle also fetches JavaFX for all systems.
-    built.succeed("./lab bundle target/first.zip && rm target/first.zip");
+    built.succeed("./lab bundle " + DEFAULT_ZIP);
   }
 
   /** An instructor's own copy, in the subfolder {@code staff}. */
   Terminal copyTo(Path folder) throws IOException, InterruptedException {
     Terminal parent = new Terminal(folder);
     parent.succeed("cp -a '%s' staff".formatted(built.folder()));
+    // Otherwise the launcher would take the copied sources for new ones.
+    parent.succeed("touch staff/target/lab/build.stamp");
     return parent.in("staff");
   }
 
-  /** Makes the students' zip, and unpacks it to the subfolder {@code student}. */
+  /** Writes the students' zip beside an instructor's copy. The default one is made only once. */
+  static void bundle(Terminal staff) throws IOException, InterruptedException {
+    boolean hasCourse = Files.exists(staff.folder().resolve("course.json"));
+    staff.succeed((hasCourse ? "./lab bundle" : "cp " + DEFAULT_ZIP) + " ../paxos-lab.zip");
+  }
+
+  /** Unpacks that zip to the subfolder {@code student}. */
   static Terminal handOut(Terminal staff) throws IOException, InterruptedException {
-    staff.succeed("./lab bundle ../paxos-lab.zip");
     Terminal parent = new Terminal(staff.folder().getParent());
     parent.succeed("unzip -q paxos-lab.zip && mv paxos-lab-*/ student");
     return parent.in("student");

@@ -30,6 +30,7 @@ abstract class CourseScenario {
   private final int points;
 
   private Terminal student;
+  private Terminal grader;
 
   Terminal home;
   Terminal staff;
@@ -49,6 +50,14 @@ abstract class CourseScenario {
   /** Does what the instructor does before making the zip. */
   abstract void setUp(Terminal instructor) throws IOException;
 
+  /**
+   * Writes {@code paxos-lab.zip} to {@link #home}, and returns the subfolder in which staff grade.
+   */
+  Terminal publish() throws IOException, InterruptedException {
+    Checkout.bundle(staff);
+    return staff;
+  }
+
   /** The points of the course's first lab, which a student has before beginning any. */
   int pointsOfFirstLab() {
     return points;
@@ -64,6 +73,7 @@ abstract class CourseScenario {
     home = new Terminal(folder);
     staff = checkout.copyTo(folder);
     setUp(staff);
+    grader = publish();
     student = Checkout.handOut(staff);
   }
 
@@ -97,6 +107,7 @@ abstract class CourseScenario {
       // With --debug, a replay would wait for a debugger.
       assertThat(student.succeed(command.replace(" --debug", "")).text()).isNotBlank();
     }
+    assertHasCompiledNoLab(student);
     home.succeed("mkdir submissions && cp -a student submissions/bob");
   }
 
@@ -122,7 +133,7 @@ abstract class CourseScenario {
         """);
 
     Screen graded =
-        staff.succeed("./lab grade --in ../submissions --out ../results --roster ../roster.csv");
+        grader.succeed("./lab grade --in ../submissions --out ../results --roster ../roster.csv");
 
     assertThat(graded.text()).containsPattern("(?i)bob .*" + draft.regex());
     boolean hasDeadline = staff.run("test -f course.json").status() == 0;
@@ -137,12 +148,20 @@ abstract class CourseScenario {
     staff.succeed("./lab autograder ../autograder.zip --lab " + solution.lab());
     home.succeed("mkdir gradescope && unzip -q autograder.zip -d gradescope/source");
     Terminal gradescope = home.in("gradescope");
+    gradescope.succeed("mkdir -p source/target/lab");
 
     // Gradescope unpacks an uploaded zip.
     assertThat(gradescopeScore(gradescope, "unzip -q ../submissions/zoe.zip -d submission"))
         .isEqualTo(points);
     assertThat(gradescopeScore(gradescope, "cp -a ../submissions/bob submission"))
         .isEqualTo(draft.earned());
+    assertHasCompiledNoLab(gradescope.in("source"));
+  }
+
+  /** A distribution brings its labs compiled. Any that it compiled again would be in its cache. */
+  static void assertHasCompiledNoLab(Terminal user) {
+    assertThat(user.folder().resolve("target/lab"))
+        .isDirectoryNotContaining("glob:**/compiled-{lab,outline}-*");
   }
 
   /** Checks that Maven's screen ends on the report of the launcher, and returns that screen. */

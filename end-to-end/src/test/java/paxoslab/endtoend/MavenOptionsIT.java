@@ -25,6 +25,7 @@ class MavenOptionsIT {
   @BeforeAll
   void handOut(Checkout checkout, @TempDir Path folder) throws Exception {
     staff = checkout.copyTo(folder);
+    Checkout.bundle(staff);
     student = Checkout.handOut(staff);
   }
 
