@@ -1,4 +1,4 @@
-# Runs all cases of the tests that .ci/run only samples.
+# Runs all cases of the tests that .ci/run only samples, and the students' zip under Wine.
 # In a private copy, where minutes cost money, it runs only when started by hand.
 name: Nightly
 on:
@@ -23,3 +23,24 @@ jobs:
         run: sudo apt-get update && sudo apt-get install -y libpangoft2-1.0-0 xvfb
       - name: All tests with all their cases
         run: mvn -B verify -Pnightly
+  windows-student:
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.private == false
+    runs-on: ubuntu-latest
+    # The script installs Debian's Wine.
+    container: debian:12
+    timeout-minutes: 30
+    steps:
+      - name: Java, Maven and tools
+        run: >-
+          apt-get update && apt-get install -y --no-install-recommends ca-certificates git unzip
+          openjdk-17-jdk maven libpangoft2-1.0-0 fontconfig fonts-dejavu-core xvfb
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          micromamba-binary-path: /usr/local/bin/micromamba
+          init-shell: none
+      - name: The students' zip with a Windows JDK, under Wine
+        run: |
+          git config --global --add safe.directory "$PWD"
+          ./lab release --site-only target/release
+          .ci/windows-student target/release/site/*.zip

@@ -33,13 +33,13 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
     command.addAll(List.of("--solution", solution.toString()));
     Process watcher = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
-      awaitVerdict(watcher);
+      awaitLines(watcher, 1);
       double cpuBefore = cpuSeconds(watcher);
       List<Double> seconds = new ArrayList<>();
       long early = 0;
       for (int round = 1; round <= rounds; round++) {
         Files.writeString(file, source + "// edit " + round + "\n");
-        seconds.add(awaitVerdict(watcher));
+        seconds.add(awaitLines(watcher, 2)); // The rule between rounds, and the verdict.
         early = round == rounds / 2 ? kilobytes(watcher) : early;
       }
       Collections.sort(seconds);
@@ -56,12 +56,18 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
     }
   }
 
-  /** The seconds until the command prints something; returns once it has printed the rest. */
-  private static double awaitVerdict(Process watcher) throws IOException, InterruptedException {
+  /** The seconds until the command prints these lines; returns once it has printed the rest. */
+  private static double awaitLines(Process watcher, int lines)
+      throws IOException, InterruptedException {
     Stopwatch watch = new Stopwatch();
     InputStream output = watcher.getInputStream();
-    if (output.read() < 0) {
-      throw new IOException("./lab test --watch ended with status " + watcher.waitFor());
+    for (int left = lines; left > 0; ) {
+      int next = output.read();
+      if (next == '\n') {
+        left--;
+      } else if (next < 0) {
+        throw new IOException("./lab test --watch ended with status " + watcher.waitFor());
+      }
     }
     double seconds = watch.wallSeconds();
     double cpu;

@@ -87,7 +87,8 @@ public final class MavenExitReporter {
         return "";
       }
       String text = Files.readString(file);
-      Files.delete(file);
+      // On Windows a scanner may hold the file, which must not cost the report.
+      file.toFile().delete();
       return text;
     }
   }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.api.Env;
+import paxoslab.os.PathArguments;
 
 /** Builds the command line and environment of a child JVM, without the sandbox. */
 final class ChildJvm {
@@ -50,7 +51,7 @@ final class ChildJvm {
         "--add-opens",
         "java.base/java.util.concurrent=ALL-UNNAMED",
         "-cp",
-        classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)),
+        classPath().stream().map(PathArguments::of).collect(Collectors.joining(File.pathSeparator)),
         ChildMain.class.getName(),
         String.valueOf(limits.frameBytes()));
   }

@@ -107,7 +107,10 @@ public final class Jail {
     Path bwrap = tool("bwrap", path);
     Path prlimit = tool("prlimit", path);
     Path setpriv = root ? tool("setpriv", path) : null;
-    String why = "bwrap is not installed";
+    String why =
+        System.getProperty("os.name", "").equals("Linux")
+            ? "bwrap is not installed"
+            : "a sandbox needs Linux";
     String failure = "";
     for (Path sandbox : both(bwrap)) {
       for (Path user : both(sandbox == null ? setpriv : null)) {

@@ -7,8 +7,8 @@
  * check the frames they read. The child, {@link paxoslab.child.ChildMain}, runs ordinary local
  * hosts; it learns neither the seed, nor the test, nor the result.
  *
- * <p>Imports {@code host}, {@code host.local}, {@code recorder}, {@code rules}, {@code solution},
- * {@code solution.bytecode}, {@code wire}.
+ * <p>Imports {@code host}, {@code host.local}, {@code os}, {@code recorder}, {@code rules}, {@code
+ * solution}, {@code solution.bytecode}, {@code wire}.
  *
  * <pre>{@code
  * try (ChildHosts hosts = new ChildHosts(solution, Jail.best(), ChildLimits.DEFAULT)) {

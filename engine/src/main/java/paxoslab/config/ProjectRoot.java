@@ -15,7 +15,7 @@ public final class ProjectRoot {
   public static Path ofProcess() {
     String given = System.getProperty("lab.root", "");
     Path here = Path.of("").toAbsolutePath();
-    return given.isEmpty() ? above(here).orElse(here) : Path.of(given);
+    return given.isEmpty() ? above(here).orElse(here) : here.resolve(given).normalize();
   }
 
   /** The directory itself or the nearest one above it that holds the student's part. */

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import paxoslab.os.HeldFiles;
 
 /**
  * Receives fault commands for a run from other terminals. A file in the run's folder, which only
@@ -149,6 +150,6 @@ public final class Control implements Closeable {
   @Override
   public void close() throws IOException {
     socket.close();
-    Files.deleteIfExists(file);
+    HeldFiles.delete(file);
   }
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import paxoslab.os.PathArguments;
 
 /** The launcher's handle on a server's process: sends it commands, and reads its replies. */
 final class ServerProcess {
@@ -54,7 +55,7 @@ final class ServerProcess {
             "-cp",
             System.getProperty("java.class.path"),
             ServerMain.class.getName(),
-            turns.toString(),
+            PathArguments.of(turns),
             String.valueOf(begun),
             String.valueOf(http));
     this.name = name;

@@ -8,8 +8,8 @@
  * paxoslab.net.Merger} merges them into one trace, and {@link paxoslab.net.Replay} replays a
  * server's turns.
  *
- * <p>Imports {@code child}, {@code host}, {@code host.local}, {@code rules}, {@code sim}, {@code
- * solution}, {@code trace}, {@code wire}.
+ * <p>Imports {@code child}, {@code host}, {@code host.local}, {@code os}, {@code rules}, {@code
+ * sim}, {@code solution}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * Replay.Outcome again = Replay.of(Path.of("target/lab/run/1"), 1);

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import paxoslab.os.HeldFiles;
 import paxoslab.trace.WholeFile;
 
 /**
@@ -20,7 +21,7 @@ public record LastResults(Path file) {
   /** Moves the previous results aside; renaming needs no free disk space. */
   public void putAside() throws IOException {
     if (Files.exists(file)) {
-      Files.move(file, before(), StandardCopyOption.REPLACE_EXISTING);
+      HeldFiles.move(file, before(), StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
@@ -34,10 +35,10 @@ public record LastResults(Path file) {
       WholeFile.write(file, results);
     } catch (IOException e) {
       if (Files.exists(before())) {
-        Files.move(before(), file);
+        HeldFiles.move(before(), file);
       }
       throw e;
     }
-    Files.deleteIfExists(before());
+    HeldFiles.delete(before());
   }
 }

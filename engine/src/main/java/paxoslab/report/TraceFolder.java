@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import paxoslab.explore.ShrinkResult;
+import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
@@ -65,9 +66,6 @@ public final class TraceFolder {
       if (wanted && !run.trace().events().isEmpty()) {
         String name = result.lesson().id() + "-" + run.seed();
         Path file = directory.resolve(name + ".jsonl");
-        if (run == told) {
-          written.put(result.lesson().id(), file);
-        }
         ShrinkResult shortest = run == told ? result.shortest() : null;
         write(file, shortest == null ? run.trace() : shortest.trace());
         fresh.add(file);
@@ -75,6 +73,9 @@ public final class TraceFolder {
           Path whole = directory.resolve(name + "-whole.jsonl");
           write(whole, run.trace());
           fresh.add(whole);
+        }
+        if (run == told) {
+          written.put(result.lesson().id(), file);
         }
       }
     }
@@ -106,7 +107,7 @@ public final class TraceFolder {
     try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
       for (Path file : files) {
         if (partial.matcher(file.getFileName().toString()).matches()) {
-          Files.deleteIfExists(file);
+          HeldFiles.delete(file);
         }
       }
     }

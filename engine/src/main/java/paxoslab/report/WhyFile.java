@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonResult;
 import paxoslab.trace.WholeFile;
 
@@ -167,7 +168,7 @@ public record WhyFile(Path file) {
   }
 
   public void delete() throws IOException {
-    Files.deleteIfExists(file);
+    HeldFiles.delete(file);
   }
 
   private void write(Content content) throws IOException {

@@ -2,8 +2,8 @@
  * Grades: scores and reports.
  *
  * <p>Imports {@code diagnose}, {@code explore}, {@code host}, {@code host.local}, {@code lab},
- * {@code localize}, {@code rules}, {@code runner}, {@code scenario}, {@code sim}, {@code solution},
- * {@code solution.bytecode}, {@code trace}, {@code trace.files}, {@code wire}.
+ * {@code localize}, {@code os}, {@code rules}, {@code runner}, {@code scenario}, {@code sim},
+ * {@code solution}, {@code solution.bytecode}, {@code trace}, {@code trace.files}, {@code wire}.
  *
  * <pre>{@code
  * Grading grading = new Grader(solution, options, hosts).grade(GradedSuite.lessons());

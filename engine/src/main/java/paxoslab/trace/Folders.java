@@ -14,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import paxoslab.os.HeldFiles;
 
 /** Lists, protects and deletes folders. */
 public final class Folders {
@@ -81,7 +82,7 @@ public final class Folders {
       throw e.getCause();
     }
     for (Path file : all) {
-      Files.delete(file);
+      HeldFiles.delete(file);
     }
   }
 }

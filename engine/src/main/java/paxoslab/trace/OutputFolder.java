@@ -14,6 +14,8 @@ public final class OutputFolder {
   /** The folder of this process. */
   public static Path of(Path root) {
     String given = System.getProperty(PROPERTY, "");
-    return given.isEmpty() ? root.resolve("target/lab") : Path.of(given);
+    return given.isEmpty()
+        ? root.resolve("target/lab")
+        : Path.of(given).toAbsolutePath().normalize();
   }
 }

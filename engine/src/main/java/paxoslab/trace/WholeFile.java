@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.UUID;
+import paxoslab.os.HeldFiles;
 
 /** Writes files atomically: if writing fails, the file keeps its previous content. */
 public final class WholeFile {
@@ -66,13 +67,31 @@ public final class WholeFile {
           channel.force(true);
         }
       }
-      try {
-        Files.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
-      } catch (AtomicMoveNotSupportedException e) {
-        Files.move(partial, target, StandardCopyOption.REPLACE_EXISTING);
-      }
+      replace(target, partial);
     } finally {
-      Files.deleteIfExists(partial);
+      HeldFiles.delete(partial);
+    }
+  }
+
+  private static void replace(Path target, Path partial) throws IOException {
+    try {
+      HeldFiles.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
+    } catch (AtomicMoveNotSupportedException e) {
+      HeldFiles.move(partial, target, StandardCopyOption.REPLACE_EXISTING);
+    } catch (HeldFiles.StillHeldException e) {
+      if (!Files.isRegularFile(target) || !Files.isWritable(target)) {
+        throw e;
+      }
+      // Windows never replaces an open file, but most scanners allow renaming and deleting it.
+      Path old = target.resolveSibling("." + target.getFileName() + "." + UUID.randomUUID());
+      HeldFiles.move(target, old);
+      try {
+        HeldFiles.move(partial, target);
+      } catch (IOException notReplaced) {
+        HeldFiles.move(old, target);
+        throw notReplaced;
+      }
+      HeldFiles.delete(old);
     }
   }
 }

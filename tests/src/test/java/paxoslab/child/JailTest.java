@@ -33,6 +33,10 @@ class JailTest {
   private static final List<String> PROGRAM = List.of("java", "Main");
   private static final Jail.Probe WORKS = jail -> Optional.empty();
 
+  private static final String NO_BWRAP =
+      "NOT SANDBOXED: "
+          + (OS.LINUX.isCurrentOs() ? "bwrap is not installed" : "a sandbox needs Linux");
+
   @TempDir private Path tools;
 
   @Test
@@ -78,7 +82,7 @@ class JailTest {
     Jail jail = Jail.best(tools.toString(), false, WORKS);
     assertThat(jail.command(PROGRAM)).isEqualTo(PROGRAM);
     assertThat(jail.isSandboxed()).isFalse();
-    assertThat(jail.describe()).startsWith("NOT SANDBOXED: bwrap is not installed");
+    assertThat(jail.describe()).startsWith(NO_BWRAP);
     assertThat(Jail.isWarning(jail.describe())).isTrue();
   }
 
@@ -228,7 +232,7 @@ class JailTest {
         jail -> jail.isOtherUser() ? Optional.of("class not found") : Optional.<String>empty();
     Jail jail = Jail.best(tools.toString(), true, probe);
     assertThat(jail.isOtherUser()).isFalse();
-    assertThat(jail.describe()).startsWith("NOT SANDBOXED: bwrap is not installed");
+    assertThat(jail.describe()).startsWith(NO_BWRAP);
   }
 
   /** The peer tells what it could read and write, and as whom; it does nothing else. */

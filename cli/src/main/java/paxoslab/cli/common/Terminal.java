@@ -39,12 +39,17 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
           "-",
           '·',
           "|",
+          '│',
+          "|",
           '§',
           "section ",
           'µ',
           "u",
           '²',
           "^2");
+
+  /** A cell such as "p1 → p2". In ASCII the arrow is wider, so it takes a space of the padding. */
+  private static final Pattern PADDED_ARROW = Pattern.compile("([→←] \\S+ ) ");
 
   /** The terminal of this process, for a user who is in {@code directory}. */
   static Terminal ofProcess(Path root, Path directory) {
@@ -88,7 +93,8 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
     if (charset.equals(StandardCharsets.UTF_8)) {
       return typed;
     }
-    return typed
+    String aligned = json ? typed : PADDED_ARROW.matcher(typed).replaceAll("$1");
+    return aligned
         .chars()
         .mapToObj(c -> json ? escaped((char) c) : inAscii((char) c))
         .collect(Collectors.joining());

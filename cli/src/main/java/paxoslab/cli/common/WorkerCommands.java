@@ -10,6 +10,7 @@ import paxoslab.course.Submission;
 import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.host.Processors;
+import paxoslab.os.PathArguments;
 import paxoslab.trace.OutputFolder;
 
 /** Starts grading workers with the same Java, class path and options as the launcher uses. */
@@ -83,9 +84,10 @@ public final class WorkerCommands implements WorkerLauncher {
       command.addAll(List.of(PROCESSOR_FOLDERS, String.join(" ", wanted)));
     }
     command.addAll(lab(surroundings, "-Xmx" + memory.workerMegabytes() + "m"));
-    command.addAll(List.of("grade-one", "--worker", "--out", out.toAbsolutePath().toString()));
+    command.addAll(
+        List.of("grade-one", "--worker", "--out", PathArguments.of(out.toAbsolutePath())));
     command.addAll(options);
-    command.addAll(List.of("--", submission.path().toString()));
+    command.addAll(List.of("--", PathArguments.of(submission.path())));
     return command;
   }
 
@@ -96,8 +98,8 @@ public final class WorkerCommands implements WorkerLauncher {
     command.addAll(JVM);
     command.addAll(ClassArchive.options(surroundings.output()));
     command.add(heap);
-    command.add("-Dlab.root=" + surroundings.root());
-    command.add("-D" + OutputFolder.PROPERTY + "=" + surroundings.output());
+    command.add("-Dlab.root=" + PathArguments.of(surroundings.root()));
+    command.add("-D" + OutputFolder.PROPERTY + "=" + PathArguments.of(surroundings.output()));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), RootCommand.MAIN_CLASS));
     return command;
   }

@@ -3,7 +3,7 @@
  *
  * <p>Imports {@code bundle}, {@code config}, {@code course}, {@code course.grading}, {@code
  * course.rubric}, {@code course.versions}, {@code diagnose}, {@code graded}, {@code host}, {@code
- * intake}, {@code junit}, {@code lab}, {@code report}, {@code runner}, {@code solution}, {@code
- * store}, {@code trace}.
+ * intake}, {@code junit}, {@code lab}, {@code os}, {@code report}, {@code runner}, {@code
+ * solution}, {@code store}, {@code trace}.
  */
 package paxoslab.cli.common;

@@ -22,6 +22,7 @@ import paxoslab.course.rubric.Base;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.os.PathArguments;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.Solution;
@@ -310,7 +311,7 @@ public final class CourseOptions {
     List<String> arguments = argumentsWithoutRubric();
     if (rubric != null) {
       Path file = surroundings().file(rubric).toAbsolutePath();
-      arguments.addAll(List.of("--rubric", file.toString()));
+      arguments.addAll(List.of("--rubric", PathArguments.of(file)));
     }
     return arguments;
   }

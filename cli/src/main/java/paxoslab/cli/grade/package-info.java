@@ -4,7 +4,7 @@
  * <p>Imports {@code child}, {@code cli.common}, {@code config}, {@code course}, {@code
  * course.download}, {@code course.grading}, {@code course.people}, {@code course.results}, {@code
  * course.rubric}, {@code course.scores}, {@code course.versions}, {@code gradebook}, {@code
- * intake}, {@code junit}, {@code lab}, {@code runner}, {@code solution}, {@code store}, {@code
- * trace}, {@code wire}.
+ * intake}, {@code junit}, {@code lab}, {@code os}, {@code runner}, {@code solution}, {@code store},
+ * {@code trace}, {@code wire}.
  */
 package paxoslab.cli.grade;

@@ -2,12 +2,10 @@ package paxoslab.cli.run;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -28,6 +26,7 @@ import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
+import paxoslab.os.HeldFiles;
 import paxoslab.report.BaseComparison;
 import paxoslab.report.CodeLines;
 import paxoslab.report.FailedTests;
@@ -117,7 +116,7 @@ final class TestRound {
         new Report(
             surroundings.palette(),
             base == null ? again() : again().onPeersOf(base),
-            test -> unwritten == null ? traces.traceOf(test) : Optional.empty(),
+            traces::traceOf,
             request.hints(),
             new CodeLines(sources.quoted()),
             bases::note);
@@ -222,7 +221,7 @@ final class TestRound {
       if (options.hasDefaultSeeds() && request.base() == null) {
         write(() -> fell.append(new LastPoints(points).update(grading)));
       } else {
-        write(() -> Files.deleteIfExists(points)); // The next report can't be compared with this.
+        write(() -> HeldFiles.delete(points)); // The next report can't be compared with this.
       }
     }
     if (isJson()) {

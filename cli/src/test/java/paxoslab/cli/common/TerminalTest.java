@@ -86,4 +86,10 @@ class TerminalTest {
     assertThat(Main.withoutComment(typed, Shell.WINDOWS)).containsExactly("why", "1");
     assertThat(Main.withoutComment(typed, Shell.POSIX)).isEqualTo(typed);
   }
+
+  @Test
+  void columnsStayAlignedInAscii() {
+    assertThat(WINDOWS.adapt("p1       start\np1 → p2  prepare │ 1"))
+        .isEqualTo("p1       start\np1 -> p2 prepare | 1");
+  }
 }

@@ -129,7 +129,8 @@ class WatchLoopTest {
 
     watch("A01");
 
-    assertThat(student.screen(1)).contains("two");
+    assertThat(student.screen(0)).doesNotContain("=====");
+    assertThat(student.screen(1)).containsSubsequence("=====", "two");
     assertThat(student.screen(2)).contains("/ 77");
   }
 

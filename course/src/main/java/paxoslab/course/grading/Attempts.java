@@ -10,6 +10,7 @@ import paxoslab.course.Submission;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.os.HeldFiles;
 import paxoslab.trace.Folders;
 
 /**
@@ -66,7 +67,7 @@ record Attempts(GradingSettings job, Path file) {
       for (Path one : files) {
         if (!one.endsWith(SO_FAR)) {
           Path to = file.resolveSibling(one.getFileName());
-          Files.move(one, to, StandardCopyOption.REPLACE_EXISTING);
+          HeldFiles.move(one, to, StandardCopyOption.REPLACE_EXISTING);
         }
       }
     }

@@ -7,8 +7,8 @@
  *
  * <p>Imports {@code child}, {@code course}, {@code course.results}, {@code course.rubric}, {@code
  * diagnose}, {@code explore}, {@code host}, {@code intake}, {@code junit}, {@code lab}, {@code
- * localize}, {@code report}, {@code restart}, {@code rules}, {@code runner}, {@code scenario},
- * {@code solution}, {@code solution.bytecode}, {@code trace}.
+ * localize}, {@code os}, {@code report}, {@code restart}, {@code rules}, {@code runner}, {@code
+ * scenario}, {@code solution}, {@code solution.bytecode}, {@code trace}.
  *
  * <pre>{@code
  * List<Submission> found = Submissions.of(List.of(Path.of("ada.zip"), Path.of("bob")));

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import paxoslab.course.people.SamePerson.Question;
 import paxoslab.course.people.SubmissionIndex.Work;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.os.HeldFiles;
 
 /**
  * Tracks the submissions of people who were once treated as one person, so that one's result
@@ -63,7 +64,7 @@ final class MixedUpResults {
       if (Files.exists(results.of(place.getKey()))) {
         Path target = earlier.of(place.getKey());
         Files.createDirectories(target.getParent());
-        Files.move(results.of(place.getKey()), target);
+        HeldFiles.move(results.of(place.getKey()), target);
       }
       place.getValue().forEach(work -> entries.add(new Entry(lab, work.folder())));
     }

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
 import paxoslab.course.results.GradeResult.Status;
+import paxoslab.os.HeldFiles;
 import paxoslab.trace.Folders;
 import paxoslab.trace.files.WrittenFiles;
 
@@ -53,20 +54,21 @@ public final class Replacement implements AutoCloseable {
       // Keep the folder, because it may hold notes on the traces.
       try (DirectoryStream<Path> files = Files.newDirectoryStream(made)) {
         for (Path file : files) {
-          Files.move(file, place.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+          HeldFiles.move(
+              file, place.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
         }
       }
       return;
     }
     if (results.read(submission).filter(old -> old.status() != Status.CRASHED).isPresent()) {
       Files.createDirectories(earlier.of(submission).getParent());
-      Files.move(place, earlier.of(submission));
+      HeldFiles.move(place, earlier.of(submission));
       kept = true;
     } else if (Files.isDirectory(place)) {
       clearUnfinished(submission);
     }
     Files.createDirectories(place.getParent());
-    Files.move(made, place);
+    HeldFiles.move(made, place);
   }
 
   /** Removes a crashed or damaged result. Other files may be the staff's, so they are moved. */
@@ -81,7 +83,7 @@ public final class Replacement implements AutoCloseable {
     if (Files.exists(aside)) {
       WrittenFiles.setAside(aside);
     }
-    Files.move(place, aside);
+    HeldFiles.move(place, aside);
   }
 
   private boolean isTheSame(String submission) throws IOException {

@@ -20,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
+import paxoslab.os.HeldFiles;
 import paxoslab.trace.Folders;
 import paxoslab.trace.WholeFile;
 
@@ -107,7 +108,7 @@ public final class WrittenFiles {
         kept.add(setAside(target));
       }
       Files.createDirectories(target.getParent());
-      Files.move(move.getValue(), target, StandardCopyOption.REPLACE_EXISTING);
+      HeldFiles.move(move.getValue(), target, StandardCopyOption.REPLACE_EXISTING);
     }
     save(next);
     return kept;
@@ -119,7 +120,7 @@ public final class WrittenFiles {
     for (int number = 2; Files.exists(free, NOFOLLOW_LINKS); number++) {
       free = file.resolveSibling(file.getFileName() + "." + number + KEPT);
     }
-    return Files.move(file, free);
+    return HeldFiles.move(file, free);
   }
 
   private void deleteStale(Set<Entry> own, List<Entry> next) throws IOException {
@@ -127,7 +128,7 @@ public final class WrittenFiles {
     for (Entry entry : own) {
       Path file = folder.resolve(entry.path());
       if (!staying.contains(entry.path()) && isListed(file, own)) {
-        Files.deleteIfExists(file);
+        HeldFiles.delete(file);
         deleteEmptyParents(file);
       }
     }
@@ -180,7 +181,7 @@ public final class WrittenFiles {
       Stream<String> lines = entries.stream().map(one -> one.checksum() + " " + one.path() + "\n");
       WholeFile.write(manifest, lines.sorted().collect(Collectors.joining()));
     } else if (hasManifest()) {
-      Files.deleteIfExists(manifest);
+      HeldFiles.delete(manifest);
     }
   }
 }

@@ -18,6 +18,7 @@ import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
 import paxoslab.lab.Labs;
+import paxoslab.os.NativeLibraries;
 import paxoslab.report.Shell;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Header;
@@ -132,6 +133,7 @@ final class ViewCommand implements Callable<Integer> {
     if (!screen()) {
       throw new UserError("there is no screen (DISPLAY is not set)" + remedy());
     }
+    NativeLibraries.makeLoadable();
     // The toolkit warns that it runs from the class path; it does so on purpose.
     Logger toolkit = Logger.getLogger("javafx");
     toolkit.setLevel(Level.SEVERE);

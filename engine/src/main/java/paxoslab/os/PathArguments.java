@@ -1,0 +1,31 @@
+package paxoslab.os;
+
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/**
+ * Writes paths for the command line of another JVM. On Windows, Java loses the characters of its
+ * arguments that the system's code page lacks, but keeps those of its working directory.
+ */
+public final class PathArguments {
+  private PathArguments() {}
+
+  /** A path for a JVM with this one's working directory: relative if it has such characters. */
+  public static String of(Path path) {
+    return of(path, Path.of("").toAbsolutePath(), codePage());
+  }
+
+  static Charset codePage() {
+    String name = System.getProperty("sun.jnu.encoding", "UTF-8");
+    return Charset.isSupported(name) ? Charset.forName(name) : Charset.defaultCharset();
+  }
+
+  static String of(Path path, Path directory, Charset charset) {
+    if (charset.newEncoder().canEncode(path.toString())
+        || !Objects.equals(path.getRoot(), directory.getRoot())) {
+      return path.toString();
+    }
+    return path.equals(directory) ? "." : directory.relativize(path).toString();
+  }
+}
