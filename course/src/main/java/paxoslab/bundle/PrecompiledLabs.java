@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import paxoslab.lab.LabClasses;
 import paxoslab.lab.Labs;
@@ -20,10 +19,9 @@ import paxoslab.trace.OutputFolder;
 final class PrecompiledLabs {
   private PrecompiledLabs() {}
 
-  /** Adds the labs' classes to a distribution that has the files of {@link LabJars}. */
-  static void addTo(Map<String, byte[]> files) throws IOException {
-    String index = FileTexts.of(Objects.requireNonNull(files.get(LabJars.INDEX)));
-    addTo(files, LabJars.LIB + index.substring(0, index.indexOf(' ')) + "/");
+  /** Adds the labs' classes to a distribution that has these jars. */
+  static void addTo(Map<String, byte[]> files, LabJars jars) throws IOException {
+    addTo(files, LabJars.LIB + jars.folder() + "/");
   }
 
   /**

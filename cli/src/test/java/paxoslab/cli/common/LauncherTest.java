@@ -218,6 +218,8 @@ class LauncherTest {
     List<String> launcher = List.of("env", "JAVA_HOME=" + home, tree.root() + "/lab");
 
     assertThat(LabTree.rest(tree.start(launcher, "why"))).isEqualTo("<paxoslab.cli.Main><why>");
+    // Only the first start, which makes this folder, checks the JDK.
+    Files.delete(tree.root().resolve("target/lab"));
     tree.tool("java", "#!/bin/sh\necho java.base@17.0.9\n");
     assertThat(LabTree.rest(tree.start(launcher, "why")))
         .isEqualTo(
