@@ -100,6 +100,7 @@ public record Bundle(
     }
     List<String> unreadable = List.copyOf(leaks.unreadable());
     files.putAll(jars.files());
+    PrecompiledLabs.addTo(files, jars);
     LabFiles listed = LabFiles.of(files, Optional.of(made));
     String folder = folder(files, listed);
     files.put(LabFiles.NAME, listed.text());

@@ -45,8 +45,8 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
    * @param toolkit the folder with JavaFX for all systems
    */
   public static StaffPackage of(Path root, List<Path> classPath, Path toolkit) throws IOException {
-    SortedMap<String, byte[]> files =
-        new TreeMap<>(LabJars.of(classPath, root, JavaFxJars.in(toolkit)).files());
+    LabJars jars = LabJars.of(classPath, root, JavaFxJars.in(toolkit));
+    SortedMap<String, byte[]> files = new TreeMap<>(jars.files());
     Set<String> paths = ProjectFiles.of(root);
     paths.addAll(ProjectFiles.ofGrader(root));
     for (String path : paths) {
@@ -56,6 +56,7 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
         files.put(path, Files.readAllBytes(root.resolve(path)));
       }
     }
+    PrecompiledLabs.addTo(files, jars);
     byte[] pom = Files.readAllBytes(root.resolve(StudentProject.POM));
     String version = StudentProject.version(pom).orElse("0");
     return new StaffPackage("paxos-lab-staff-" + version, files);
