@@ -35,7 +35,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -43,7 +43,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
 import paxoslab.store.Assignment;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /** A buggy solution gets the same points for a test, however and whenever that test is run. */
 @Tag("ci")

@@ -17,7 +17,7 @@ import paxoslab.cli.common.TermGrading;
 import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.TestLevel;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /**
  * In all grades of a term, whatever changes and whatever staff type: a person stays one person, two

@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import paxoslab.lab.LabClasses;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
-import paxoslab.trace.Folders;
-import paxoslab.trace.OutputFolder;
+import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.OutputFolder;
 
 /**
  * Compiles the labs of a distribution, so that its first command needn't. Only the distribution's

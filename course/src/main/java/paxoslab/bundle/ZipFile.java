@@ -18,7 +18,7 @@ import java.util.zip.ZipEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 import paxoslab.intake.Digest;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * A zip whose bytes depend only on its files: sorted, with one fixed time, and stored, because the

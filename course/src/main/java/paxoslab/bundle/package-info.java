@@ -6,7 +6,7 @@
  * every file with the reference solution and the fault catalogue, and looks at the stub.
  *
  * <p>Imports {@code faults}, {@code intake}, {@code junit}, {@code lab}, {@code rules}, {@code
- * runner}, {@code solution}, {@code solution.bytecode}, {@code trace}.
+ * runner}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code trace.files}.
  *
  * <pre>{@code
  * Path toolkit = root.resolve("target/lab/javafx");

@@ -24,7 +24,7 @@ import paxoslab.graded.GradedSuite;
 import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.junit.Lesson;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /** Computes digests of the files that results depend on. */
 public final class Digests {

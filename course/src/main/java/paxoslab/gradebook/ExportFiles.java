@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.Folders;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.WholeFile;
 import paxoslab.trace.files.WrittenFiles;
 
 /** Writes exported files and folders into a results folder, never leaving one half-written. */

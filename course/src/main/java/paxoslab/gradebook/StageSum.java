@@ -18,7 +18,7 @@ import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Adds up the scores of a course's stages, which were graded into separate folders. An instance

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.graded.GradedSuite;
 import paxoslab.sim.World;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 @Tag("slow")
 class DigestsTest {

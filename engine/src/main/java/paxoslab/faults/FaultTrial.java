@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.explore.Shrinker;
 import paxoslab.faults.FaultVerdict.Noticed;
 import paxoslab.host.CarrierPool;
-import paxoslab.rules.Anomaly;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
@@ -30,6 +29,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
+import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 
 /**

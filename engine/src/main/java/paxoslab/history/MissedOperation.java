@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import paxoslab.rules.Anomaly;
+import paxoslab.trace.Anomaly;
 
 /**
  * An operation that was complete before a wrong one began, and that the wrong result ignores.

@@ -3,7 +3,7 @@ package paxoslab.history;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import paxoslab.rules.Anomaly;
+import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent.Kill;

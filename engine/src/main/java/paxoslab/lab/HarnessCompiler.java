@@ -33,7 +33,7 @@ import paxoslab.solution.CompileErrorText;
 import paxoslab.solution.Javac;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /** Compiles the tests and labs that instructors and students write against the engine. */
 public final class HarnessCompiler {

@@ -19,7 +19,7 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Header;
-import paxoslab.trace.OutputFolder;
+import paxoslab.trace.files.OutputFolder;
 
 /** Finds and loads the labs of a project, which are the subfolders of {@code labs}. */
 public final class Labs {

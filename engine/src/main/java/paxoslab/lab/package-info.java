@@ -5,7 +5,8 @@
  * messages reach the engine in neutral form, so that no other package needs a class of it.
  *
  * <p>Imports {@code check}, {@code check.restart}, {@code config}, {@code history}, {@code intake},
- * {@code rules}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code wire}.
+ * {@code rules}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code trace.files},
+ * {@code wire}.
  *
  * <pre>{@code
  * InstalledLab counter = Labs.find("counter", root);

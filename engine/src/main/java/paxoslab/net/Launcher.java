@@ -24,10 +24,10 @@ import paxoslab.child.HostCodecs;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.Journal;
 import paxoslab.solution.Solution;
-import paxoslab.trace.Folders;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.files.Folders;
 import paxoslab.wire.Value;
 
 /**

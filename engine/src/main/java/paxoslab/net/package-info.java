@@ -9,7 +9,7 @@
  * server's turns.
  *
  * <p>Imports {@code child}, {@code host}, {@code host.local}, {@code os}, {@code rules}, {@code
- * sim}, {@code solution}, {@code trace}, {@code wire}.
+ * sim}, {@code solution}, {@code trace}, {@code trace.files}, {@code wire}.
  *
  * <pre>{@code
  * Replay.Outcome again = Replay.of(Path.of("target/lab/run/1"), 1);

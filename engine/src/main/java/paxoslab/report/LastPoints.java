@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.runner.LessonResult;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Stores the points that each test earned in its latest run, and explains a drop. A student who

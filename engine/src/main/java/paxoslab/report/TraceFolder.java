@@ -15,9 +15,9 @@ import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
-import paxoslab.trace.OutputFolder;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
+import paxoslab.trace.files.OutputFolder;
 import paxoslab.trace.files.WrittenFiles;
 
 /**

@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonResult;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Stores the detailed report of the last grading, for {@code ./lab why}. The file is next to the

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Env;
 import paxoslab.intake.Digest;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Caches the classes that sources were last compiled to. Starting javac takes longer than running a

@@ -10,7 +10,7 @@ import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.intake.LeftOut;
 import paxoslab.intake.SourceSpec;
-import paxoslab.trace.OutputFolder;
+import paxoslab.trace.files.OutputFolder;
 
 /** Finds the solution that a user named on the command line. */
 public final class SolutionFinder {

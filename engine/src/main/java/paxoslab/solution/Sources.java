@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Digest;
 import paxoslab.intake.LeftOut;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /**
  * The sources of a solution.

@@ -1,7 +1,6 @@
 package paxoslab.trace;
 
 import java.util.List;
-import paxoslab.rules.Anomaly;
 
 /**
  * Structured data about a violation ({@link Finding}), for the code that groups and draws it.

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.history.Model;
 import paxoslab.history.Operation;
 import paxoslab.history.ServiceChecks;
-import paxoslab.rules.Anomaly;
+import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;

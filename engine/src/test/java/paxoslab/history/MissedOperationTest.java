@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import paxoslab.history.HistoryVerdict.Outcome;
-import paxoslab.rules.Anomaly;
+import paxoslab.trace.Anomaly;
 import paxoslab.wire.Value;
 
 class MissedOperationTest {

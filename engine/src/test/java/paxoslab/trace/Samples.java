@@ -23,7 +23,6 @@ import paxoslab.api.PutReply;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
-import paxoslab.rules.Anomaly;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.wire.Value;

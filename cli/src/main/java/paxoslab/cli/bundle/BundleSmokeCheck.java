@@ -29,7 +29,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /**
  * Smoke-tests a bundle: unpacks it, and runs one test with its own jars and a correct solution.

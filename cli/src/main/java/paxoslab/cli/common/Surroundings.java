@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import paxoslab.config.ProjectRoot;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
-import paxoslab.trace.OutputFolder;
+import paxoslab.trace.files.OutputFolder;
 
 /** The environment in which a command runs; {@code directory} is the user's. */
 public record Surroundings(

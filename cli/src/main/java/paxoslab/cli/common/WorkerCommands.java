@@ -11,7 +11,7 @@ import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.host.Processors;
 import paxoslab.os.PathArguments;
-import paxoslab.trace.OutputFolder;
+import paxoslab.trace.files.OutputFolder;
 
 /** Starts grading workers with the same Java, class path and options as the launcher uses. */
 public final class WorkerCommands implements WorkerLauncher {

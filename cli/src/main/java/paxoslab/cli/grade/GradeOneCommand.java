@@ -23,7 +23,7 @@ import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.SubmissionGrader;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.GradeResult;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

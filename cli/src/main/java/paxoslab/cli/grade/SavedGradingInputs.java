@@ -19,7 +19,7 @@ import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.PointChange;
 import paxoslab.course.scores.ScoreHistory;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Saves the rubric, roster and worksheets last used with a results folder. Every command exports

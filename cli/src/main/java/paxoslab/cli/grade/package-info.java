@@ -5,6 +5,6 @@
  * course.download}, {@code course.grading}, {@code course.people}, {@code course.results}, {@code
  * course.rubric}, {@code course.scores}, {@code course.versions}, {@code gradebook}, {@code
  * intake}, {@code junit}, {@code lab}, {@code os}, {@code runner}, {@code solution}, {@code store},
- * {@code trace}, {@code wire}.
+ * {@code trace}, {@code trace.files}, {@code wire}.
  */
 package paxoslab.cli.grade;

@@ -36,7 +36,7 @@ import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WrittenFiles;
 import paxoslab.wire.Brief;
 import picocli.CommandLine.Command;

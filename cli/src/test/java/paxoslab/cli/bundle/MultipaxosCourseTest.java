@@ -27,7 +27,7 @@ import paxoslab.solution.ClassFiles;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /** Courses on Multi-Paxos go from the bundle to the gradebook, and nobody meets Raft. */
 @Tag("ci")

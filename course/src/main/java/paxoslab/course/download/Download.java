@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /**
  * The files in a downloaded directory or zip, by path, without hidden files. A folder's path ends

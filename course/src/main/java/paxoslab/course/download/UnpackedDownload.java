@@ -28,7 +28,7 @@ import paxoslab.course.download.DownloadFormat.Part;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
 import paxoslab.report.ScoredBug;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WrittenFiles;
 
 /**

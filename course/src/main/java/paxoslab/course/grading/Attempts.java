@@ -11,7 +11,7 @@ import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /**
  * The work in progress on one submission: a folder for each base that it is graded on, with the

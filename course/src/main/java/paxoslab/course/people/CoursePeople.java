@@ -27,7 +27,7 @@ import paxoslab.course.Submission;
 import paxoslab.course.people.SamePerson.Question;
 import paxoslab.course.people.SubmissionIndex.Work;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * The course's list of people, stored in the results folder. Every download and roster is looked up

@@ -10,7 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Stores the learning platforms' worksheets given for a results folder, so that every run can fill

@@ -10,7 +10,7 @@ import java.util.Collection;
 import java.util.Optional;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WrittenFiles;
 
 /**

@@ -25,8 +25,8 @@ import paxoslab.child.Jail;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.report.ResultsFile;
-import paxoslab.trace.Folders;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * A results folder, with one folder per submission under {@code submissions}. A submission is

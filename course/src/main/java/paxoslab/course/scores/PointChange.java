@@ -23,7 +23,7 @@ import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Points that the staff added or deducted manually. They are stored in a separate file beside the

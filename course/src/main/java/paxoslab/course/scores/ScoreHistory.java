@@ -24,7 +24,7 @@ import paxoslab.course.RosterTable.Row;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 
 /**
  * Appends every exported score to {@code history.csv}, with its time, user and reason.

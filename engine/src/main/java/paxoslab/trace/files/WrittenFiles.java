@@ -21,8 +21,6 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import paxoslab.os.HeldFiles;
-import paxoslab.trace.Folders;
-import paxoslab.trace.WholeFile;
 
 /**
  * The files that a command has written into a folder. A manifest lists them with their checksums,

@@ -1,7 +1,7 @@
 /**
- * Replaces a command's earlier output in a folder that may also hold a user's files.
+ * Locates, writes, replaces and deletes output, in folders that may also hold a user's files.
  *
- * <p>Imports {@code os}, {@code trace}.
+ * <p>Imports {@code os}.
  *
  * <pre>{@code
  * new WrittenFiles(root, "html").replace(root.resolve("html"), Map.of("a.html", new byte[0]));

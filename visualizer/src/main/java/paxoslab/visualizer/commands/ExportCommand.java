@@ -18,7 +18,7 @@ import paxoslab.report.Shell;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.cluster.live.PreparedRun;
 import paxoslab.visualizer.drawing.canvas.Theme;

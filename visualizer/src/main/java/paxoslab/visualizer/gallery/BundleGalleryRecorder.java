@@ -11,8 +11,8 @@ import paxoslab.cli.common.GalleryRecorder;
 import paxoslab.cli.common.UserError;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
-import paxoslab.trace.Folders;
 import paxoslab.trace.Header;
+import paxoslab.trace.files.Folders;
 import paxoslab.visualizer.playback.file.TraceFile;
 
 /** Runs a gallery's scripts for a bundle, so that students see no protocol that they don't have. */

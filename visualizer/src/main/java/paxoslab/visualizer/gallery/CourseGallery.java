@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import paxoslab.cli.common.UserError;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.Notes.Note;
 import paxoslab.visualizer.playback.file.TraceFile;

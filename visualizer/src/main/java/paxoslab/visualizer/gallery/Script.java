@@ -14,7 +14,7 @@ import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
 import paxoslab.intake.DecodedText;
 import paxoslab.report.ResultsFile;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.playback.file.Notes.Note;
 
 /**

@@ -26,8 +26,8 @@ import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
-import paxoslab.trace.OutputFolder;
 import paxoslab.trace.TraceWriter;
+import paxoslab.trace.files.OutputFolder;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 

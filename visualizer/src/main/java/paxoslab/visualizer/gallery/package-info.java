@@ -7,9 +7,9 @@
  * <p>Imports {@code check}, {@code cli.common}, {@code config}, {@code explore}, {@code faults},
  * {@code graded}, {@code host}, {@code intake}, {@code junit}, {@code lab}, {@code report}, {@code
  * rules}, {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code
- * visualizer.branch}, {@code visualizer.drawing.canvas}, {@code visualizer.image}, {@code
- * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.narration},
- * {@code visualizer.playback.source}, {@code wire}.
+ * trace.files}, {@code visualizer.branch}, {@code visualizer.drawing.canvas}, {@code
+ * visualizer.image}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.source}, {@code wire}.
  *
  * <pre>{@code
  * Path file = root.resolve(Exhibit.FOLDER).resolve(exhibit.name() + ".jsonl");

@@ -9,7 +9,7 @@ import java.util.function.IntConsumer;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.Moment;
 import paxoslab.visualizer.cluster.Motion;

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WrittenFiles;
 
 /** The folder that receives a release. It may also hold the instructor's own files. */

@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import paxoslab.trace.Folders;
+import paxoslab.trace.files.Folders;
 
 /** Recognizes the files of a release without a manifest, such as that of an earlier version. */
 final class UnlistedRelease {

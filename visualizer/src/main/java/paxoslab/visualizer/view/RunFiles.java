@@ -15,7 +15,7 @@ import javafx.stage.FileChooser;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.report.Shell;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;

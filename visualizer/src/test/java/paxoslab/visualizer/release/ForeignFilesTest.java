@@ -30,8 +30,8 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.config.ProjectRoot;
 import paxoslab.net.RunFolder;
 import paxoslab.solution.SolutionFinder;
-import paxoslab.trace.Folders;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.WholeFile;
 
 /** Each command that replaces or cleans a folder removes its old files, and keeps a user's. */
 @Tag("slow")

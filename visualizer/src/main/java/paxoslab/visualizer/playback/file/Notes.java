@@ -25,7 +25,7 @@ import paxoslab.intake.DecodedText;
 import paxoslab.report.ResultsFile;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.WholeFile;
+import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
 
 /**

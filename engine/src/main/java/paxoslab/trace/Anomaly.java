@@ -1,10 +1,10 @@
-package paxoslab.rules;
+package paxoslab.trace;
 
 import java.util.Locale;
 
 /**
  * The way in which a client's wrong result contradicts the history. It describes what clients saw,
- * not its cause. A duplicate is a rule of its own ({@link LabRules#ONCE}).
+ * not its cause. A duplicate is a rule of its own ({@link Finding.Kind#REPEATED}).
  */
 public enum Anomaly {
   NONE(""),
@@ -25,12 +25,12 @@ public enum Anomaly {
   }
 
   /** Its id in traces, such as {@code stale-read}; "" for {@link #NONE}. */
-  public String id() {
+  String id() {
     return title.toLowerCase(Locale.ROOT).replace(' ', '-');
   }
 
   /** The anomaly with this id; {@link #NONE} for one that only a later version knows. */
-  public static Anomaly withId(String id) {
+  static Anomaly withId(String id) {
     for (Anomaly anomaly : values()) {
       if (anomaly.id().equals(id)) {
         return anomaly;

@@ -1,4 +1,4 @@
-package paxoslab.trace;
+package paxoslab.trace.files;
 
 import java.nio.file.Path;
 
