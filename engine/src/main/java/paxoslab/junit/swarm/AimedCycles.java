@@ -30,9 +30,6 @@ final class AimedCycles {
 
   private static final int LARGE_VOLUME = 300;
 
-  /** The cycles that depend little on the schedule run with one seed in this many. */
-  private static final int SEEDS_PER_TURN = 8;
-
   /** An operation is cheap with up to this many servers, so they usually get the large volume. */
   private static final int FEW_SERVERS = 3;
 
@@ -91,12 +88,17 @@ final class AimedCycles {
   /** Volume comes late, because a large state makes each later restart expensive. */
   void playAtEnd() {
     mayPlay("volume", SHARE_OF_VOLUME, this::returnAfterVolume);
-    playInTurn("long-outage", 7, new LongOutage(network, faults, workload)::play);
-    playInTurn("edge-values", 4, this::returnToEdgeValues);
+    // These depend little on the schedule, so a few seeds are enough.
+    playInTurn(
+        "long-outage",
+        /* period= */ 16,
+        /* turn= */ 7,
+        new LongOutage(network, faults, workload)::play);
+    playInTurn("edge-values", /* period= */ 8, /* turn= */ 4, this::returnToEdgeValues);
   }
 
-  private void playInTurn(String name, int turn, Consumer<SwarmRandom> cycle) {
-    if (network.choosesInTurn(name, SEEDS_PER_TURN, turn)) {
+  private void playInTurn(String name, int period, int turn, Consumer<SwarmRandom> cycle) {
+    if (network.choosesInTurn(name, period, turn)) {
       play(name, cycle);
     }
   }

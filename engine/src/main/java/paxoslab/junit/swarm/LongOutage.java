@@ -10,7 +10,8 @@ import java.util.List;
  * gives up, skips work or discards state after a timeout.
  */
 record LongOutage(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload) {
-  private static final Duration LENGTH = Duration.ofMinutes(5);
+  /** Longer than a timeout of two minutes. Heartbeats make more time expensive. */
+  private static final Duration LENGTH = Duration.ofSeconds(125);
 
   /** Microseconds in which a client tries five servers in turn. */
   private static final long TO_FIND_SERVER = 2_500_000;
