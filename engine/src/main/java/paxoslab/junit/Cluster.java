@@ -215,7 +215,7 @@ public final class Cluster extends LessonNetwork {
   }
 
   /** Waits for a condition, within the lesson's bound for decisions. */
-  void await(WaitCondition awaited, String rule) {
+  private void await(WaitCondition awaited, String rule) {
     player.await(awaited, player.bounds().decide(), rule);
   }
 

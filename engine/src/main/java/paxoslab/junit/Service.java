@@ -353,7 +353,12 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** As {@link #await()}, for some clients. */
   public void await(List<? extends ServiceClient<C>> some) {
-    cluster.await(new OpenOperations(some), progress);
+    await(some, Duration.ZERO);
+  }
+
+  /** Allows each operation this much more time than the test's bound. */
+  void await(List<? extends ServiceClient<?>> some, Duration extra) {
+    player.await(new OpenOperations(some), player.bounds().decide().plus(extra), progress);
   }
 
   /** Expects that all requested operations are complete, this long after the last one began. */

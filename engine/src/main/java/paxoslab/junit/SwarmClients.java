@@ -1,6 +1,7 @@
 package paxoslab.junit;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -23,6 +24,8 @@ final class SwarmClients implements SwarmWorkload {
   /** A wait has a limit on events, which hundreds of writes that each time out once can exceed. */
   private static final int WRITES_PER_WAIT = 40;
 
+  private static final Duration PER_MISSED_WRITE = Duration.ofSeconds(1);
+
   private static final int MAX_COMPETITORS = 4;
   private static final int MAX_OPERATIONS_PER_COMPETITOR = 3;
 
@@ -37,6 +40,11 @@ final class SwarmClients implements SwarmWorkload {
 
   /** Whether an operation's first string argument is a key, as in {@code put(key, value)}. */
   private final boolean hasKeys;
+
+  /**
+   * Extra time for servers that have missed many writes; no handout limits how fast they catch up.
+   */
+  private Duration toCatchUp = Duration.ZERO;
 
   SwarmClients(Service<?> service, List<Method> allowed, SwarmRandom random) {
     this.service = service;
@@ -179,23 +187,24 @@ final class SwarmClients implements SwarmWorkload {
     for (int i = 0; i < count; i++) {
       request(node, random.one(writes), "k" + i, random);
       if ((i + 1) % WRITES_PER_WAIT == 0) {
-        await(service, served);
+        await(served);
       }
     }
-    await(service, served);
+    await(served);
+    toCatchUp = toCatchUp.plus(PER_MISSED_WRITE.multipliedBy(count));
   }
 
   /** Operations with fewer arguments come first, so a read precedes the writes. */
   @Override
   public void revisit(List<Integer> servers, SwarmRandom random) {
-    service.await();
+    await(clients);
     List<Method> all =
         allowed.stream().sorted(Comparator.comparingInt(Method::getParameterCount)).toList();
     for (String key : List.of(HOT_KEY, "k0")) {
       int node = random.one(clients);
       all.forEach(method -> request(node, method, key, random));
     }
-    service.await();
+    await(clients);
   }
 
   @Override
@@ -208,7 +217,7 @@ final class SwarmClients implements SwarmWorkload {
         request(node, method, position -> strings.get((first + position) % strings.size()), random);
       }
     }
-    service.await();
+    await(clients);
   }
 
   @Override
@@ -217,7 +226,7 @@ final class SwarmClients implements SwarmWorkload {
     for (String key : hasKeys ? EdgeValues.STRINGS : List.of(HOT_KEY)) {
       request(node, random.one(allowedOrAll(this::isRead)), key, random);
     }
-    service.await();
+    await(clients);
   }
 
   @Override
@@ -232,11 +241,11 @@ final class SwarmClients implements SwarmWorkload {
   public void demandOneEach(List<Integer> servers, List<Integer> served, SwarmRandom random) {
     // From all operations, because a run that only writes would never see a lost write.
     served.forEach(node -> request(node, allowed, random));
-    await(service, served);
+    await(served);
   }
 
-  private static <C> void await(Service<C> service, List<Integer> nodes) {
-    service.await(nodes.stream().map(node -> client(service, node)).toList());
+  private void await(List<Integer> nodes) {
+    service.await(nodes.stream().map(node -> client(service, node)).toList(), toCatchUp);
   }
 
   private static <C> ServiceClient<C> client(Service<C> service, int node) {

@@ -95,6 +95,7 @@ class OtherSolutionsTest {
     "raft/reference/beats-itself.txt, raft, T04, 1",
     "kv/plain-gets/unnumbered-gets.txt, kv, J01, 3",
     "counter/reference/doubles-its-pauses.txt, counter, Z07, 1",
+    "shards/on-paxos, shards, W19, 10628",
   })
   void runThatOnlySeemsWrongPasses(String solution, String lab, String id, long seed)
       throws IOException {
