@@ -7,6 +7,7 @@ import static paxoslab.graded.MessageFilter.requests;
 
 import counter.api.AddArgs;
 import counter.api.Adder;
+import java.time.Duration;
 import java.util.List;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
@@ -107,23 +108,30 @@ class CounterLessons {
     counter.added("long-outage", () -> retryAfterOutage(counter));
   }
 
-  /** c0 retries after ten minutes, and after hundreds of c1's operations. */
-  private static void retryAfterOutage(Service<Adder> counter) {
+  /**
+   * c0's operation takes effect, and its retry arrives only after this time and c1's operations.
+   */
+  private static void retryAfter(Service<Adder> counter, Duration outage, int operations) {
     counter.rule(repliesTo(AddArgs.class).lost());
     counter.client(0).ask(c -> c.add(3));
     counter.run(millis(100));
     counter.partition("c0 | s0 c1");
     counter.clearRules();
-    counter.runUpTo(seconds(600));
-    for (int i = 0; i < 300; i++) {
-      counter.client(1).ask(c -> c.add(1));
+    counter.runUpTo(outage);
+    for (int i = 0; i < operations; i++) {
+      counter.client(1).ask(c -> c.add(0));
     }
     counter.await(List.of(counter.client(1)));
     counter.heal();
-    counter.runUpTo(seconds(600));
+    counter.runUpTo(outage);
     counter.await();
+  }
+
+  private static void retryAfterOutage(Service<Adder> counter) {
+    retryAfter(counter, seconds(600), 1);
+    retryAfter(counter, seconds(1), 300);
     // The sum becomes 0 and -1, which don't mean "no result", and then large.
-    for (int by : new int[] {-318, -1, Integer.MAX_VALUE}) {
+    for (int by : new int[] {-21, -1, Integer.MAX_VALUE}) {
       counter.rule(repliesTo(AddArgs.class).lost());
       counter.client(1).ask(c -> c.add(by));
       counter.run(millis(100));

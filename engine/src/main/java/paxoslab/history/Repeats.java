@@ -141,11 +141,18 @@ final class Repeats {
         .formatted(
             checks.name(again.call().peer()),
             checks.call(again),
-            sends.size() == 1 ? "once" : sends.size() + " times",
+            sends.size() == 1 ? "once" : sends.size() + " times" + duration(sends),
             renumbered,
             arrivals > sends.size()
                 ? ", and the network delivered it %d times".formatted(arrivals)
                 : "");
+  }
+
+  /** A long time is worth naming, because a server may have let the operation's entry expire. */
+  private static String duration(List<Send> sends) {
+    long micros = sends.isEmpty() ? 0 : sends.get(sends.size() - 1).t() - sends.get(0).t();
+    long seconds = micros / 1_000_000;
+    return seconds < 10 ? "" : " over " + seconds + " s";
   }
 
   /**
