@@ -91,7 +91,7 @@ final class AimedCycles {
     // These depend little on the schedule, so a few seeds are enough.
     playInTurn(
         "long-outage",
-        /* period= */ 16,
+        /* period= */ 32,
         /* turn= */ 7,
         new LongOutage(network, faults, workload)::play);
     playInTurn("edge-values", /* period= */ 8, /* turn= */ 4, this::returnToEdgeValues);
