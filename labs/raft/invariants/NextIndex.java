@@ -70,9 +70,8 @@ final class NextIndex {
               .label("rejected again")
               .explains(
                   now,
-                  "%s got %d rejections in a row from %s, the first for prevLogIndex %d, and more than one for prevLogIndex %d."
-                      .formatted(
-                          now.node(), all.size(), now.other(), all.get(0).previous(), lacked),
+                  "%s got %d rejections in a row from %s, and prevLogIndex %d was rejected more than once."
+                      .formatted(now.node(), all.size(), now.other(), lacked),
                   earlier.since().step("{other} rejects prevLogIndex %d", lacked).label("rejected"),
                   now);
           return;
