@@ -87,6 +87,16 @@ public record FailedTests(Path file) {
     return seeds;
   }
 
+  /** The traces of the failed runs that have one, the first problem of the latest report first. */
+  public List<Path> traces() throws IOException {
+    return read().stream()
+        .map(failure -> failure.test.substring(failure.test.indexOf('/') + 1) + "-" + failure.seed)
+        .map(run -> file.resolveSibling(run + ".jsonl"))
+        .filter(Files::isRegularFile)
+        .distinct()
+        .toList();
+  }
+
   private Set<Failure> read() throws IOException {
     try {
       return new LinkedHashSet<>(Files.readAllLines(file).stream().map(Failure::parse).toList());

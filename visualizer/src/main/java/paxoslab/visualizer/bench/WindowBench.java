@@ -15,19 +15,22 @@ import paxoslab.bench.Stopwatch;
 import paxoslab.bench.Workload;
 import paxoslab.config.ProjectRoot;
 import paxoslab.visualizer.drawing.Diagram;
-import paxoslab.visualizer.drawing.Overview;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.panes.Overview;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.Steps;
 
 /** Measures the visualizer headlessly on the longest run that a test can record. */
 public final class WindowBench implements Workload {
@@ -57,11 +60,12 @@ public final class WindowBench implements Workload {
       Timeline run = new Timeline(TraceFile.open(trace).trace());
       Diagram diagram = new Diagram(run, ImagePainter.measure());
       Overview overview = new Overview(run);
+      Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
       String what = String.format("opening %,d events", events);
       return List.of(
           opening.figure(what, opening.cpuSeconds(), "CPU-s", "2"),
-          frames(run, diagram, overview, NEAR, "a frame"),
-          frames(run, diagram, overview, NEAR.zoomed(0), "a frame with the whole run"),
+          frames(steps, diagram, overview, NEAR, "a frame"),
+          frames(steps, diagram, overview, NEAR.zoomed(0), "a frame with the whole run"),
           export());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -107,13 +111,15 @@ public final class WindowBench implements Workload {
 
   /** Times the second round only, because a real window is warmed up. */
   private static Figure frames(
-      Timeline run, Diagram diagram, Overview overview, DrawingOptions frame, String what) {
+      Steps steps, Diagram diagram, Overview overview, DrawingOptions frame, String what) {
     Stopwatch watch = new Stopwatch();
     for (int round = 0; round < 2; round++) {
       watch = new Stopwatch();
       for (int i = 0; i < PLACES; i++) {
-        int at = (int) ((long) run.size() * i / PLACES);
-        Drawing lanes = diagram.drawLanes(frame, at, ViewFilter.ALL);
+        Step step = steps.get(steps.size() * i / PLACES);
+        int at = step.index();
+        Drawing lanes =
+            diagram.drawLanes(frame, at, frame.equals(NEAR) ? step.diagram() : Content.WHOLE_RUN);
         List.of(lanes, overview.draw(STRIP, at, Set.of())).forEach(ImagePainter::paint);
       }
     }

@@ -2,6 +2,7 @@ package paxoslab.visualizer.branch;
 
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import paxoslab.config.ProjectRoot;
 import paxoslab.debug.OtherVersion;
@@ -12,6 +13,7 @@ import paxoslab.host.CarrierPool;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -21,6 +23,15 @@ import paxoslab.trace.Trace;
 public interface Scenario {
   /** Runs the scenario with the header and the choices of a trace. */
   Trace run(Trace recorded);
+
+  static boolean exists(Header header, Path root) {
+    try {
+      return Set.of(Scope.SCENARIO, LiveRun.SCENARIO).contains(header.scenario())
+          || Assignment.of(header, root).lesson(header.scenario(), root).isPresent();
+    } catch (SolutionException labIsMissing) {
+      return false;
+    }
+  }
 
   /** The scenario that a header names. */
   static Scenario of(Header header, Solution solution) throws NoWhatIfException {

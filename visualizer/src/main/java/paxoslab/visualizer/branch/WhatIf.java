@@ -18,10 +18,14 @@ import paxoslab.solution.SolutionName;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.source.RunSources;
 
 /**
  * A tree of what-if branches. Its root is a recorded run whose solution is available, or a manual
@@ -42,6 +46,25 @@ public final class WhatIf {
   private WhatIf(Scenario scenario, Trace trace) {
     this.scenario = scenario;
     branches.add(new Branch(0, null, null, trace));
+  }
+
+  /**
+   * True if a run has a message to change, and its test and its unchanged code are at hand. This
+   * doesn't run the code, which may be anybody's.
+   *
+   * @param spec the solution that the user named, or null
+   */
+  public static boolean isPossible(
+      Timeline run, RunSources code, @Nullable String spec, Path root) {
+    Header header = run.trace().header();
+    if (run.arrows().stream().allMatch(Arrow::loopback)) {
+      return false;
+    } else if (spec == null && header.solution() == null) {
+      // A lecture was recorded with the reference, which students don't have.
+      return SolutionFinder.hasDurable(root);
+    }
+    return (spec != null || (!code.files().isEmpty() && !code.changed()))
+        && Scenario.exists(header, root);
   }
 
   /**

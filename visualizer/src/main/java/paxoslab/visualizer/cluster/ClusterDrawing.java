@@ -1,5 +1,6 @@
 package paxoslab.visualizer.cluster;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,9 +16,12 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.steps.Step;
 
 /**
  * One frame of the cluster view: the ring with its messages, and beside it the servers' state and
@@ -40,7 +44,8 @@ public final class ClusterDrawing {
   private final DrawingOptions frame;
   private final TextMeasure measure;
   private final List<NodeState> nodes;
-  private final @Nullable Finding violation;
+  private @Nullable Finding violation;
+  private @Nullable Step step;
   private final Map<Box, ClusterHeadlines.Item> headlineRows = new HashMap<>();
   private RunFields fields = RunFields.missing("");
   private List<Card> cards = List.of();
@@ -95,6 +100,14 @@ public final class ClusterDrawing {
     return this;
   }
 
+  /** Shows a step's caption and its messages in place of the latest headline and all others. */
+  public void describe(Step current) {
+    step = current;
+    if (current.text().violation() == null) {
+      violation = null;
+    }
+  }
+
   /** The whole view. */
   public Drawing draw(Overlay overlay) {
     double scale = Math.min(frame.width() / WIDTH, frame.height() / HEIGHT);
@@ -123,7 +136,11 @@ public final class ClusterDrawing {
       List<ClusterHeadlines.Item> past =
           ClusterHeadlines.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
       String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();
-      headline(pen, latest, overlay.advice(), width - 2 * MARGIN);
+      headline(
+          pen,
+          step == null ? latest : step.text().sentence(),
+          overlay.advice(),
+          width - 2 * MARGIN);
       headlineList(pen, past, rest);
     } else {
       violation(pen, text, overlay.advice(), width - 2 * MARGIN, rest);
@@ -161,14 +178,36 @@ public final class ClusterDrawing {
           new Box(MARGIN, ring.area.bottom(), ring.area.width(), captions()), pen);
     }
     state.drawGroupCaptions(ring);
-    messages.drawArrows(overlay.message());
+    if (step != null && step.diagram() instanceof Content.Replay replay) {
+      messages.drawArrows(flights(replay.current().arrows()), overlay.message());
+    } else {
+      messages.drawArrows(overlay.message());
+    }
     servers.drawNodes(overlay.server(), blamed, state.waits());
     messages.drawLabels(overlay.message());
     return messages;
   }
 
+  /** The messages that have left by now, whether or not they have arrived. */
+  private List<Flight> flights(List<Arrow> arrows) {
+    List<Flight> moving = Motion.of(run).flights(now);
+    List<Flight> flights = new ArrayList<>();
+    for (Arrow arrow : arrows) {
+      if (arrow.start() <= now.index()) {
+        flights.add(
+            moving.stream()
+                .filter(flight -> flight.arrow().equals(arrow))
+                .findAny()
+                .orElse(Flight.past(arrow))
+                .withRoutine(false));
+      }
+    }
+    return flights;
+  }
+
   private static void headline(Pen pen, String text, String advice, double width) {
-    pen.text(pen.fit(text, LARGE, width), new Point(MARGIN, 25), LARGE, pen.theme.text(), Pen.LEFT);
+    Font font = pen.width(text, LARGE) <= width ? LARGE : MEDIUM;
+    pen.text(pen.fit(text, font, width), new Point(MARGIN, 25), font, pen.theme.text(), Pen.LEFT);
     Point below = new Point(MARGIN, 55);
     pen.text(pen.fit(advice, Pen.TEXT, width), below, Pen.TEXT, pen.theme.muted(), Pen.LEFT);
   }

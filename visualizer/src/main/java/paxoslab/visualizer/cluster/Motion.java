@@ -24,6 +24,12 @@ public final class Motion {
   /** Screen seconds for a disk sync. */
   private static final double SYNC = 0.4;
 
+  /** The fraction of its path that a new message covers, past any that comes the other way. */
+  private static final double AFTER_SENDING = 0.75;
+
+  /** Messages that are about to arrive stop short by this fraction of their path. */
+  private static final double BEFORE_ARRIVAL = 0.1;
+
   private final Timeline run;
   private final List<Flight> flights = new ArrayList<>();
 
@@ -184,5 +190,33 @@ public final class Motion {
       }
     }
     return new Moment(micros, low);
+  }
+
+  /**
+   * The moment at which a slide rests: the state right after an event, with the messages of that
+   * step past the middle, where their labels and their losses can be seen. If it sends none, the
+   * message that it receives is just arriving.
+   */
+  public Moment restAt(int event) {
+
+    Moment exact = atEvent(event);
+    double micros = exact.micros();
+    for (Flight flight : flights(exact)) {
+      if (flight.start() == exact.micros()) {
+        micros = Math.max(micros, flight.start() + flight.crossing() * AFTER_SENDING);
+      }
+    }
+    if (micros == exact.micros()) {
+      for (Flight flight : flights(new Moment(micros - 1, exact.index()))) {
+        boolean arrives =
+            flight.arrow().isHeard()
+                && flight.arrow().end() >= run.firstOfStep(event)
+                && flight.arrow().end() <= event;
+        if (arrives) {
+          micros = flight.end() - flight.crossing() * BEFORE_ARRIVAL;
+        }
+      }
+    }
+    return new Moment(micros, exact.index());
   }
 }

@@ -39,12 +39,6 @@ public final class RingSlide {
   /** In seconds. A longer animation is sped up, so that the class doesn't wait. */
   private static final double LONGEST = 4;
 
-  /** The fraction of its path that a new message covers, past any that comes the other way. */
-  private static final double AFTER_SENDING = 0.75;
-
-  /** Messages that are about to arrive stop short by this fraction of their path. */
-  private static final double BEFORE_ARRIVAL = 0.1;
-
   private final Timeline run;
   private final int index;
   private final int shown;
@@ -105,7 +99,7 @@ public final class RingSlide {
 
   /** The text alternative of that drawing. It reveals no more than the drawing does. */
   public String description() {
-    Moment now = rest(shown);
+    Moment now = Motion.of(run).restAt(shown);
     List<NodeState> nodes = nodes(now.index());
     MajorityMarks majorities = new MajorityMarks(run, now.index(), revealed, nodes);
     return new RingDescription(run, now.index(), nodes).with(majorities.sentences());
@@ -114,7 +108,7 @@ public final class RingSlide {
   private record Picture(Drawing drawing, MessageMarks messages, Ring ring, double scale) {}
 
   private Picture atRest(DrawingOptions frame, TextMeasure measure) {
-    Moment now = rest(shown);
+    Moment now = Motion.of(run).restAt(shown);
     List<Integer> cited = new ArrayList<>(marks);
     if (cited.isEmpty() && run.size() > 0 && run.event(index) instanceof TraceEvent.Deliver) {
       cited.add(index);
@@ -129,46 +123,19 @@ public final class RingSlide {
   }
 
   private double length(int from) {
-    return Motion.of(run).secondsAt(rest(shown)) - Motion.of(run).secondsAt(rest(from));
+    return Motion.of(run).secondsAt(Motion.of(run).restAt(shown))
+        - Motion.of(run).secondsAt(Motion.of(run).restAt(from));
   }
 
   /** A frame of that animation. */
   public Drawing drawOnTheWay(DrawingOptions frame, TextMeasure measure, int from, double second) {
     Motion motion = Motion.of(run);
     double played = length(from) * second / secondsFrom(from);
-    Moment at = motion.atSecond(motion.secondsAt(rest(from)) + played);
+    Moment at = motion.atSecond(motion.secondsAt(Motion.of(run).restAt(from)) + played);
     // Later events at the same virtual time would reveal an answer.
     Moment now = new Moment(at.micros(), Math.max(from, Math.min(at.index(), shown)));
     List<Flight> flights = CitedMessages.quietIfDelayed(motion.flights(now), now);
     return draw(frame, measure, new CitedMessages(run, now, List.of(), 0), flights).drawing();
-  }
-
-  /**
-   * The moment at which a slide rests: the state right after an event, with the messages of that
-   * step past the middle, where their labels and their losses can be seen. If it sends none, the
-   * message that it receives is just arriving.
-   */
-  private Moment rest(int event) {
-    Motion motion = Motion.of(run);
-    Moment exact = motion.atEvent(event);
-    double micros = exact.micros();
-    for (Flight flight : motion.flights(exact)) {
-      if (flight.start() == exact.micros()) {
-        micros = Math.max(micros, flight.start() + flight.crossing() * AFTER_SENDING);
-      }
-    }
-    if (micros == exact.micros()) {
-      for (Flight flight : motion.flights(new Moment(micros - 1, exact.index()))) {
-        boolean arrives =
-            flight.arrow().isHeard()
-                && flight.arrow().end() >= run.firstOfStep(event)
-                && flight.arrow().end() <= event;
-        if (arrives) {
-          micros = flight.end() - flight.crossing() * BEFORE_ARRIVAL;
-        }
-      }
-    }
-    return new Moment(micros, exact.index());
   }
 
   private Picture draw(

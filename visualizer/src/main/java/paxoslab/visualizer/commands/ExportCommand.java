@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
       "",
       "The name of FILE chooses the format:",
       "  .png .svg   an image of one event",
-      "  .gif        an animation of the steps that matter",
+      "  .gif        an animation of the run's steps",
       "  .html       a self-contained page that replays the run in any browser, and",
       "              asks the questions of a lecture on it",
       "  .mmd        a sequence diagram for Mermaid",
@@ -60,9 +60,9 @@ import picocli.CommandLine.Spec;
       "  ./lab export target/lab/A07-42.jsonl --to a07.gif --from 20 --until 51",
       "  ./lab export target/lab/A07-42.jsonl --to ring.gif --cluster",
       "",
-      "An .html page shows at most 1,000 events and a .gif at most 300. Of a longer run",
-      "they show the events around --at, else around the violation, else the end;",
-      "a line says which."
+      "A .gif has at most 300 steps, and an .html page 1,000 steps and 1,000 events.",
+      "Of a longer run they show those around --at, else around the violation, else the",
+      "first; a line says which."
     })
 final class ExportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;

@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Pause;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
 import paxoslab.visualizer.playback.Phase;
@@ -88,7 +87,7 @@ final class ArrowLabels extends Marks {
 
   /** A lab's label for an acknowledgement says what it should mean; a proof may show otherwise. */
   private boolean isYes(Arrow arrow) {
-    return plan.has(Trait.ONLY_PROOF)
+    return plan.isWordedProof()
         && ServerTable.of(timeline).isAck(arrow.start())
         && Replies.isPlainYes(timeline.carries(arrow.start()));
   }
@@ -106,7 +105,7 @@ final class ArrowLabels extends Marks {
     }
     // In a proof, a number in brackets would be taken for the reason.
     boolean distracts =
-        plan.has(Trait.ONLY_PROOF)
+        plan.isWordedProof()
             && !label.asideFields().isEmpty()
             && label.asideFields().stream().noneMatch(this::matters);
     String term = Roles.of(timeline).time();
@@ -131,7 +130,7 @@ final class ArrowLabels extends Marks {
    * show.
    */
   private List<Value.Field> provingFields(Arrow arrow) {
-    boolean proves = plan.has(Trait.ONLY_PROOF) || plan.proof().numbers().containsKey(arrow.end());
+    boolean proves = plan.isWordedProof() || plan.proof().numbers().containsKey(arrow.end());
     String term = Roles.of(timeline).time();
     return requestFields(arrow)
         .filter(field -> proves && fields.contains(field.name()) && !field.name().equals(term))
@@ -211,7 +210,7 @@ final class ArrowLabels extends Marks {
     boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
     boolean asked = !provingFields(arrow).isEmpty();
     boolean needed =
-        plan.has(Trait.ONLY_PROOF) ? !arrow.isLost() || plan.isOfBar(arrow) : explains(arrow);
+        plan.isWordedProof() ? !arrow.isLost() || plan.isOfBar(arrow) : explains(arrow);
     boolean signed = !needed && !asked && !plan.inShort(arrow.start()).isEmpty();
     boolean isAck =
         MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK && !isMissed(arrow);
@@ -221,7 +220,7 @@ final class ArrowLabels extends Marks {
   /** True if the peer that announces a decision already has it labelled at its symbol. */
   private boolean isNamed(Arrow arrow) {
     // In a store's run without a lecture, the symbols may have no room for labels.
-    boolean hasRoom = !protocol.relevance().isFolded(arrow) || plan.has(Trait.STEADY);
+    boolean hasRoom = !protocol.relevance().isFolded(arrow) || plan.isSlide();
     int start = arrow.start();
     return hasRoom
         && IntStream.rangeClosed(timeline.firstOfStep(start), timeline.lastOfStep(start))
@@ -242,8 +241,8 @@ final class ArrowLabels extends Marks {
    * that a client waits on.
    */
   boolean explains(Arrow arrow) {
-    boolean missed = isMissed(arrow) && (timeline.hasClients() || plan.has(Trait.ALL_FAULTS));
-    return missed || timeline.bringsValue(arrow.start()) || plan.has(Trait.ALL_MESSAGES_MATTER);
+    boolean missed = isMissed(arrow) && (timeline.hasClients() || plan.isSlide());
+    return missed || timeline.bringsValue(arrow.start()) || plan.isBranch();
   }
 
   /** True for a lost message that needs a label. A cross is enough for a peer's request. */

@@ -3,14 +3,11 @@ package paxoslab.visualizer.drawing;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.playback.Cut;
-import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -76,8 +73,7 @@ final class ColumnHeaders extends Marks {
       return "";
     }
     Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
-    if (timeline.last(plan.present(), lane, Origins::isCrash).orElse(null)
-        instanceof TraceEvent.Kill) {
+    if (protocol.isDown(plan.present(), lane)) {
       return "crashed";
     } else if (role.leads()) {
       String whole = "leads " + role.time() + " " + role.number();
@@ -107,7 +103,7 @@ final class ColumnHeaders extends Marks {
     boolean logs = !ServerTable.of(timeline).log().isEmpty();
     int columns = Math.min(logs ? 1 : CELLS, holdings.heads().size());
     boolean disks =
-        plan.has(Trait.NARRATED)
+        plan.isSlide()
             && holdings.hasBallots()
             && rows().stream()
                 .anyMatch(lane -> !Disks.of(timeline).at(timeline.size(), lane).isEmpty());

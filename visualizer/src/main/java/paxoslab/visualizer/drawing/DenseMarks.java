@@ -42,7 +42,7 @@ final class DenseMarks extends Marks {
   private List<Bar> bars() {
     List<Bar> bars = new ArrayList<>();
     double width = sketch.px(BAR);
-    int last = look.endsNow() ? plan.present() + 1 : timeline.size();
+    int last = plan.hidesFuture() ? plan.present() + 1 : timeline.size();
     int end = view.first();
     for (double x = view.area().x(); x < view.area().right(); x += width) {
       int first = end;

@@ -1,11 +1,13 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -16,9 +18,8 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
-import paxoslab.visualizer.drawing.layout.Trait;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
-import paxoslab.visualizer.drawing.layout.WhatIfLayout;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
@@ -27,6 +28,7 @@ import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Roles;
 
@@ -92,7 +94,7 @@ public final class Diagram {
 
   public Drawing draw(DrawingOptions frame, int present) {
     Slide slide = Slide.of(timeline, present, Evidence.about(timeline, present));
-    return draw(frame, present, ViewFilter.ALL, slide, List.of(slide));
+    return draw(frame, present, Content.around(present, timeline), slide, List.of(slide));
   }
 
   /**
@@ -104,10 +106,10 @@ public final class Diagram {
   public Drawing drawStop(DrawingOptions frame, LectureStops stops, int index, boolean asks) {
     Note note = Objects.requireNonNull(stops.notes().get(index));
     boolean waits = asks && !note.ask().isEmpty();
-    ViewFilter look = ViewFilter.ALL.asking(waits).lecture(stops, note, timeline);
+    Content content = Content.Lecture.at(note, waits, stops, timeline);
     Slide slide = Slide.at(timeline, index, note, waits);
     int shown = LectureStops.shown(note, index, waits, timeline);
-    return draw(frame, shown, look, slide, Slide.all(stops, timeline));
+    return draw(frame, shown, content, slide, Slide.all(stops, timeline));
   }
 
   /**
@@ -115,14 +117,24 @@ public final class Diagram {
    *
    * @param all the slides that have the same room above the lanes
    */
-  Drawing draw(DrawingOptions frame, int present, ViewFilter look, Slide slide, List<Slide> all) {
+  public Drawing draw(
+      DrawingOptions frame, int present, Content content, Slide slide, List<Slide> all) {
     Sketch sketch = new Sketch(frame, measure);
     double headline = Headline.height(sketch, all);
-    Box lanes = aboveObject(sketch, lanes(sketch, headline, 0));
-    Plan plan = plan(sketch, lanes, present, look);
+    Box lanes = aboveObject(sketch, content, lanes(sketch, headline, 0));
+    Plan plan = plan(sketch, lanes, present, content, null);
     drawRun(plan);
     new Headline(plan).draw(slide);
     legend(plan, frame);
+    return sketch.finish();
+  }
+
+  /** A whole picture with source lines in place of the lanes. */
+  public Drawing drawCode(DrawingOptions frame, int present, Snippet code, Slide slide) {
+    Sketch sketch = new Sketch(frame, measure);
+    Box below = lanes(sketch, Headline.height(sketch, List.of(slide)), 0);
+    new Headline(plan(sketch, below, present, Content.PROOF, null)).draw(slide);
+    CodeDrawing.draw(code, sketch, below.y());
     return sketch.finish();
   }
 
@@ -135,22 +147,29 @@ public final class Diagram {
   }
 
   /** The lanes alone, for a window or a page that has the words elsewhere. */
-  public Drawing drawLanes(DrawingOptions frame, int present, ViewFilter look) {
-    return layOut(frame, present, look).drawing();
+  public Drawing drawLanes(DrawingOptions frame, int present, Content content) {
+    return layOut(frame, present, content).drawing();
   }
 
   /** The same drawing with the places of its events. Asking again for the same costs nothing. */
-  public DiagramLayout layOut(DrawingOptions frame, int present, ViewFilter look) {
-    // The notes can be edited, and they affect the labels of a proof.
-    List<Object> key = List.of(frame, present, look, LectureStops.of(timeline));
-    return layouts.get(key, () -> newLayout(frame, present, look));
+  public DiagramLayout layOut(DrawingOptions frame, int present, Content content) {
+    return layOut(frame, present, content, null);
   }
 
-  private DiagramLayout newLayout(DrawingOptions frame, int present, ViewFilter look) {
+  /** The same with all events dimmed except those in {@code lit}; null dims none. */
+  public DiagramLayout layOut(
+      DrawingOptions frame, int present, Content content, @Nullable BitSet lit) {
+    // The notes can be edited, and they affect the labels of a proof.
+    List<Object> key = Arrays.asList(frame, present, content, lit, LectureStops.of(timeline));
+    return layouts.get(key, () -> newLayout(frame, present, content, lit));
+  }
+
+  private DiagramLayout newLayout(
+      DrawingOptions frame, int present, Content content, @Nullable BitSet lit) {
     Sketch sketch = new Sketch(frame, measure);
-    Plan plan = plan(sketch, lanesAlone(sketch, look), present, look);
+    Plan plan = plan(sketch, lanesAlone(sketch, content), present, content, lit);
     drawRun(plan);
-    if (look.has(Trait.MARGINS) && !LaneHeaders.isNarrow(sketch)) {
+    if (!Plan.isBranch(content) && !LaneHeaders.isNarrow(sketch)) {
       legend(plan, frame);
     }
     return new DiagramLayout(sketch.finish(), plan);
@@ -160,18 +179,18 @@ public final class Diagram {
    * True if a lecture's diagram at an event shows nothing new, so that the diagram of the event
    * before will do. Finding that out is much cheaper than drawing it.
    */
-  public boolean isUnchanged(DrawingOptions frame, int present, ViewFilter look) {
+  public boolean isUnchanged(DrawingOptions frame, int present, Content content) {
     return present > 0
-        && isUnseen(present - 1, look)
-        && isUnseen(present, look)
-        && heads(frame, present - 1, look).equals(heads(frame, present, look));
+        && isUnseen(present - 1, content)
+        && isUnseen(present, content)
+        && heads(frame, present - 1, content).equals(heads(frame, present, content));
   }
 
   /** True for an event that changes nothing on the lanes of a lecture. */
-  private boolean isUnseen(int index, ViewFilter look) {
-    BitSet kept = look.kept();
+  private boolean isUnseen(int index, Content content) {
+    BitSet kept = content.events();
     int lane = timeline.lane(index);
-    return look.has(Trait.STEADY)
+    return content instanceof Content.Lecture
         && kept != null
         && kept.get(timeline.firstOfStep(index), timeline.lastOfStep(index) + 1).isEmpty()
         && lane >= 0
@@ -182,22 +201,22 @@ public final class Diagram {
         && !timeline.findingIndexes().contains(index);
   }
 
-  private List<Mark> heads(DrawingOptions frame, int present, ViewFilter look) {
-    return tables.get(List.of(frame, present, look), () -> newHeads(frame, present, look));
+  private List<Mark> heads(DrawingOptions frame, int present, Content content) {
+    return tables.get(List.of(frame, present, content), () -> newHeads(frame, present, content));
   }
 
-  private List<Mark> newHeads(DrawingOptions frame, int present, ViewFilter look) {
+  private List<Mark> newHeads(DrawingOptions frame, int present, Content content) {
     Sketch sketch = new Sketch(frame, measure);
-    Box lanes = lanesAlone(sketch, look);
-    new LaneHeaders(plan(sketch, lanes, present, look), lanes.x()).draw();
+    Box lanes = lanesAlone(sketch, content);
+    new LaneHeaders(plan(sketch, lanes, present, content, null), lanes.x()).draw();
     return sketch.marks();
   }
 
   /** The legend alone, for lanes that have no room for it. */
-  public Drawing drawLegend(DrawingOptions frame, ViewFilter look) {
+  public Drawing drawLegend(DrawingOptions frame, Content content) {
     Sketch sketch = new Sketch(frame, measure);
     Box all = new Box(0, 0, frame.width(), frame.height());
-    new Legend(plan(sketch, all, Math.max(0, timeline.size() - 1), look), true).draw(all);
+    new Legend(plan(sketch, all, Math.max(0, timeline.size() - 1), content, null), true).draw(all);
     return sketch.finish();
   }
 
@@ -206,20 +225,24 @@ public final class Diagram {
    *
    * @param timed true to leave room for the times below them
    */
-  public Drawing drawSlide(DrawingOptions frame, int present, ViewFilter look, boolean timed) {
-    return layOutSlide(frame, present, look, timed).drawing();
+  public Drawing drawSlide(DrawingOptions frame, int present, Content content, boolean timed) {
+    return layOutSlide(frame, present, content, timed, null).drawing();
   }
 
   /** The same drawing with the places of its messages. */
   public DiagramLayout layOutSlide(
-      DrawingOptions frame, int present, ViewFilter look, boolean timed) {
+      DrawingOptions frame, int present, Content content, boolean timed, @Nullable BitSet lit) {
     Sketch sketch = new Sketch(frame, measure);
     // Above lanes that are close together the table's heads need room of their own.
     boolean crowded = timeline.laneNames().size() >= CROWDED;
-    double above = timeline.cuts().isEmpty() && !crowded ? 12 : LABELS_ABOVE;
+    double above =
+        timeline.cuts().isEmpty() && !crowded && !(content instanceof Content.Replay)
+            ? 12
+            : LABELS_ABOVE;
     Box lanes =
-        aboveObject(sketch, lanes(sketch, above - strip(), -LEGEND - (timed ? 0 : Sizes.RULER)));
-    Plan plan = plan(sketch, lanes, present, look);
+        aboveObject(
+            sketch, content, lanes(sketch, above - strip(), -LEGEND - (timed ? 0 : Sizes.RULER)));
+    Plan plan = plan(sketch, lanes, present, content, lit);
     drawRun(plan);
     return new DiagramLayout(sketch.finish(), plan);
   }
@@ -232,15 +255,15 @@ public final class Diagram {
     int last = Math.max(0, timeline.size() - 1);
     double scale = Math.max(SMALL, Math.min(size.width() / WIDE_STAMP, size.height() / HIGH_STAMP));
     boolean wordy = scale >= WORDY;
-    ViewFilter look = ViewFilter.ofStamp(timeline, wordy);
+    Content content = framing.thumbnail(wordy);
     scale = wordy ? Math.max(scale, 0.92) : scale; // Letters of 13 pixels can be read.
     DrawingOptions frame = new DrawingOptions(size.width(), size.height(), size.theme(), scale);
     Sketch sketch = new Sketch(frame, measure);
     double names = wordy ? LaneHeaders.names(sketch, timeline) : 0;
     Box lanes = new Box(names, 0, frame.width() - names, frame.height()).grown(-BEFORE / 2);
-    Viewport view = framing.view(frame, lanes, last, look);
+    Viewport view = framing.view(frame, lanes, last, content);
     Labels labels = new Labels(sketch, lanes.grown(BEFORE / 2), false);
-    Plan plan = Plan.of(sketch, view, labels, last, look, look.kept());
+    Plan plan = Plan.of(sketch, view, labels, last, content, null, content.events());
     drawMarks(plan, true);
     if (wordy) {
       new LaneHeaders(plan, names).draw();
@@ -251,11 +274,11 @@ public final class Diagram {
   }
 
   /** For a narrow page: time runs down, each peer is a column, and their state stands above. */
-  public Drawing drawColumns(DrawingOptions size, int present, ViewFilter wanted) {
-    DrawingOptions frame = wanted.has(Trait.NARRATED) ? size.scaled(PHONE_SLIDE) : size;
-    Set<Integer> proof = framing.proof(present, wanted);
-    boolean all = wanted.has(Trait.STEADY) || proof.isEmpty();
-    ViewFilter look = all ? wanted : wanted.keeping(Selection.of(timeline).only(proof));
+  public Drawing drawColumns(DrawingOptions size, int present, Content wanted) {
+    DrawingOptions frame = wanted instanceof Content.Lecture ? size.scaled(PHONE_SLIDE) : size;
+    Set<Integer> proof = wanted.equals(Content.PROOF) ? framing.proof(present) : Set.of();
+    Content content =
+        proof.isEmpty() ? wanted : new Content.Excerpt(Selection.of(timeline).only(proof));
     Sketch page = new Sketch(frame, measure);
     double head = page.px(ColumnHeaders.tableHeight(timeline) + ColumnHeaders.HEAD);
     Box lanes = new Box(head, 0, frame.height() - head - page.px(BELOW_COLUMNS), frame.width());
@@ -263,8 +286,10 @@ public final class Diagram {
     Labels labels =
         new Labels(
             sketch, new Box(head, 0, frame.height() - head, frame.width()).grown(page.px(4)), true);
-    Viewport view = framing.view(frame, lanes, present, look);
-    Plan plan = Plan.of(sketch, view, labels, present, look, framing.shown(present, look));
+    Viewport view = framing.view(frame, lanes, present, content);
+    Plan plan =
+        Plan.of(
+            sketch, view, labels, present, content, null, framing.shown(present, wanted, content));
     drawMarks(plan, false);
     new ColumnHeaders(plan).draw();
     labels.write(placements);
@@ -296,8 +321,8 @@ public final class Diagram {
     Viewport view = Viewport.of(axis, area, scale, 0.0, 1).inPlainOrder().without(others);
     Sketch sketch = page.down();
     Labels labels = new Labels(sketch, new Box(head, 0, high, width), true);
-    ViewFilter look = ViewFilter.ALL.keeping(events).marking(List.of());
-    Plan plan = Plan.of(sketch, view, labels, last, look, events);
+    Content content = new Content.Excerpt(events, List.of());
+    Plan plan = Plan.of(sketch, view, labels, last, content, null, events);
     lanes.forEach(new LaneMarks(plan)::drawLane);
     new ArrowMarks(plan).draw();
     new EventMarks(plan).drawPoints();
@@ -308,8 +333,8 @@ public final class Diagram {
 
   /** Finds the event under a pointer, on lanes that were drawn alone. */
   public OptionalInt eventAt(
-      DrawingOptions frame, int present, ViewFilter look, double x, double y) {
-    return layOut(frame, present, look).eventAt(x, y);
+      DrawingOptions frame, int present, Content content, double x, double y) {
+    return layOut(frame, present, content).eventAt(x, y);
   }
 
   /**
@@ -318,34 +343,30 @@ public final class Diagram {
    * @param by so many times twice as wide, half as wide if negative; 0 for as they can be read
    */
   public double zoom(DrawingOptions frame, int by) {
-    Box lanes = lanesAlone(new Sketch(frame, measure), ViewFilter.ALL);
-    double least =
-        framing.view(frame, lanes, 0, framing.near(frame, lanes, 0, ViewFilter.ALL)).leastZoom();
+    Box lanes = lanesAlone(new Sketch(frame, measure), Content.WHOLE_RUN);
+    double least = framing.view(frame, lanes, 0, Content.WHOLE_RUN).leastZoom();
     return by == 0 ? 1 : Math.max(least, Math.min(WIDEST_ZOOM, frame.zoom() * Math.pow(2, by)));
   }
 
-  /** The index of the next event, backwards if negative: in a proof's picture, one of its own. */
-  public int next(DrawingOptions frame, int now, ViewFilter look, int by) {
-    Box lanes = lanesAlone(new Sketch(frame, measure), look);
-    BitSet few = framing.near(frame, lanes, now, look).kept();
-    int next = few == null ? -1 : by > 0 ? few.nextSetBit(now + 1) : few.previousSetBit(now - 1);
-    return next >= 0 ? next : few != null && by < 0 ? 0 : now + by;
-  }
-
   /** Leaves room below the lanes for the object that clients ask about, if there is one. */
-  private Box aboveObject(Sketch sketch, Box lanes) {
-    double high = Plan.hasObject(timeline) ? sketch.px(Sizes.OBJECT) : 0;
+  private Box aboveObject(Sketch sketch, Content content, Box lanes) {
+    double high =
+        !(content instanceof Content.Replay) && Plan.hasObject(timeline)
+            ? sketch.px(Sizes.OBJECT)
+            : 0;
     return new Box(lanes.x(), lanes.y(), lanes.width(), Math.max(1, lanes.height() - high));
   }
 
-  private Box lanesAlone(Sketch sketch, ViewFilter look) {
+  private Box lanesAlone(Sketch sketch, Content content) {
     // A strip has no legend and no ruler, and less above it.
     Box lanes =
-        look.has(Trait.MARGINS)
-            ? aboveObject(sketch, lanes(sketch, 0, LaneHeaders.isNarrow(sketch) ? -LEGEND : 0))
+        !Plan.isBranch(content)
+            ? aboveObject(
+                sketch, content, lanes(sketch, 0, LaneHeaders.isNarrow(sketch) ? -LEGEND : 0))
             : lanes(sketch, HEAD_OF_STRIP - strip(), FOOT_OF_STRIP - Sizes.RULER - LEGEND);
     // The words beside two clusters take the table's place.
-    double left = look.has(Trait.TABLE) ? lanes.x() : LaneHeaders.names(sketch, timeline);
+    boolean two = content instanceof Content.WhatIf whatIf && whatIf.layout().isOneOfTwoClusters();
+    double left = two ? LaneHeaders.names(sketch, timeline) : lanes.x();
     return new Box(left, lanes.y(), Math.max(1, lanes.right() - left), lanes.height());
   }
 
@@ -362,28 +383,33 @@ public final class Diagram {
     return timeline.laneNames().size() <= FEW ? Sizes.STRIP / 4 : Sizes.STRIP / 2;
   }
 
-  private Plan plan(Sketch sketch, Box lanes, int present, ViewFilter look) {
-    ViewFilter near = framing.near(sketch.frame(), lanes, present, look);
+  private Plan plan(Sketch sketch, Box lanes, int present, Content content, @Nullable BitSet lit) {
+    Content near = lit != null ? content : framing.near(sketch.frame(), lanes, present, content);
     Viewport view = framing.view(sketch.frame(), lanes, present, near);
     double above = LABELS_ABOVE;
-    double foot = look.has(Trait.MARGINS) ? 0 : sketch.px(FOOT_OF_STRIP);
-    if (look.has(Trait.DIAGNOSIS)) {
+    double foot = !Plan.isBranch(content) ? 0 : sketch.px(FOOT_OF_STRIP);
+    if (content instanceof Content.Run || content instanceof Content.Excerpt) {
       above = strip();
       foot = sketch.px(BETWEEN_TICKS);
     }
     double strip = Math.min(sketch.px(above), lanes.y());
-    double aside = sketch.px(look.has(Trait.CAPTIONED_STEPS) ? 2 * BEFORE : BEFORE);
+    boolean outcome = content instanceof Content.WhatIf whatIf && whatIf.layout().isOutcome();
+    double aside = sketch.px(outcome ? 2 * BEFORE : BEFORE);
     double width = lanes.width() + aside + sketch.px(EDGE / 3);
     Box room = new Box(lanes.x() - aside, lanes.y() - strip, width, lanes.height() + strip + foot);
-    Labels labels = new Labels(sketch, room, look.has(Trait.MARGINS));
+    Labels labels = new Labels(sketch, room, !Plan.isBranch(content));
     labels.edge(new Box(lanes.x(), lanes.y() - strip, 0, lanes.height() + strip));
-    return Plan.of(sketch, view, labels, present, near, framing.shown(present, near));
+    BitSet shown = framing.shown(present, content, near);
+    if (lit != null && content instanceof Content.Run) {
+      shown.or(lit);
+    }
+    return Plan.of(sketch, view, labels, present, near, lit, shown);
   }
 
   private void drawRun(Plan plan) {
     drawMarks(plan, false);
     new LaneHeaders(plan, plan.view().area().x()).draw();
-    if (plan.has(Trait.MARGINS) && Plan.hasObject(timeline)) {
+    if (!plan.isBranch() && !plan.isReplay() && Plan.hasObject(timeline)) {
       new OperationMarks(plan).drawObject(plan.view().area().bottom() + plan.sketch().px(14));
     }
     plan.labels().write(placements);
@@ -408,19 +434,26 @@ public final class Diagram {
     if (!whole) {
       new PauseMarks(plan).draw();
     }
-    WhatIfLayout strip = plan.look().strip();
+
     // Outside a lecture, waits on a band of terms matter only where a server crashes.
-    boolean crashes = plan.timeline().hasCrashes() && plan.has(Trait.DIAGNOSIS);
-    boolean disks = plan.view().ribbon() == 0 || plan.has(Trait.NARRATED) || crashes;
-    if (!plan.view().dense() && plan.has(Trait.DISK_WAITS) && disks) {
+    boolean crashes = plan.timeline().hasCrashes() && plan.isDiagnosis();
+    boolean disks = plan.view().ribbon() == 0 || plan.isSlide() || crashes;
+    if (!plan.view().dense()
+        && !plan.isWordedProof()
+        && !plan.isOutcome()
+        && !plan.isReplay()
+        && disks) {
       lanes.drawDiskWaits();
     }
     GroupRows rows = plan.view().rows();
     ShardMarks parts = rows == null ? null : new ShardMarks(plan, rows);
-    if (strip != null && plan.has(Trait.TEXTBOOK) && !plan.view().dense()) {
-      new WhatIfArrows(plan, strip).draw();
+    if (plan.content() instanceof Content.WhatIf whatIf && !plan.view().dense()) {
+      new WhatIfArrows(plan, whatIf.layout()).draw();
       events.drawPoints();
-      new WhatIfMarks(plan, strip).draw();
+      new WhatIfMarks(plan, whatIf.layout()).draw();
+    } else if (plan.content() instanceof Content.Replay step) {
+      new StepMarks(plan, step).draw();
+      events.drawPoints();
     } else if (parts != null) {
       parts.drawGroups();
       events.drawPoints();

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -32,6 +33,7 @@ public final class DiagramLayout {
 
   private final Drawing drawing;
   private final Viewport view;
+  private final IntPredicate clickable;
   private final List<Route> routes;
   private final List<Labels.Written> labels;
 
@@ -41,6 +43,8 @@ public final class DiagramLayout {
   DiagramLayout(Drawing drawing, Plan plan) {
     this.drawing = drawing;
     this.view = plan.view();
+    // A step's page has no place for the events between its own.
+    this.clickable = index -> !plan.isReplay() || plan.isKept(index);
     this.routes = List.copyOf(plan.routes());
     this.labels = plan.labels().written();
   }
@@ -134,7 +138,7 @@ public final class DiagramLayout {
       events = new LinkedHashMap<>();
       for (int i = view.first(), end = view.end(); i < end; i++) {
         int lane = view.timeline().lane(i);
-        if (lane >= 0 && !view.isFolded(lane)) {
+        if (lane >= 0 && !view.isFolded(lane) && clickable.test(i)) {
           events.put(i, view.at(i, lane));
         }
       }

@@ -14,7 +14,6 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Side;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -52,17 +51,17 @@ final class EventMarks extends Marks {
     Box area = view.area();
     Box now = new Box(view.x(plan.present()) - width / 2, area.y(), width, area.height());
     sketch.box(now, 4, theme.now());
-    if (look.kept() == null) {
+    if (content.events() == null) {
       labels.edge(now);
     }
   }
 
   void drawPoints() {
-    for (int i = view.first(), end = view.end(); i < end; i++) {
+    for (int i : plan.inSight().toArray()) {
       int lane = timeline.lane(i);
       boolean later = plan.isHidden(i);
-      boolean placed = !later || plan.has(Trait.STEADY);
-      if (plan.isKept(i) && lane >= 0 && placed && !view.isFolded(lane)) {
+      boolean placed = !later || plan.isSlide();
+      if (lane >= 0 && placed && !view.isFolded(lane)) {
         // What a group does is seen at its parts.
         if (!later && (view.rows() == null || timeline.isClient(lane))) {
           drawPoint(i, timeline.event(i), view.at(i, lane));
@@ -89,27 +88,26 @@ final class EventMarks extends Marks {
     } else if (chosen(e)) {
       int ink = past ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.decided();
       sketch.diamond(at, sketch.px(10), past ? ink : theme.faint(ink, 0.3));
-    } else if (e instanceof TraceEvent.Kill && (plan.has(Trait.ALL_FAULTS) || !plan.hasDisc(i))) {
+    } else if (e instanceof TraceEvent.Kill && (plan.isSlide() || !plan.hasDisc(i))) {
       sketch.add(new Mark.Cross(at, sketch.px(CROSS), sketch.px(5), text));
     } else if (e instanceof TraceEvent.Restart) {
       sketch.head(at.plus(sketch.px(8), 0), 0, sketch.px(16), Arrow.Kind.REQUEST, text);
     } else if (e instanceof TraceEvent.Timeout
         || e instanceof TraceEvent.Deaf
-        || (plan.has(Trait.ALL_MESSAGES_MATTER) && ServerTable.of(timeline).beginsElection(i))) {
+        || (plan.isBranch() && ServerTable.of(timeline).beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
         || (e instanceof TraceEvent.Disk && !plan.inShort(i).isEmpty())
         || beginsStep(i)
             && (e instanceof TraceEvent.Send
-                || (e instanceof TraceEvent.Deliver d
-                    && (d.from() != d.to() || !plan.has(Trait.COMPACT_BALLOTS)))
+                || (e instanceof TraceEvent.Deliver d && (d.from() != d.to() || !plan.isManual()))
                 || protocol.beginsAttempt(i))) {
       sketch.add(new Mark.Disc(at, sketch.px(4), past ? theme.muted() : theme.lane()));
     }
     // A loss has its cross, and is nothing that the sender does; a client's bar covers the rest.
     boolean covered = plan.hasBars() && timeline.isClient(timeline.lane(i));
     boolean done = !covered && !(e instanceof TraceEvent.Drop);
-    if (i == playhead && plan.hasPresent() && done) {
+    if ((plan.isCurrent(i) || (i == playhead && plan.hasPresent())) && done) {
       sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
     }
   }
@@ -134,7 +132,9 @@ final class EventMarks extends Marks {
     double bottom = view.area().bottom() + object;
     String before = "";
     // What lies below the last time has no room for one.
-    for (int i = view.first(); i < view.end(); i = Math.max(i + 1, view.firstAt(free))) {
+    for (int i = view.first(), end = view.end();
+        i < end;
+        i = plan.nextKept(Math.max(i + 1, view.firstAt(free)))) {
       boolean drawn = plan.isKept(i) && !plan.isHidden(i) && timeline.lane(i) >= 0;
       if (!drawn || view.x(i) < free) {
         continue;
@@ -180,7 +180,8 @@ final class EventMarks extends Marks {
   /** The first event in sight that has the same time on the ruler. */
   private int firstAtTimeOf(int index, String time) {
     long exact = timeline.time(index);
-    return IntStream.iterate(index, i -> i >= view.first(), i -> i - 1)
+    int first = view.first();
+    return IntStream.iterate(index, i -> i >= first, i -> i - 1)
         .takeWhile(
             i -> timeline.time(i) == exact || VirtualTime.precise(timeline.time(i)).equals(time))
         .filter(i -> plan.isKept(i) && timeline.lane(i) >= 0)
@@ -194,8 +195,8 @@ final class EventMarks extends Marks {
    * @param all true for those that say little, too; else of these only the present one has a word
    */
   void label(boolean all) {
-    if (plan.has(Trait.STEADY)) {
-      IntStream.range(view.first(), view.end()).forEach(i -> label(i, false));
+    if (plan.isSlide()) {
+      plan.inSight().forEach(i -> label(i, plan.isCurrent(i)));
       return;
     }
     IntStream.range(view.first(), Math.min(view.end(), plan.present()))
@@ -218,20 +219,20 @@ final class EventMarks extends Marks {
     if (text.isEmpty() || !plan.inShort(i).isEmpty() || view.isFolded(lane)) {
       return;
     }
-    boolean now = i == plan.present() && !plan.has(Trait.STEADY);
-    Set<Integer> stops = look.stops();
-    boolean decides = (chosen(e) || e instanceof TraceEvent.Log) && stops != null;
+    boolean now = i == plan.present() && !plan.isSlide();
+
+    boolean decides = (chosen(e) || e instanceof TraceEvent.Log) && plan.isSlide();
     boolean lives = e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart;
     boolean returns =
-        plan.has(Trait.NARRATED)
-            && e instanceof TraceEvent.Result r
-            && r.isStores()
-            && r.value() != null;
+        plan.isSlide() && e instanceof TraceEvent.Result r && r.isStores() && r.value() != null;
     boolean matters = evidence.contains(i) || returns || starts || decides || lives;
     // That an election begins is seen by the term as well; who leads then says more.
     boolean begins = ServerTable.of(timeline).beginsElection(i);
     double rank = matters ? Labels.PROOF - (begins ? 2 : 0) : now ? 80 : begins ? -1 : 40;
     rank += (double) i / timeline.size();
+    if (plan.isReplay()) {
+      rank = plan.isCurrent(i) ? Labels.CURRENT : 1;
+    }
     int ink = chosen(e) ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.second();
     ink = plan.inkAt(i, ink);
     Mark.Font font = sketch.font(14, chosen(e));
@@ -242,9 +243,8 @@ final class EventMarks extends Marks {
       Point above = new Point(x, view.area().y() - sketch.px(12));
       labels.near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
     } else {
-      boolean disc = evidence.contains(i) || (stops != null && stops.contains(i));
-      boolean large =
-          disc || e instanceof TraceEvent.Kill || (begins && plan.has(Trait.ALL_MESSAGES_MATTER));
+      boolean disc = evidence.contains(i) || plan.cited().contains(i);
+      boolean large = disc || e instanceof TraceEvent.Kill || (begins && plan.isBranch());
       double sign = large ? Sizes.DISC : SIGN;
       sign = plan.hasBars() && timeline.isClient(lane) ? Sizes.BESIDE_BAR : sign;
       Side side = starts ? Side.LEFT : e instanceof TraceEvent.Restart ? Side.RIGHT : Side.MIDDLE;
@@ -273,15 +273,13 @@ final class EventMarks extends Marks {
       }
       // By hand, the signs of the later ones say enough.
       boolean again =
-          plan.has(Trait.COMPACT_BALLOTS)
-              && !named
-              && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
+          plan.isManual() && !named && timeline.where(EventMarks::chosen).nextSetBit(0) < i;
       return again ? "" : prefix + ValueLabel.of(r.value(), Wording.LABEL_VALUE, timeline);
     } else if (ServerTable.of(timeline).beginsElection(i)) {
       // A server with a bug may begin an election before its timeout is over.
-      boolean due = plan.has(Trait.NARRATED) || timeline.trace().failure().isEmpty();
+      boolean due = plan.isSlide() || timeline.trace().failure().isEmpty();
       String timer = due ? "election timeout" : "timer fires";
-      return plan.has(Trait.ONLY_PROOF) && evidence.size() > 1 ? "" : timer;
+      return plan.isWordedProof() && evidence.size() > 1 ? "" : timer;
     } else if (e instanceof TraceEvent.Kill) {
       return "crashed";
     } else if (e instanceof TraceEvent.Restart r) {
@@ -301,7 +299,16 @@ final class EventMarks extends Marks {
       return claim.text();
     } else if (e instanceof TraceEvent.Note n) {
       // A lecture has words of its own.
-      return plan.has(Trait.NARRATED) ? "" : n.shown();
+      return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown();
+    } else if (e instanceof TraceEvent.Heal && plan.isReplay()) {
+      return "network heals";
+    } else if (e instanceof TraceEvent.Partition cut && plan.isCurrent(i)) {
+      return timeline.run().groups(cut.groups());
+    }
+    String logged =
+        plan.isCurrent(i) ? ServerTable.of(timeline).log().update(i, timeline.lane(i)).label() : "";
+    if (!logged.isEmpty()) {
+      return logged;
     }
     return fully || (e instanceof TraceEvent.Result r && ForgettingTracker.isRise(r))
         ? aside(e)

@@ -6,22 +6,22 @@ import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Axis;
-import paxoslab.visualizer.drawing.layout.Trait;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Columns;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -67,11 +67,19 @@ final class Framing {
 
   /**
    * The viewport at an event. At a violation it includes the proof, as long as the steps stay
-   * legible. During a quiz it shows nothing to the right.
+   * legible.
    */
-  Viewport view(DrawingOptions frame, Box lanes, int present, ViewFilter look) {
-    Viewport view = viewOfLanes(frame, lanes, present, look);
-    ShardHistory parts = look.has(Trait.MARGINS) ? ShardHistory.of(timeline).orElse(null) : null;
+  Viewport view(DrawingOptions frame, Box lanes, int present, Content content) {
+    if (content instanceof Content.Replay step) {
+      List<Integer> others =
+          IntStream.range(0, timeline.laneNames().size())
+              .filter(lane -> !step.lanes().contains(lane))
+              .boxed()
+              .toList();
+      return Viewport.of(step.axis(), lanes, frame.scale(), 0, 0).without(others);
+    }
+    Viewport view = viewOfLanes(frame, lanes, present, content);
+    ShardHistory parts = !Plan.isBranch(content) ? ShardHistory.of(timeline).orElse(null) : null;
     if (parts == null) {
       return view;
     }
@@ -79,25 +87,33 @@ final class Framing {
     return view.grouped(rows.get(List.of(lanes, scale), () -> new GroupRows(parts, lanes, scale)));
   }
 
-  private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, ViewFilter look) {
-    WhatIfLayout strip = look.strip();
-    if (strip != null) {
-      return strip(frame, lanes, strip, look.kept());
+  private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Content content) {
+    if (content instanceof Content.WhatIf whatIf) {
+      return strip(frame, lanes, whatIf.layout(), whatIf.events());
+    } else if (content instanceof Content.Comparison compared) {
+      return strip(
+          frame,
+          lanes,
+          new WhatIfLayout(compared.axis(), compared.middle(), -1, null),
+          compared.events());
     }
-    BitSet few = look.kept();
+    BitSet few = content.events();
     Axis axis;
     if (few == null) {
       axis = axes.computeIfAbsent(frame.byTime(), this::axis);
     } else {
-      axis = axis(few, look.stops() == null ? numbered(present) : look.stops());
+      axis =
+          axis(
+              few,
+              content instanceof Content.Lecture lecture ? lecture.cited() : numbered(present));
     }
     Viewport view = Viewport.of(axis, lanes, frame.scale(), axis.at(present), frame.zoom());
-    if (look.has(Trait.STEADY) && few != null) {
+    if (content instanceof Content.Lecture && few != null) {
       Viewport whole = view.whole();
       if (frame.width() < frame.height() && whole.columnWidth() < PHONE_STEP * frame.scale()) {
         // A phone follows the present event, because the whole lecture would be too dense.
         // Its steps shrink if that keeps the slide's first numbered event in sight.
-        List<Integer> marks = look.marks();
+        List<Integer> marks = content.marks();
         int first = (marks == null ? numbered(present) : marks).stream().reduce(present, Math::min);
         double fitting =
             lanes.width() / (axis.at(present) - axis.at(first) + AROUND) / frame.scale();
@@ -107,18 +123,18 @@ final class Framing {
       }
       return lectures.get(List.of(whole, few), () -> withoutIdleClients(room.in(whole, few), few));
     }
-    BitSet placed = few == null ? shown(present, look) : few;
+    BitSet placed = few == null ? withCurrent(Selection.of(timeline).all(), present) : few;
     view = widened(whole(view, frame, NARROWER), placed);
-    boolean ends = look.kept() == null ? look.endsNow() : view.leastZoom() < 1;
+    boolean ends = few != null && view.leastZoom() < 1;
     if (timeline.size() > 0 && (ends || !view.shows(present))) {
       view = view.endingAt(present);
     }
-    if (look.kept() != null && !proof(present, look).stream().allMatch(view::shows)) {
+    if (content.events() != null && !proof(present).stream().allMatch(view::shows)) {
       view = whole(view, frame, PROOF);
     }
     view = withoutIdleClients(view.panned(frame.pan()), placed);
-    if (placed != null && look.kept() != null) {
-      view = view.without(Selection.of(timeline).idle(look.kept()));
+    if (few != null) {
+      view = view.without(Selection.of(timeline).idle(few));
     }
     // Any partition of three servers isolates one, which is fenced off wherever its lane is.
     boolean uncut =
@@ -128,8 +144,7 @@ final class Framing {
   }
 
   /** The viewport of a what-if, whose lanes keep their order from run to run. */
-  private Viewport strip(
-      DrawingOptions frame, Box lanes, WhatIfLayout strip, @Nullable BitSet kept) {
+  private Viewport strip(DrawingOptions frame, Box lanes, WhatIfLayout strip, BitSet kept) {
     Viewport view = Viewport.of(strip.axis(), lanes, frame.scale(), strip.middle(), frame.zoom());
     view = whole(view, frame, strip.divergence() < 0 ? NARROWEST : 0);
     BitSet few = strip.message() < 0 ? null : kept;
@@ -178,20 +193,20 @@ final class Framing {
   }
 
   /**
-   * The indexes of the drawn events; null for all. Selected events are drawn even if they had no
-   * effect.
+   * The indexes of the drawn events. A run shows the current event even if it had no effect.
+   *
+   * @param near the result of {@link #near} for the wanted content
    */
-  @Nullable BitSet shown(int present, ViewFilter look) {
-    BitSet kept = look.kept();
-    if ((kept != null && look.proof() == null) || timeline.size() == 0) {
-      return kept;
-    }
-    BitSet shown = kept == null ? Selection.of(timeline).all() : (BitSet) kept.clone();
-    if (!MissedDeadline.endsAt(present, timeline)) {
+  BitSet shown(int present, Content wanted, Content near) {
+    BitSet events =
+        Objects.requireNonNullElseGet(near.events(), () -> Selection.of(timeline).all());
+    return wanted instanceof Content.Run ? withCurrent(events, present) : events;
+  }
+
+  private BitSet withCurrent(BitSet events, int present) {
+    BitSet shown = (BitSet) events.clone();
+    if (timeline.size() > 0 && !MissedDeadline.endsAt(present, timeline)) {
       shown.or(Selection.of(timeline).at(present));
-    }
-    if (look.lit() != null) {
-      shown.or(look.lit());
     }
     return shown;
   }
@@ -202,46 +217,62 @@ final class Framing {
   }
 
   /** At a violation whose proof is too far away to be visible, filters out the unrelated events. */
-  ViewFilter near(DrawingOptions frame, Box lanes, int present, ViewFilter look) {
-    boolean plain = look.equals(ViewFilter.ALL) || look.equals(ViewFilter.ofProof(true));
-    Set<Integer> proof = plain && frame.zoom() == 1 ? proof(present, look) : Set.of();
+  Content near(DrawingOptions frame, Box lanes, int present, Content content) {
+    Set<Integer> proof =
+        content.equals(Content.PROOF) && frame.zoom() == 1 ? proof(present) : Set.of();
     if (proof.isEmpty() || ShardHistory.of(timeline).isPresent()) {
-      return look;
+      return content;
     }
     List<BitSet> versions =
         Selection.of(timeline).proof(Evidence.about(timeline, present).orElseThrow());
     if (versions.size() == 1) {
-      return look.keeping(versions.get(0));
+      return new Content.Excerpt(versions.get(0));
     }
     // The visible part of a longer run would begin in the middle of something else. The width is
     // capped so that a larger diagram of the same run shows the same events.
     double width = Math.min(lanes.width(), WIDE * frame.scale());
     Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
-    boolean seen = !timeline.hasClients() && view(frame.panned(0), least, present, look).isWhole();
-    ViewFilter few = seen ? look : look.keeping(versions.get(0));
+    boolean seen =
+        !timeline.hasClients() && view(frame.panned(0), least, present, content).isWhole();
+    Content few = seen ? content : new Content.Excerpt(versions.get(0));
     boolean all =
         numbered(present).stream().allMatch(view(frame.panned(0), lanes, present, few)::shows);
-    return all ? few : look.keeping(versions.get(1));
+    return all ? few : new Content.Excerpt(versions.get(1));
   }
 
   /** The numbered events, which need room for a label. */
   private Set<Integer> numbered(int present) {
-    Optional<Evidence> proof = Evidence.about(timeline, present).map(f -> Evidence.of(f, timeline));
-    return Set.copyOf(proof.orElse(Evidence.NONE).steps().values());
+    return Set.copyOf(evidence(present).steps().values());
   }
 
-  /**
-   * The events that prove the violation, if the filter asks for them or the current event is one.
-   */
-  Set<Integer> proof(int present, ViewFilter look) {
-    Finding found = Evidence.about(timeline, present).orElse(null);
-    Map<Integer, Integer> steps = found == null ? Map.of() : Evidence.of(found, timeline).numbers();
-    // A report's command opens the violating event, which may lie long before a missed deadline.
-    boolean shows =
-        found != null
-            && (look.proof() != null
-                || timeline.indexOf(found) == present
-                || timeline.indexOf(found.at()) == present);
-    return shows || steps.getOrDefault(present, 0) > 0 ? steps.keySet() : Set.of();
+  /** The events that prove the violation to which an event belongs. */
+  Set<Integer> proof(int present) {
+    return evidence(present).numbers().keySet();
+  }
+
+  private Evidence evidence(int present) {
+    return Evidence.about(timeline, present)
+        .map(found -> Evidence.of(found, timeline))
+        .orElse(Evidence.NONE);
+  }
+
+  /** A run's proof, or its lecture in the textbook layout unless bars need labels. */
+  Content thumbnail(boolean labelled) {
+    LectureStops stops = LectureStops.of(timeline);
+    if (stops.notes().isEmpty()) {
+      Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
+      Selection selection = Selection.of(timeline);
+      return new Content.Lecture(
+          proof.isEmpty() ? selection.all() : selection.alone(proof), proof, null, true, false);
+    }
+    Content.Lecture whole = Content.Lecture.at(null, false, stops, timeline).unmarked();
+    whole.events().andNot(timeline.arrows().events(Arrow::loopback));
+    if (ShardHistory.of(timeline).isPresent() || (labelled && timeline.hasClients())) {
+      return whole;
+    }
+    Axis axis = new Columns(timeline, whole.events(), Set.of(), null).axis();
+    WhatIfLayout layout =
+        new WhatIfLayout(axis, 0, -1, new WhatIfLayout.Choice(false, false, List.of()));
+    return new Content.WhatIf(whole.events(), labelled ? List.of() : null, layout);
   }
 }

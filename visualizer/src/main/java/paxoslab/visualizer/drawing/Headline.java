@@ -11,7 +11,6 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
@@ -54,7 +53,7 @@ final class Headline extends Marks {
     double left = sketch.px(Sizes.INSET);
     Font small = sketch.font(14, false);
     // A reader must not conclude that what isn't drawn didn't happen.
-    boolean omits = !plan.has(Trait.NARRATED) && omitsMessagesOrTimers();
+    boolean omits = !plan.isSlide() && omitsMessagesOrTimers();
     String place =
         Stream.of(omits ? "selected events only" : "", place())
             .filter(part -> !part.isEmpty())
@@ -70,7 +69,7 @@ final class Headline extends Marks {
     boolean wrong = slide.violation() != null;
     double indent = wrong ? sketch.px(38) : 0;
     if (wrong) {
-      FindingMarks.triangle(sketch, new Point(left + sketch.px(13), sketch.px(SENTENCE - 9)), 14);
+      sketch.triangle(new Point(left + sketch.px(13), sketch.px(SENTENCE - 9)), 14);
     }
     int ink = wrong ? theme.violation() : theme.text();
     sentence(slide.sentence(), left + indent, width - 2 * left - indent, ink);
@@ -92,7 +91,7 @@ final class Headline extends Marks {
     }
     int id = timeline.event(plan.present()).id();
     String time = VirtualTime.precise(timeline.time(plan.present()));
-    return "event %d, step %d of %d, %s".formatted(id, plan.present() + 1, timeline.size(), time);
+    return "event %d of %d, %s".formatted(id, timeline.event(timeline.size() - 1).id(), time);
   }
 
   /** Writes the sentence on one line, shrinking the font as needed, or else on two. */
@@ -157,8 +156,12 @@ final class Headline extends Marks {
     if (slide.kind() != Slide.Kind.STATEMENT) {
       sketch.centred(sign, point.number() + ".", font, theme.second());
     } else if (point.number() > 0) {
-      int disc = plan.focus().isPresent() ? theme.violation() : theme.text();
-      FindingMarks.disc(sketch, sign, String.valueOf(point.number()), DISC, disc);
+      boolean wrong =
+          plan.focus()
+              .filter(found -> ProofPoint.wrong(found, timeline).test(point.index()))
+              .isPresent();
+      int disc = wrong ? theme.violation() : theme.text();
+      sketch.disc(sign, String.valueOf(point.number()), DISC, disc);
     }
     double left = x + sketch.px(point.number() > 0 ? 2 * (DISC + PAD) : PAD);
     List<String> lines = wrapped(sketch, point.caption(), wide);

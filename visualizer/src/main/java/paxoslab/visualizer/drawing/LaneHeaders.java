@@ -10,7 +10,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Sketch;
-import paxoslab.visualizer.drawing.layout.Trait;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.AcceptorState;
@@ -48,7 +48,7 @@ final class LaneHeaders extends Marks {
   /** A whole log may take this share of the width. */
   private static final double LOG_SHARE = 0.24;
 
-  /** The number of initial events that are scanned to size the columns. */
+  /** The number of initial events or accept requests that are scanned to size the columns. */
   private static final int EARLY = 2_000;
 
   /** The width of a column that a lab declares. */
@@ -98,7 +98,7 @@ final class LaneHeaders extends Marks {
     // The logs take the space of votes that aren't part of the proof.
     double own = width > sketch.px(GROUPS) ? logColumn(sketch, timeline) : 0;
     boolean votes =
-        !plan.has(Trait.ONLY_PROOF)
+        !plan.isWordedProof()
             || plan.focus().filter(found -> found.facts().fields().contains("vote")).isPresent();
     this.columns = Math.min(own > 0 && !votes ? 1 : Integer.MAX_VALUE, holdings.heads().size());
     this.logs = width - own - sketch.px(COLUMN * (holdings.heads().size() - columns));
@@ -120,9 +120,15 @@ final class LaneHeaders extends Marks {
     }
     List<TraceEvent> early = timeline.trace().events().subList(0, Math.min(timeline.size(), EARLY));
     double vote =
-        RunIndex.all(early, TraceEvent.Send.class)
-            .filter(send -> send.msg() instanceof AcceptArgs)
-            .map(send -> ValueLabel.of(((AcceptArgs) send.msg()).v(), VALUE, timeline) + " at 10")
+        RunIndex.all(timeline.trace().events(), TraceEvent.Send.class)
+            .map(TraceEvent.Send::msg)
+            .filter(AcceptArgs.class::isInstance)
+            .map(AcceptArgs.class::cast)
+            .limit(EARLY)
+            .map(
+                accept ->
+                    ValueLabel.of(accept.v(), VALUE, timeline) + " at " + Math.max(10, accept.n()))
+            .distinct()
             .mapToDouble(text -> sketch.width(text, sketch.font(16, true)))
             .reduce(sketch.px(COLUMN + BESIDE), Math::max);
     boolean roomy = sketch.frame().width() > sketch.px(ROOMY);
@@ -208,8 +214,8 @@ final class LaneHeaders extends Marks {
     }
     // A trace has no server's memory, so the columns say where their contents come from.
     double above = baseline - sketch.px(LINE);
-    if (above - font.size() >= view.area().y() - sketch.px(Sizes.STRIP / 4)
-        && !plan.has(Trait.NARRATED)) {
+    if (above - font.size() >= view.area().y() - sketch.px(Sizes.STRIP / (plan.isReplay() ? 2 : 4))
+        && !(content instanceof Content.Lecture)) {
       // A truncated phrase would mislead.
       if (columns > 0 && sketch.width(holdings.source(), font) <= logs - firstColumn) {
         sketch.words(firstColumn, above, holdings.source(), font, theme.muted());
@@ -241,7 +247,7 @@ final class LaneHeaders extends Marks {
       Font font = sketch.font(16, changed);
       boolean counts = holdings.heads().get(i).equals(Roles.of(timeline).time());
       Roles.Role role = Roles.of(timeline).at(plan.present(), lane);
-      boolean leads = counts && role.leads() && plan.has(Trait.LEADER_IN_TABLE);
+      boolean leads = counts && role.leads() && (plan.isSlide() || content instanceof Content.Run);
       String held = cell + (leads ? " leads" : "");
       String text = sketch.fit(held, font, left(i + 1) - left(i) - sketch.px(4));
       if (changed) {
@@ -266,17 +272,19 @@ final class LaneHeaders extends Marks {
     Group group = view.rows() == null ? null : timeline.group(lane).orElse(null);
     sketch.fitted(left, baseline, room, view.name(lane), new Font(size, true), theme.text());
     int now = Math.max(plan.present(), moment.index());
-    boolean stopped = timeline.size() > 0 && timeline.killedAt(lane) <= now;
+    boolean stopped =
+        timeline.size() > 0
+            && (plan.isReplay() ? protocol.isDown(now, lane) : timeline.killedAt(lane) <= now);
     RowStatus words = cells && instance >= 0 ? rowStatus(lane).orElse(null) : null;
     boolean crashed = stopped && (words == null || !words.saysCrashed());
     boolean second = view.laneHeight() >= sketch.px(SECOND_LINE);
     // On a slide, the last lane has room for two lines as well.
-    next = baseline + sketch.px(plan.has(Trait.NARRATED) ? 20 : 22);
+    next = baseline + sketch.px(plan.isSlide() ? 20 : 22);
     double below = next;
     double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
     // The last lane ends with the diagram.
     double beyond = BELOW_LANE;
-    if (plan.has(Trait.MARGINS)) {
+    if (!plan.isBranch()) {
       beyond = plan.hasRuler() ? 0 : -4;
     }
     bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));
@@ -305,7 +313,7 @@ final class LaneHeaders extends Marks {
       String fate = fate(Acceptors.of(timeline).at(now, instance, lane), words != null);
       boolean many =
           holdings instanceof StateTable.DoneAndMin && Acceptors.of(timeline).manyInstances();
-      if (second && !fate.isEmpty() && !plan.has(Trait.CAPTIONED_STEPS) && !many) {
+      if (second && !fate.isEmpty() && !plan.isOutcome() && !many) {
         // Below a column it would read as a part of that, and beside "crashed" as one phrase.
         if (stopped && next + sketch.px(LINE) <= bottom) {
           next += sketch.px(LINE);
@@ -325,7 +333,7 @@ final class LaneHeaders extends Marks {
         next += sketch.px(LINE);
       }
       held(lane);
-    } else if (second && !stopped && plan.has(Trait.DIAGNOSIS)) {
+    } else if (second && !stopped && plan.isDiagnosis()) {
       String written = Disks.of(timeline).unreported(moment.index(), lane);
 
       line("wrote", written, false, theme.text());

@@ -13,7 +13,6 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -36,7 +35,7 @@ final class Legend extends Marks {
   private static final int NAMES = 4;
 
   private final List<Entry> entries = new ArrayList<>();
-  private final boolean inMargin = plan.has(Trait.MARGINS);
+  private final boolean inMargin = !plan.isBranch();
   private double unit;
 
   /**
@@ -73,7 +72,7 @@ final class Legend extends Marks {
     boolean votes = protocol.holdings(0, -1).hasBallots();
     // Where somebody chooses what happens, the legend stays the same.
     boolean both = !exact && votes;
-    if (plan.has(Trait.TEXTBOOK) && votes) {
+    if (plan.isWhatIf() && votes) {
       sign("prepare", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.prepare())));
       sign("accept", at -> sketch.add(new Mark.Disc(at, 6 * unit, theme.accept())));
     } else {
@@ -84,7 +83,7 @@ final class Legend extends Marks {
         line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
       }
       if (decided) {
-        line(plan.has(Trait.ALL_MESSAGES_MATTER) ? "decision" : "decided", theme.decided(), 0);
+        line(plan.isBranch() ? "decision" : "decided", theme.decided(), 0);
       }
     }
     if (seen.contains(Phase.FORGET)) {
@@ -95,7 +94,7 @@ final class Legend extends Marks {
     if (lines.stream().anyMatch(Arrow::rejected)) {
       line("rejected", theme.reject(), 0);
     }
-    if (plan.has(Trait.ALL_IN_FLIGHT)) {
+    if (plan.isManual()) {
       // There each message has its word, and so has its loss.
       sign("learn", at -> sketch.diamond(at, 8 * unit, theme.decided()));
       line("in flight", theme.second(), 4);
@@ -107,19 +106,19 @@ final class Legend extends Marks {
     if (view.axis().pauses().stream().anyMatch(p -> !exact || PauseMarks.isDrawn(p, plan))) {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
-    if (plan.has(Trait.ALL_MESSAGES_MATTER)) {
+    if (plan.isBranch()) {
       IntStream rings = IntStream.range(0, plan.present()).filter(plan::isKept);
       if (rings.anyMatch(ServerTable.of(timeline)::beginsElection)) {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
-    } else if ((alone && look.kept() == null) || sketch.hasDashes()) {
+    } else if ((alone && content.events() == null) || sketch.hasDashes()) {
       line("in flight, or later", theme.second(), 4);
     }
     IntFunction<String> name =
         i -> timeline.laneName(i) + (timeline.killedAt(i) < plan.present() ? " (crashed)" : "");
     var lanes = view.folded().stream().filter(i -> inMargin || !timeline.isClient(i));
     List<String> absent = lanes.mapToObj(name).toList();
-    if (absent.size() > (plan.has(Trait.NARRATED) ? 2 : 0)
+    if (absent.size() > (plan.isSlide() ? 2 : 0)
         || !view.lanes().containsAll(timeline.peerLanes())) {
       note("not shown: " + listed(absent));
     }
@@ -150,8 +149,8 @@ final class Legend extends Marks {
   }
 
   private Stream<TraceEvent> inSight() {
-    return IntStream.range(view.first(), view.end())
-        .filter(i -> plan.isKept(i) && !plan.isHidden(i))
+    return plan.inSight()
+        .filter(i -> !plan.isHidden(i))
         .filter(i -> view.lanes().contains(timeline.lane(i)))
         .mapToObj(timeline::event);
   }
@@ -167,7 +166,7 @@ final class Legend extends Marks {
   private List<Arrow> candidates() {
     BitSet shown = plan.shown();
     Stream<Arrow> all =
-        look.kept() == null || shown == null
+        content.events() == null || shown == null
             ? timeline.arrows().stream()
             : shown.stream().boxed().flatMap(timeline.arrows()::leaving);
     Stream<Arrow> kept = all.limit(FIRST).filter(plan::isDrawn);

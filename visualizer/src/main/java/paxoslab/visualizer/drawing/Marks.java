@@ -3,7 +3,7 @@ package paxoslab.visualizer.drawing;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -14,7 +14,7 @@ abstract class Marks {
   final Theme theme;
   final Viewport view;
   final Timeline timeline;
-  final ViewFilter look;
+  final Content content;
   final Labels labels;
   final Protocol protocol;
   final Palette palette;
@@ -25,7 +25,7 @@ abstract class Marks {
     this.theme = sketch.theme();
     this.view = plan.view();
     this.timeline = plan.timeline();
-    this.look = plan.look();
+    this.content = plan.content();
     this.labels = plan.labels();
     this.protocol = Protocol.of(timeline);
     this.palette = new Palette(timeline, theme);

@@ -99,7 +99,9 @@ final class OperationMarks extends Marks {
       return false;
     }
     // Without its bar, a client would seem idle at an event of its operation.
-    return plan.isKept(one.call())
+    boolean open = one.call() < plan.present() && !isCompleted(one);
+    return (plan.isReplay() && open)
+        || plan.isKept(one.call())
         || IntStream.rangeClosed(one.call(), end(one))
             .anyMatch(i -> plan.isKept(i) && timeline.lane(i) == one.client());
   }
@@ -142,7 +144,7 @@ final class OperationMarks extends Marks {
     boolean answered = isCompleted(one);
     Font font = sketch.font(15, false);
     String words = one.text(LETTERS);
-    boolean asks = look.quiz() && one.call() == plan.present();
+    boolean asks = content.asks() && one.call() == plan.present();
     boolean disc = !one.isPending() && plan.hasDisc(one.result());
     boolean begins = asks || plan.hasDisc(one.call()) || (disc && isImmediate(one));
     double left = place.x() + sketch.px(PAD + (begins ? Sizes.DISC : 0));
@@ -153,7 +155,7 @@ final class OperationMarks extends Marks {
     Box box = new Box(place.x(), place.y(), wide, place.height());
     outline(box, isWrong(one), answered);
     int now = plan.present();
-    boolean asked = !asks && look.quiz() && timeline.lane(now) == one.client();
+    boolean asked = !asks && content.asks() && timeline.lane(now) == one.client();
     double sign = sketch.px(Sizes.DISC);
     double right = box.right();
     if (asked) {

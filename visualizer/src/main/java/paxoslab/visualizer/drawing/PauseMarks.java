@@ -12,7 +12,6 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Pause;
-import paxoslab.visualizer.drawing.layout.Trait;
 
 /** Draws a break in the lanes where a long time passes, labelled with its duration. */
 final class PauseMarks extends Marks {
@@ -43,9 +42,7 @@ final class PauseMarks extends Marks {
         // Reserve the space before the pause is shown, so that no label moves during a lecture.
         double after = view.x(pause.after());
         double before =
-            plan.has(Trait.CAPTIONED_STEPS)
-                ? after - Columns.PAUSE * view.columnWidth()
-                : view.x(pause.before());
+            plan.isOutcome() ? after - Columns.PAUSE * view.columnWidth() : view.x(pause.before());
         double middle = (before + after) / 2;
         view.lanes().forEach(lane -> labels.reserve(cut(middle, lane)));
         if (!plan.isHidden(pause.after())) {
@@ -77,11 +74,8 @@ final class PauseMarks extends Marks {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
-    boolean timed = look.proof() != null && plan.hasRuler() && passes;
-    boolean needless = timed || (plan.has(Trait.ONLY_PROOF) && !last);
-    if ((plan.has(Trait.EVERY_FATE) || look.message() < 0)
-        && !plan.has(Trait.CAPTIONED_STEPS)
-        && !needless) {
+    boolean needless = plan.isWordedProof() && !last;
+    if ((plan.isManual() || plan.chosenMessage() < 0) && !plan.isOutcome() && !needless) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);
     }

@@ -18,12 +18,10 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Sketch;
-import paxoslab.visualizer.drawing.layout.Trait;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -41,7 +39,7 @@ import paxoslab.visualizer.playback.state.StateTable;
  * The things that all parts of one drawing share.
  *
  * @param present the index of the present event
- * @param look what somebody wants to see
+ * @param lit the indexes of the events that aren't dimmed; null for all
  * @param shown the indexes of the events that are drawn; null for all
  * @param manyInstances true if these are about more than one, so that words have to name it
  * @param focus the finding to speak of; none while a class guesses. While somebody shows a run
@@ -58,7 +56,8 @@ record Plan(
     Labels labels,
     Timeline timeline,
     int present,
-    ViewFilter look,
+    Content content,
+    @Nullable BitSet lit,
     @Nullable BitSet shown,
     boolean manyInstances,
     Optional<Finding> focus,
@@ -74,12 +73,15 @@ record Plan(
       Viewport view,
       Labels labels,
       int now,
-      ViewFilter look,
+      Content content,
+      @Nullable BitSet lit,
       @Nullable BitSet shown) {
     Timeline run = view.timeline();
     boolean many = Acceptors.of(run).manyInstances(shown);
-    Optional<Finding> found = look.endsNow() ? Evidence.focus(run, now) : Evidence.about(run, now);
-    Optional<Finding> focus = found.filter(any -> !look.quiz());
+    Optional<Finding> found =
+        hidesFuture(content) ? Evidence.focus(run, now) : Evidence.about(run, now);
+    Optional<Finding> focus =
+        found.filter(any -> !content.asks() && !(content instanceof Content.Replay));
     Evidence proof = focus.map(one -> Evidence.of(one, run)).orElse(Evidence.NONE);
     Optional<Integer> until = focus.map(one -> Math.max(now, run.indexOf(one)));
     Map<Integer, String> told = until.isEmpty() ? Map.of() : FindingText.told(run, until.get());
@@ -89,7 +91,8 @@ record Plan(
         labels,
         run,
         now,
-        look,
+        content,
+        lit,
         shown,
         many,
         focus,
@@ -108,7 +111,8 @@ record Plan(
         labels,
         timeline,
         present,
-        look,
+        content,
+        lit,
         shown,
         manyInstances,
         focus,
@@ -121,11 +125,23 @@ record Plan(
 
   /** True unless the event is to be dimmed, because somebody looks at others. */
   boolean isLit(int index) {
-    return look.lit() == null || look.lit().get(index);
+    return lit == null || lit.get(index);
   }
 
   boolean isKept(int index) {
     return shown == null || shown.get(index);
+  }
+
+  /** The first drawn event from an index on; the number of events if there is none. */
+  int nextKept(int index) {
+    int next = shown == null ? index : shown.nextSetBit(index);
+    return next < 0 ? timeline.size() : next;
+  }
+
+  /** The drawn events that are in sight. */
+  IntStream inSight() {
+    int end = view.end();
+    return IntStream.iterate(nextKept(view.first()), i -> i < end, i -> nextKept(i + 1));
   }
 
   /** True if any event of an event's step is drawn. */
@@ -136,7 +152,7 @@ record Plan(
 
   /** True for the message whose end somebody chooses, or has chosen; and for its copy. */
   boolean isChosen(Arrow arrow) {
-    return look.message() == arrow.start();
+    return chosenMessage() == arrow.start();
   }
 
   /** That message, or its copy, if it ends at an event. */
@@ -146,7 +162,7 @@ record Plan(
 
   /** The lane of an event's number: a message that nobody awaits has it at its receiver, too. */
   int lane(int index) {
-    Optional<Arrow> chosen = has(Trait.CAPTIONED_STEPS) ? ending(index) : Optional.empty();
+    Optional<Arrow> chosen = isOutcome() ? ending(index) : Optional.empty();
     return chosen.map(Arrow::to).orElse(timeline.lane(index));
   }
 
@@ -163,7 +179,7 @@ record Plan(
     boolean now = hasPresent() && isWith(arrow.start(), present);
     boolean later =
         arrow.start() > present
-            && !look.endsNow()
+            && !hidesFuture()
             && proof.numbers().getOrDefault(arrow.start(), 0) > 0;
     boolean matters = now || later || isCitedWhenSent(arrow);
     return isKept(arrow.start()) && (matters || arrow.end() < 0 || isKept(arrow.end()));
@@ -176,7 +192,7 @@ record Plan(
   int playhead() {
     IntStream back =
         IntStream.iterate(present, i -> timeline.size() > 0 && isWith(i, present), i -> i - 1);
-    return back.filter(this::isKept).findFirst().orElse(has(Trait.STEADY) ? present : -1);
+    return back.filter(this::isKept).findFirst().orElse(isSlide() ? present : -1);
   }
 
   /** The place of what begins at an event and lasts: what began before the picture starts there. */
@@ -185,20 +201,20 @@ record Plan(
     // In a proof, what begins unseen during a pause begins at its sign.
     var pause = view.axis().pauses().stream().filter(p -> p.before() < index && index < p.after());
     var sign = pause.mapToDouble(view::x).findFirst();
-    boolean unseen = sign.isPresent() && has(Trait.GAPS) && !isInKeptStep(index);
+    boolean unseen = sign.isPresent() && content instanceof Content.Excerpt && !isInKeptStep(index);
     return begun ? view.clamp(unseen ? sign.getAsDouble() : view.x(index)) : view.area().x();
   }
 
   /** The right end of what lasts: a class doesn't see that it goes on after the present event. */
   double until(double right) {
-    boolean ends = look.endsNow() && !has(Trait.TEXTBOOK);
+    boolean ends = hidesFuture() && !isWhatIf();
     double end = ends ? view.x(present) + view.columnWidth() / 2 : right;
     // No ribbon shall claim an old term for a late arrival after all that is drawn.
     Roles roles = Roles.of(timeline);
     Predicate<Arrow> moved =
         a -> roles.at(a.end(), a.to()).number() > roles.at(present, a.to()).number();
-    boolean last = look.steps().fate() == WhatIfLayout.Fate.LAST;
-    boolean open = last && timeline.arrows().leaving(look.message()).anyMatch(moved);
+    boolean last = whatIfSteps().fate() == WhatIfLayout.Fate.LAST;
+    boolean open = last && timeline.arrows().leaving(chosenMessage()).anyMatch(moved);
     return Math.min(right, open ? view.area().right() - view.columnWidth() : end);
   }
 
@@ -213,12 +229,12 @@ record Plan(
 
   /** True where the picture shows the values of an object below the lanes. */
   boolean hasObject() {
-    return shown != null && has(Trait.MARGINS) && hasBars() && hasObject(timeline);
+    return shown != null && !isBranch() && !isReplay() && hasBars() && hasObject(timeline);
   }
 
   /** True if a lecture stops at the step of an event. */
   boolean isStop(int index) {
-    return look.stops() != null && look.stops().stream().anyMatch(stop -> isWith(index, stop));
+    return cited().stream().anyMatch(stop -> isWith(index, stop));
   }
 
   /** True if a lecture stops at, or points to, the sending of a message between two servers. */
@@ -232,16 +248,12 @@ record Plan(
   }
 
   private boolean isCitedAt(int index, Arrow arrow) {
-    Set<Integer> stops = look.stops();
-    if (stops == null || !stops.contains(index) || LectureStops.of(timeline).notes().isEmpty()) {
-      return false;
-    }
-    return !arrow.loopback() && !arrow.isOfClient(timeline);
+    return cited().contains(index) && !arrow.loopback() && !arrow.isOfClient(timeline);
   }
 
   /** True for what goes from or to the bar of a client's operation, or its label on a phone. */
   boolean isOfBar(Arrow arrow) {
-    boolean ofClient = (hasBars() || has(Trait.NARRATED)) && arrow.isOfClient(timeline);
+    boolean ofClient = (hasBars() || isSlide()) && arrow.isOfClient(timeline);
     return ofClient && Operations.of(timeline).at(arrow.start()).isPresent();
   }
 
@@ -257,11 +269,11 @@ record Plan(
 
   /** The number of a client's request, where the run is about one that is repeated; else "". */
   String number(Arrow arrow) {
-    Set<Integer> stops = look.stops() == null ? Set.of() : look.stops();
+
     boolean repeats =
         timeline.trace().findings().stream()
                 .anyMatch(found -> found.kind() == Finding.Kind.REPEATED)
-            || stops.stream().anyMatch(i -> !Operations.of(timeline).told(i).isEmpty());
+            || cited().stream().anyMatch(i -> !Operations.of(timeline).told(i).isEmpty());
     return repeats && isOfBar(arrow) ? Operations.of(timeline).number(arrow.start()) : "";
   }
 
@@ -269,7 +281,7 @@ record Plan(
   boolean hasRuler() {
     double needed = Sizes.RULER + (hasObject() ? Sizes.OBJECT : 0);
     double room = sketch.frame().height() - view.area().bottom();
-    return has(Trait.MARGINS) && room >= sketch.px(needed) - 1;
+    return !isBranch() && room >= sketch.px(needed) - 1;
   }
 
   /**
@@ -290,7 +302,7 @@ record Plan(
 
   /** The events that the picture is about now: they are bright, also while a class guesses. */
   Set<Integer> topic() {
-    List<Integer> marks = look.marks();
+    List<Integer> marks = content.marks();
     return marks == null
         ? proof.numbers().keySet()
         : marks.stream().filter(index -> !isHidden(index)).collect(Collectors.toSet());
@@ -298,20 +310,20 @@ record Plan(
 
   /** True for what isn't drawn, as it comes after the present event. */
   boolean isHidden(int index) {
-    return look.endsNow() && index > present;
+    return hidesFuture() && index > present;
   }
 
   /** False for a part of a story, and where somebody chooses how a run goes on. */
   boolean hasPresent() {
-    boolean alike = look.marks() != null && look.marks().isEmpty() && !has(Trait.STEADY);
-    return !alike && !has(Trait.TEXTBOOK);
+    boolean alike = content.marks() != null && content.marks().isEmpty() && !isSlide();
+    return !alike && !isWhatIf() && !isReplay();
   }
 
   /** A message's label: with its instance, where a run has several. */
   String label(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     // Beside a value that "is chosen", the message that says so needs a name of its own.
-    boolean decides = has(Trait.ALL_MESSAGES_MATTER) && label.kind() == MessageLabel.Kind.DECISION;
+    boolean decides = isBranch() && label.kind() == MessageLabel.Kind.DECISION;
     return instance(arrow) + (decides ? "decision " + label.value() : label.text());
   }
 
@@ -323,21 +335,24 @@ record Plan(
 
   /** The instance that the present event or the last one before it speaks of; -1 for none. */
   int lastInstance() {
+    if (content instanceof Content.Replay step && step.instance() >= 0) {
+      return step.instance();
+    }
     int broken = focus.map(finding -> timeline.indexOf(finding.at())).orElse(-1);
     int about =
-        look.message() < 0 && MissedDeadline.endsAt(present, timeline) ? broken : look.message();
+        chosenMessage() < 0 && MissedDeadline.endsAt(present, timeline) ? broken : chosenMessage();
     if (about >= 0 && Acceptors.of(timeline).instance(about) >= 0) {
       return Acceptors.of(timeline).instance(about);
     }
     int recent = timeline.size() == 0 ? -1 : Acceptors.of(timeline).lastInstance(present);
-    return has(Trait.ALL_MESSAGES_MATTER)
-        ? Math.max(recent, Protocol.of(timeline).firstInstance())
-        : recent;
+    return isBranch() ? Math.max(recent, Protocol.of(timeline).firstInstance()) : recent;
   }
 
   /** The table beside the lanes. */
   StateTable holdings() {
-    return Protocol.of(timeline).holdings(lastInstance(), present);
+    // A step of an instance shows its ballots, even once the peers have begun to forget others.
+    boolean ballots = content instanceof Content.Replay step && step.instance() >= 0;
+    return Protocol.of(timeline).holdings(lastInstance(), ballots ? -1 : present);
   }
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */
@@ -346,30 +361,101 @@ record Plan(
     TraceEvent broken =
         unsafe.map(f -> timeline.event(timeline.indexAtOrBefore(f.at()))).orElse(null);
     boolean wrong = broken instanceof TraceEvent.Result r && r.isChosen() && r.seq() == instance;
-    return wrong && !has(Trait.CAPTIONED_STEPS)
-        ? sketch.theme().violation()
-        : sketch.theme().decided();
+    return wrong && !isOutcome() ? sketch.theme().violation() : sketch.theme().decided();
   }
 
   /** The findings that are shown: none while a class guesses. */
   List<Finding> findings() {
-    List<Finding> all = look.quiz() ? List.of() : timeline.trace().findings();
+    List<Finding> all = content.asks() ? List.of() : timeline.trace().findings();
     return all.stream().filter(finding -> !isHidden(timeline.indexOf(finding))).toList();
   }
 
   /** The events that prove the finding in focus, by index, each with its number from 1. */
   Map<Integer, Integer> evidence() {
-    List<Integer> marks = look.marks();
-    if (marks == null || look.quiz()) {
+    if (content instanceof Content.Replay step) {
+      return step.numbers();
+    }
+    List<Integer> marks = content.marks();
+    if (marks == null || content.asks()) {
       return proof.numbers();
     }
+    boolean numbered = !(content instanceof Content.Lecture lecture) || lecture.numbered();
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
-    marks.forEach(index -> numbers.put(index, look.named() ? numbers.size() + 1 : 0));
+    marks.forEach(index -> numbers.put(index, numbered ? numbers.size() + 1 : 0));
     return numbers;
   }
 
-  boolean has(Trait trait) {
-    return look.has(trait, worded);
+  /** True if a caption says what matters, so that caveats and other emphasis are left out. */
+  boolean isSlide() {
+    return content instanceof Content.Lecture || isReplay();
+  }
+
+  boolean isReplay() {
+    return content instanceof Content.Replay;
+  }
+
+  /** True for an event whose symbol the caption of a replayed step describes. */
+  boolean isCurrent(int index) {
+    return content instanceof Content.Replay step && step.current().points().contains(index);
+  }
+
+  /** True for a recorded run whose reader may be looking for a bug. */
+  boolean isDiagnosis() {
+    return content instanceof Content.Run || content instanceof Content.Excerpt;
+  }
+
+  /**
+   * True if an invariant has worded each step, so that all else could be mistaken for the cause.
+   */
+  boolean isWordedProof() {
+    return worded && content instanceof Content.Excerpt;
+  }
+
+  /** True for a what-if or a comparison, where any message may matter, and margins have no room. */
+  boolean isBranch() {
+    return isBranch(content);
+  }
+
+  static boolean isBranch(Content content) {
+    return content instanceof Content.WhatIf || content instanceof Content.Comparison;
+  }
+
+  boolean isWhatIf() {
+    return content instanceof Content.WhatIf;
+  }
+
+  boolean isManual() {
+    return content instanceof Content.WhatIf whatIf && whatIf.layout().isManual();
+  }
+
+  boolean isOutcome() {
+    return content instanceof Content.WhatIf whatIf && whatIf.layout().isOutcome();
+  }
+
+  boolean hidesFuture() {
+    return hidesFuture(content);
+  }
+
+  private static boolean hidesFuture(Content content) {
+    return content instanceof Content.Lecture
+        || content instanceof Content.Replay
+        || content instanceof Content.WhatIf;
+  }
+
+  /** The events that a lecture's notes point to. */
+  Set<Integer> cited() {
+    return content instanceof Content.Lecture lecture ? lecture.cited() : Set.of();
+  }
+
+  /** The send index of the message whose fate is or was chosen; -1 for none. */
+  int chosenMessage() {
+    return content instanceof Content.WhatIf whatIf ? whatIf.layout().message() : -1;
+  }
+
+  WhatIfLayout.Steps whatIfSteps() {
+    return content instanceof Content.WhatIf whatIf
+        ? whatIf.layout().steps()
+        : WhatIfLayout.Steps.NONE;
   }
 
   /** True for a send or write that succeeded, and is merely the last event before an exception. */

@@ -133,10 +133,11 @@ public record Route(Arrow arrow, List<Point> points) {
       return Double.MAX_VALUE;
     }
     // It stays nearer to the drop, unless its label would have no room then.
+    int end = view.end();
     double room = BEFORE_SIGN * view.scale();
     double near = view.x(drop) + LABELLED * view.scale();
-    return IntStream.range(drop + 1, view.end())
-        .filter(i -> run.time(i) > run.time(drop) && plan.isKept(i) && run.lane(i) >= 0)
+    return IntStream.iterate(plan.nextKept(drop + 1), i -> i < end, i -> plan.nextKept(i + 1))
+        .filter(i -> run.time(i) > run.time(drop) && run.lane(i) >= 0)
         .mapToDouble(view::x)
         .map(next -> Math.max((view.x(drop) + next) / 2, Math.min(next - room, near)))
         .findFirst()

@@ -1,10 +1,8 @@
 package paxoslab.visualizer.drawing;
 
-import java.util.Objects;
 import java.util.Set;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.layout.Trait;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
@@ -36,13 +34,13 @@ record StepLabel(Kind kind, String text) {
   }
 
   static StepLabel at(int index, Plan plan) {
-    String given = plan.look().steps().labels().getOrDefault(index, plan.told().get(index));
+    String given = plan.whatIfSteps().labels().getOrDefault(index, plan.told().get(index));
     return given != null ? of(given) : own(index, plan);
   }
 
   private static StepLabel own(int index, Plan plan) {
     Timeline timeline = plan.timeline();
-    Set<Integer> stops = plan.look().stops();
+
     TraceEvent event = timeline.event(index);
     // In a Paxos run, a call already has a label beside its symbol.
     boolean call = event instanceof TraceEvent.Call called && !called.isStores();
@@ -50,23 +48,21 @@ record StepLabel(Kind kind, String text) {
     // Two chosen values are more informative than the rule that an acceptor violates.
     boolean proves =
         plan.proof().numbers().containsKey(index) && timeline.trace().failure().isPresent();
-    if (plan.has(Trait.CAPTIONED_STEPS)
-        && numbered
-        && (!proves || Milestone.choosesTwice(timeline))) {
+    if (plan.isOutcome() && numbered && (!proves || Milestone.choosesTwice(timeline))) {
       return inComparison(index, plan);
     }
     boolean worded = call || event instanceof TraceEvent.Result;
     boolean showsLabel =
-        stops == null
-            ? numbered && (plan.hasDisc(index) || !plan.has(Trait.ONLY_PROOF))
-            : stops.contains(index) && !worded;
+        plan.isSlide()
+            ? plan.cited().contains(index) && !worded
+            : numbered && (plan.hasDisc(index) || !plan.isWordedProof());
     String words = showsLabel ? EventLabels.inShort(event, timeline) : "";
     if (!words.isEmpty() && plan.isBeforeThrow(index)) {
       return of(words + ", then throws");
     }
     // A number at a reply stands for the step that it confirms.
     int asked =
-        showsLabel && words.isEmpty() && stops == null ? Origins.trigger(timeline, index) : -1;
+        showsLabel && words.isEmpty() && !plan.isSlide() ? Origins.trigger(timeline, index) : -1;
     boolean confirms = event instanceof TraceEvent.Reply;
     return of(asked < 0 || !confirms ? words : ServerTable.of(timeline).actionLabel(asked));
   }
@@ -77,7 +73,7 @@ record StepLabel(Kind kind, String text) {
    */
   private static StepLabel inComparison(int index, Plan plan) {
     Timeline timeline = plan.timeline();
-    ViewFilter look = plan.look();
+
     TraceEvent event = timeline.event(index);
     Arrow own = plan.ending(index).orElse(null);
     boolean rejected =
@@ -95,7 +91,7 @@ record StepLabel(Kind kind, String text) {
       return of(""); // These events have their own labels.
     }
     // Beside a cluster with the rule, the first violation matters more than the chosen value.
-    Set<Integer> wrong = plan.has(Trait.VIOLATION_FIRST) ? look.steps().wrong() : Set.of();
+    Set<Integer> wrong = plan.isManual() ? plan.whatIfSteps().wrong() : Set.of();
     boolean offends = wrong.contains(index) && wrong.stream().anyMatch(later -> later > index);
     return Milestone.decisions(timeline, Acceptors.of(timeline).instance(index)).stream()
         .filter(one -> one.index() == index && event instanceof TraceEvent.Reply && !offends)
@@ -110,13 +106,14 @@ record StepLabel(Kind kind, String text) {
     Record sent = timeline.carries(index);
     boolean leads = Roles.of(timeline).begins(timeline).anyMatch(i -> i == index);
     boolean asks = event instanceof TraceEvent.Send && !timeline.isClient(timeline.lane(index));
-    boolean differs = index >= Objects.requireNonNull(plan.look().strip()).divergence();
+    boolean differs =
+        plan.content() instanceof Content.WhatIf whatIf && index >= whatIf.layout().divergence();
     boolean namesMessage =
         (asks && !leads) || (plan.focus().isEmpty() && timeline.bringsValue(index) && differs);
     if (sent == null || !namesMessage) {
       return of(EventLabels.inShort(event, timeline));
     }
-    int message = plan.look().message();
+    int message = plan.chosenMessage();
     int request = message < 0 ? -1 : timeline.matter().sentAt(message);
     boolean same = sent.equals(timeline.carries(request));
     return same && differs && asks && timeline.lane(request) == timeline.lane(index)

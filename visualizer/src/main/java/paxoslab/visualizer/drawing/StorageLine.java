@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Disks;
@@ -77,7 +76,7 @@ record StorageLine(String kind, String text, boolean strong, boolean muted) {
 
   /** True if a disk value is listed. A lecture lists only what the table's columns also show. */
   private static boolean isListed(Plan plan, StateTable holdings, @Nullable Value value) {
-    return !plan.has(Trait.NARRATED)
+    return !plan.isSlide()
         || holdings instanceof StateTable.Declared
         || value instanceof Value.Struct;
   }

@@ -2,7 +2,6 @@ package paxoslab.visualizer.drawing;
 
 import java.util.BitSet;
 import paxoslab.trace.Finding;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -26,10 +25,10 @@ record TableMoment(int index, String legendNote) {
     Timeline run = plan.timeline();
     int now = plan.present();
     TableMoment present = new TableMoment(now, "");
-    if (!plan.has(Trait.MARGINS)) {
+    if (plan.isBranch()) {
       return present;
     }
-    BitSet kept = plan.look().kept();
+    BitSet kept = plan.content().events();
     if (holdings.hasBallots() && MissedDeadline.endsAt(now, run) && kept != null) {
       // Rounds continue after the proof of a missed deadline, so show the ballots as of the last
       // drawn event. If no drawn event is of the table's instance, it may have begun later.
@@ -38,7 +37,7 @@ record TableMoment(int index, String legendNote) {
       return drawn ? after(kept.length() - 1, "ballots", plan) : present;
     }
     Finding found = plan.focus().filter(one -> run.indexOf(one.at()) == now).orElse(null);
-    if (found == null || plan.look().endsNow() || now == run.size() - 1) {
+    if (found == null || plan.hidesFuture() || now == run.size() - 1) {
       return present;
     }
     return holdings instanceof StateTable.DoneAndMin && found.facts().waited() > 0

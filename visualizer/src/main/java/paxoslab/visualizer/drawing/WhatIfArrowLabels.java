@@ -13,7 +13,6 @@ import paxoslab.visualizer.drawing.canvas.Line;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Side;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -29,8 +28,8 @@ final class WhatIfArrowLabels extends Marks {
   final Font font;
   final Font strong;
   private final WhatIfLayout strip;
-  private final boolean everyFate = plan.has(Trait.EVERY_FATE);
-  private final boolean compact = plan.has(Trait.COMPACT_BALLOTS);
+  private final boolean manual = plan.isManual();
+
   private final double radius;
   private final BitSet proposals = timeline.where(Call.class::isInstance);
 
@@ -43,7 +42,7 @@ final class WhatIfArrowLabels extends Marks {
   WhatIfArrowLabels(Plan plan, WhatIfLayout strip) {
     super(plan);
     this.strip = strip;
-    this.font = sketch.font(plan.has(Trait.CAPTIONED_STEPS) ? 14 : 15, false);
+    this.font = sketch.font(plan.isOutcome() ? 14 : 15, false);
     this.radius = Math.max(sketch.px(WhatIfArrows.CROSS), view.ribbon() / 2);
     this.strong = sketch.font(16, true);
   }
@@ -61,15 +60,15 @@ final class WhatIfArrowLabels extends Marks {
     Line way = lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
     Point at = way.points().get(0);
     boolean report =
-        compact
+        manual
             && word.label().kind() == MessageLabel.Kind.PROMISE
             && !word.label().value().isEmpty();
-    boolean fan = word.asks() && plan.has(Trait.LABELS_AT_SENDER);
-    if (fan && compact && at.y() > view.y(0) && at.y() < way.end().y()) {
+    boolean fan = word.asks() && (manual || plan.isOutcome());
+    if (fan && manual && at.y() > view.y(0) && at.y() < way.end().y()) {
       labels.ahead(at, word.text(), font, word.ink(), word.rank());
     } else if (report || fan) {
       // The call's label is on the left of a ballot's first messages.
-      boolean first = fan && word.label().kind() == MessageLabel.Kind.PREPARE && compact;
+      boolean first = fan && word.label().kind() == MessageLabel.Kind.PREPARE && manual;
       Side side = way.end().y() < at.y() ? Side.BELOW : Side.MIDDLE;
       at = at.plus(first ? sketch.px(2 * WhatIfArrows.TRACK) : 0, 0);
       labels.atOrBeside(at, radius, side, lines, word.text(), font, word.ink(), word.rank());
@@ -80,8 +79,8 @@ final class WhatIfArrowLabels extends Marks {
 
   void labelFate(Point at, Side side, String fate) {
     // In a manual run, a label over another message would be mistaken for that one's fate.
-    double rank = everyFate ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK + 1;
-    Font letters = everyFate ? font : strong;
+    double rank = manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK + 1;
+    Font letters = manual ? font : strong;
     if (!fate.isEmpty()) {
       labels.at(at, sketch.px(1.5 * WhatIfArrows.CROSS), side, fate, letters, theme.text(), rank);
     }
@@ -94,9 +93,9 @@ final class WhatIfArrowLabels extends Marks {
         !fate.isEmpty()
             || timeline.bringsValue(arrow.start())
             || arrow.copy()
-            || (plan.has(Trait.CAPTIONED_STEPS) && isTwin(arrow));
+            || (plan.isOutcome() && isTwin(arrow));
     // Labels of terms and steps take precedence over labels of replies.
-    double usual = arrow.kind() == Kind.REQUEST || everyFate ? Labels.PROOF - 2 : 0;
+    double usual = arrow.kind() == Kind.REQUEST || manual ? Labels.PROOF - 2 : 0;
     if (WhatIfArrows.isHighlighted(arrow, plan)) {
       nameChosen(arrow, line);
     } else if (!fate.isEmpty() || !isAlreadyLabelled(arrow)) {
@@ -117,7 +116,7 @@ final class WhatIfArrowLabels extends Marks {
               asks && free,
               ink,
               important ? IMPORTANT_RANK : usual);
-      if (free || !asks || !compact) {
+      if (free || !asks || !manual) {
         labelLines.computeIfAbsent(word, any -> new ArrayList<>()).add(line);
       }
     }
@@ -129,8 +128,8 @@ final class WhatIfArrowLabels extends Marks {
    */
   private boolean isAlreadyLabelled(Arrow arrow) {
     int sent = arrow.start();
-    int own = everyFate ? strip.asked() : strip.message();
-    boolean before = everyFate ? arrow.end() < 0 : sent < own && arrow.kind() == Kind.REQUEST;
+    int own = manual ? strip.asked() : strip.message();
+    boolean before = manual ? arrow.end() < 0 : sent < own && arrow.kind() == Kind.REQUEST;
     boolean beside = plan.isWith(own, sent) || (own >= 0 && before);
     boolean alike = beside && Objects.equals(timeline.carries(own), timeline.carries(sent));
     boolean labelled =
@@ -139,9 +138,9 @@ final class WhatIfArrowLabels extends Marks {
     // With a second proposer, a dot is enough for a vote.
     boolean plain =
         arrow.kind() == Kind.REPLY && !timeline.bringsValue(sent) && !reportsNothing(arrow);
-    boolean crowded = !everyFate || (plan.has(Trait.ALL_IN_FLIGHT) && proposals.cardinality() > 1);
+    boolean crowded = !manual || proposals.cardinality() > 1;
     boolean irrelevant = plain && crowded && arrow.phase() != Phase.STORE;
-    irrelevant |= compact && arrow.phase() == Phase.DECIDE && arrow.isHeard();
+    irrelevant |= manual && arrow.phase() == Phase.DECIDE && arrow.isHeard();
     return (alike && !arrow.copy())
         || labelled
         || irrelevant
@@ -174,7 +173,8 @@ final class WhatIfArrowLabels extends Marks {
 
   /** True for a promise without a value on which the outcome of a what-if depends. */
   private boolean reportsNothing(Arrow arrow) {
-    boolean outcome = plan.has(Trait.EFFECT_OF_CHOICE) && !WhatIfArrows.isHighlighted(arrow, plan);
+    boolean outcome =
+        plan.isOutcome() && !plan.isManual() && !WhatIfArrows.isHighlighted(arrow, plan);
     boolean promise =
         arrow.phase() == Phase.PREPARE && arrow.kind() == Kind.REPLY && !arrow.rejected();
     return outcome

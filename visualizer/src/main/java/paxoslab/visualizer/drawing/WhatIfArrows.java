@@ -15,7 +15,6 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Side;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Columns;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout.Fate;
 import paxoslab.visualizer.playback.Arrow;
@@ -50,7 +49,7 @@ final class WhatIfArrows extends Marks {
   private static final double REQUEST_WIDTH = 2.5;
   private static final double REPLY_WIDTH = 2;
 
-  private final boolean everyFate = plan.has(Trait.EVERY_FATE);
+  private final boolean manual = plan.isManual();
   private final WhatIfLayout strip;
   private final WhatIfArrowLabels names;
   private final Map<Arrow, Wait> waits = new HashMap<>();
@@ -106,7 +105,7 @@ final class WhatIfArrows extends Marks {
 
   /** True for the chosen message. In a manual run the user chooses them all, so none is. */
   static boolean isHighlighted(Arrow arrow, Plan plan) {
-    return plan.isChosen(arrow) && !plan.has(Trait.EVERY_FATE);
+    return plan.isChosen(arrow) && !plan.isManual();
   }
 
   private boolean isLate(Arrow arrow) {
@@ -119,9 +118,7 @@ final class WhatIfArrows extends Marks {
     // Fade surplus votes, which clutter, and other losses, which look like the user's choice.
     boolean yes = arrow.phase() != Phase.STORE && !arrow.rejected() && isSeen(arrow.end());
     boolean spare = yes && Round.isSurplusReply(timeline, arrow);
-    return !own && (spare || (arrow.isLost() && plan.has(Trait.CAPTIONED_STEPS)))
-        ? theme.faint(ink, 0.7)
-        : ink;
+    return !own && (spare || (arrow.isLost() && plan.isOutcome())) ? theme.faint(ink, 0.7) : ink;
   }
 
   private void asked(Arrow arrow) {
@@ -136,12 +133,12 @@ final class WhatIfArrows extends Marks {
     Stream<Point> places = Stream.of(best, to.toward(from, 0.7), to.toward(from, 0.3));
     Predicate<Point> clear = at -> labels.isClear(Box.around(at, 2 * disc, disc), line);
     Point sign = places.filter(clear).findFirst().orElse(best);
-    FindingMarks.disc(sketch, sign, "?", Sizes.DISC, theme.text());
+    sketch.disc(sign, "?", Sizes.DISC, theme.text());
     labels.reserve(Box.around(sign, 2 * disc, 2 * disc));
     Font large = sketch.font(18, true);
     double rank =
-        everyFate ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK; // Else it would hide its arrowhead.
-    double apart = everyFate ? disc : 1.8 * disc;
+        manual ? IMPORTANT_RANK + 1 : 2 * IMPORTANT_RANK; // Else it would hide its arrowhead.
+    double apart = manual ? disc : 1.8 * disc;
     List<Line> way = List.of(line);
     labels.atOrBeside(sign, apart, Side.AFTER, way, names.text(arrow), large, theme.text(), rank);
   }
@@ -155,20 +152,16 @@ final class WhatIfArrows extends Marks {
         arrow.kind() == Kind.REPLY && arrow.phase() == Phase.DECIDE && !isLate(arrow);
     int sent = arrow.start();
     Point from = view.at(sent, arrow.from());
-    boolean waits =
-        plan.has(Trait.ALL_IN_FLIGHT)
-            && plan.findings().isEmpty()
-            && view.shows(sent)
-            && !irrelevant;
+    boolean waits = plan.isManual() && plan.findings().isEmpty() && view.shows(sent) && !irrelevant;
     boolean important = ServerTable.of(timeline).asksForVote(sent) || timeline.bringsValue(sent);
     Point to = shortOf(arrow, from, from.x() + view.columnWidth());
-    Fate fate = isChosen(arrow) && !arrow.copy() ? look.steps().fate() : null;
+    Fate fate = isChosen(arrow) && !arrow.copy() ? plan.whatIfSteps().fate() : null;
     boolean putOff = waits && isLate(arrow) && arrow.end() < 0;
     if (fate == Fate.LAST) {
       late(arrow);
     } else if (fate == Fate.LOST || fate == Fate.LATE || putOff) {
       stops(arrow);
-    } else if (fate != null || (plan.has(Trait.VOTES_IN_FLIGHT) && important)) {
+    } else if (fate != null || (!plan.isOutcome() && !manual && important)) {
       name(arrow, point(arrow, from, to, 2, 4), ""); // The run may continue with this message.
     } else if (waits && Round.isSurplusReply(timeline, arrow)) {
       Point tip = from.toward(to, sketch.px(3 * TRACK) / from.distance(to));
@@ -186,7 +179,7 @@ final class WhatIfArrows extends Marks {
     point(arrow, wait.end(), Sketch.back(end, wait.end().angleTo(end), disc), width(arrow), 0);
     clock(wait.end(), "");
     String number = "" + (plan.evidence().size() + 1);
-    FindingMarks.disc(sketch, end, number, Sizes.DISC, theme.text());
+    sketch.disc(end, number, Sizes.DISC, theme.text());
     labels.reserve(Box.around(end, 2 * disc, 2 * disc));
     String fate = arrow.refusal(timeline).isPresent() ? "1 s late, rejected" : "1 s late";
     Side side = arrow.to() > arrow.from() ? Side.BELOW : Side.MIDDLE;
@@ -196,7 +189,7 @@ final class WhatIfArrows extends Marks {
 
   /** Draws a lost message ending at a cross, or a delayed one ending at a clock. */
   private void stops(Arrow arrow) {
-    boolean lost = arrow.isLost() || (isChosen(arrow) && look.steps().fate() == Fate.LOST);
+    boolean lost = arrow.isLost() || (isChosen(arrow) && plan.whatIfSteps().fate() == Fate.LOST);
     boolean late = !isSeen(arrow.end()) && !lost;
     double column = view.x(arrow.start()) + columnsToStop(arrow, late) * view.columnWidth();
     if (isSeen(arrow.end())) {
@@ -205,7 +198,7 @@ final class WhatIfArrows extends Marks {
     boolean cut = !late && Route.isCut(arrow, timeline);
     Point from = departurePoint(arrow, cut || late ? 0 : column);
     Point to = cut ? Route.of(arrow, view).end() : shortOf(arrow, from, column);
-    boolean labelled = everyFate || isChosen(arrow);
+    boolean labelled = manual || isChosen(arrow);
     sketch.dashed(from, to, width(arrow), late ? 4 : 0, ink(arrow));
     String whither = ", to " + timeline.laneName(arrow.to());
     if (late) {
@@ -219,7 +212,7 @@ final class WhatIfArrows extends Marks {
       String fate = lost ? "lost" : "receiver down";
       names.labelFate(to, Side.AFTER, labelled ? fate : "");
       if (!labelled
-          && plan.has(Trait.CAPTIONED_STEPS)
+          && plan.isOutcome()
           && arrow.isLost()
           && plan.isWith(strip.message(), arrow.start())) {
         labels.at(
@@ -237,7 +230,7 @@ final class WhatIfArrows extends Marks {
    * Except in a manual run, its path diverges from the delivered messages' paths.
    */
   private double columnsToStop(Arrow arrow, boolean late) {
-    if (everyFate) {
+    if (manual) {
       return late ? TO_CLOCK : 1;
     }
     boolean next = Math.abs(view.y(arrow.to()) - view.y(arrow.from())) < 1.5 * view.laneHeight();
@@ -325,7 +318,7 @@ final class WhatIfArrows extends Marks {
   private Point departurePoint(Arrow arrow, double column) {
     Point start = view.at(arrow.start(), arrow.from());
     // In the outcome of a what-if, a wait would be mistaken for the delay that the user chose.
-    boolean straight = plan.has(Trait.EFFECT_OF_CHOICE) && !arrow.isDelayed(timeline);
+    boolean straight = plan.isOutcome() && !plan.isManual() && !arrow.isDelayed(timeline);
     straight |= column - start.x() <= Columns.PROMPT * view.columnWidth();
     return straight ? start : waits(arrow, view.clamp(column - view.columnWidth() / 2)).end();
   }

@@ -9,7 +9,6 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Side;
-import paxoslab.visualizer.drawing.layout.Trait;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
@@ -48,7 +47,7 @@ final class WhatIfMarks extends Marks {
     drawn
         .filter(a -> !a.loopback() && !a.isOfClient(timeline) && a.refusal(timeline).isPresent())
         .forEach(a -> turn(a.end(), "rejects", true));
-    if (!plan.has(Trait.CAPTIONED_STEPS)) {
+    if (!plan.isOutcome()) {
       Milestone.decisions(timeline, plan.lastInstance()).forEach(this::decision);
     }
   }
@@ -92,8 +91,7 @@ final class WhatIfMarks extends Marks {
    */
   private void vote(Arrow reply) {
     int got = Origins.trigger(timeline, reply.start());
-    boolean own =
-        reply.loopback() && got >= 0 && (plan.has(Trait.COMPACT_BALLOTS) || !plan.isKept(got));
+    boolean own = reply.loopback() && got >= 0 && (plan.isManual() || !plan.isKept(got));
     int index = own ? timeline.matter().sentAt(reply.start()) : got;
     if (index >= 0 && plan.isInKeptStep(index) && view.shows(index)) {
       int first = timeline.firstOfStep(index);

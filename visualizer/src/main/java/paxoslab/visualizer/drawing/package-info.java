@@ -5,9 +5,10 @@
  * tests look at the marks. Needs no screen.
  *
  * <p>Imports {@code diagnose}, {@code lab}, {@code rules}, {@code trace}, {@code
- * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.playback},
- * {@code visualizer.playback.file}, {@code visualizer.playback.narration}, {@code
- * visualizer.playback.protocol}, {@code visualizer.playback.selection}, {@code
+ * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.drawing.panes},
+ * {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
  * visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code

@@ -49,7 +49,8 @@ public final class GalleryRuns {
       return WhatIf.of(trace, code.solution(), code.scenario());
     } else if (solution == null
         && header.solution() == null
-        && Labs.names(root).contains(header.lab())) {
+        && (Labs.names(root).contains(header.lab())
+            || !Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES)))) {
       throw new NoWhatIfException(
           "This lecture is only a recording, so it can't be changed. \"What if\" works in the runs of your own tests.");
     }

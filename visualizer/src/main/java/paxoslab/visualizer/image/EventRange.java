@@ -28,7 +28,7 @@ public record EventRange(int from, int until) {
    *
    * @param most the maximum number of events
    * @param at the id of the focus event; {@link TraceEvent#NONE} for the range's first violation
-   *     or, without one, its end (its start if only that was given)
+   *     or, without one, its start (its end if that was given)
    * @param what the export's name for the truncation notice, such as {@code a page}
    * @throws IllegalArgumentException if the range is empty
    */
@@ -76,7 +76,7 @@ public record EventRange(int from, int until) {
     if (asked >= first && asked < end) {
       return new Place(asked, asked, "around event " + at);
     }
-    boolean atEnd = from == TraceEvent.NONE || until != TraceEvent.NONE;
+    boolean atEnd = until != TraceEvent.NONE;
     return atEnd ? new Place(end - 1, end - 1, "the last") : new Place(first, first, "the first");
   }
 

@@ -5,12 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
@@ -21,7 +20,6 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.SavedPage;
@@ -29,13 +27,20 @@ import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.source.RunSources;
 
 /**
- * Writes a self-contained page that replays a run in a browser: a lecture by its slides, and any
- * other run by its events.
+ * Writes a self-contained page that replays a run in a browser, by its steps or by single events.
  *
- * @param shown the events to show
+ * @param shown the single events to include
  * @param options the page's proportions, and the event and theme at which it opens
  */
-record HtmlExporter(Timeline timeline, Excerpt shown, SnapshotOptions options) {
+record HtmlExporter(
+    Timeline timeline,
+    RunSources code,
+    ExportedSteps steps,
+    Excerpt shown,
+    SnapshotOptions options) {
+  /** A page with more steps or events takes a browser tens of megabytes. */
+  private static final int LIMIT = 1_000;
+
   private static final Pattern PLACE = Pattern.compile("@[A-Z]+@");
 
   /** Escapes angle brackets, so that no student's text can close the script element. */
@@ -58,11 +63,25 @@ record HtmlExporter(Timeline timeline, Excerpt shown, SnapshotOptions options) {
 
   private static final double MOST = 1.2;
 
-  /** The page's HTML. {@code percent} receives the progress. */
-  String page(RunSources sources, LectureLinks links, IntConsumer percent) throws IOException {
+  static HtmlExporter of(Timeline run, RunSources sources, SnapshotOptions options) {
     // Never embed the reference solution's code, because students may get the page.
     RunSources code = sources.isReference() ? RunSources.NONE : sources;
-    boolean lecture = !slideIndexes().isEmpty();
+    return new HtmlExporter(
+        run,
+        code,
+        ExportedSteps.of(run, code, options, LIMIT, "a page"),
+        options.range().excerpt(run, LIMIT, options.at(), "a page"),
+        options);
+  }
+
+  /** A notice on the steps or events that the page has no room for. */
+  Optional<String> leftOut() {
+    return steps.leftOut().or(() -> shown.leftOut().map(notice -> notice + "; no step is missing"));
+  }
+
+  /** The page's HTML. {@code percent} receives the progress. */
+  String page(LectureLinks links, IntConsumer percent) throws IOException {
+    boolean lecture = steps.steps().isLecture();
     // The size of the diagram beside the text. A narrow page uses a separate diagram.
     double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
     double width = (lecture ? LECTURE : WIDE) * more;
@@ -70,16 +89,13 @@ record HtmlExporter(Timeline timeline, Excerpt shown, SnapshotOptions options) {
 
     DrawingOptions wide = new DrawingOptions(width, height, Theme.DARK, 1);
     DrawingOptions narrow = new DrawingOptions(NARROW, lecture ? SLIDE : TALL, Theme.DARK, 1);
-    PageSteps steps = new PageSteps(timeline, code, wide, narrow);
-    for (int index : shown.indexes()) {
-      steps.add(index);
-      percent.accept(100 * (index + 1 - shown.first()) / (shown.end() - shown.first()));
-    }
+    PageFrames frames = new PageFrames(timeline, steps.steps(), code, wide, narrow);
+    frames.add(steps.numbers(), shown.indexes(), percent);
     Header header = timeline.trace().header();
     // The id and the seed let a student repeat a test, and mean nothing to a class.
     boolean titled = lecture && !header.title().isBlank();
     String title = titled ? header.title() : timeline.title() + ", seed " + header.seed();
-    var part = shown.leftOut().map(Wording::asHeadline).map(SvgPainter::escaped);
+    var part = leftOut().map(Wording::asHeadline).map(SvgPainter::escaped);
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escaped(title)),
@@ -92,44 +108,55 @@ record HtmlExporter(Timeline timeline, Excerpt shown, SnapshotOptions options) {
             Map.entry("@SCRIPT@", resource("replay.js")),
             Map.entry("@KIND@", lecture ? "lecture" : "run"),
             Map.entry("@FACES@", SvgPainter.FACES),
-            Map.entry("@INKS@", steps.inks.style(".dark{%s}.light{%s}\n")),
+            Map.entry("@INKS@", frames.inks.style(".dark{%s}.light{%s}\n")),
             Map.entry("@PART@", part.map("<p class=\"part\">%s</p>"::formatted).orElse("")),
-            Map.entry("@PAGE@", GSON.toJson(data(steps, links))),
+            Map.entry("@PAGE@", GSON.toJson(data(frames, links))),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code.isStudents())));
     return filled("replay.html", texts);
   }
 
   /** The data for the page's script. */
-  private Map<String, Object> data(PageSteps steps, LectureLinks links) {
-    List<Integer> indexes = steps.all.stream().map(step -> timeline.indexOf(step.id())).toList();
+  private Map<String, Object> data(PageFrames frames, LectureLinks links) {
+    List<Integer> indexes = frames.all.stream().map(step -> timeline.indexOf(step.id())).toList();
     Map<String, Object> page = new LinkedHashMap<>();
-    page.put("marks", steps.marks.keySet());
-    page.put("words", steps.words.keySet());
-    page.put("steps", steps.all);
-    page.put("slides", steps.slides);
-    page.put("proof", steps.slides.isEmpty() ? proof(indexes) : Map.of());
+    page.put("marks", frames.marks.keySet());
+    page.put("words", frames.words.keySet());
+    page.put("steps", frames.all);
+    page.put("slides", frames.slides);
+    page.put("proof", frames.slides.isEmpty() ? proof(indexes) : Map.of());
     page.put(
         "findings",
-        timeline.findingIndexes().stream().map(indexes::indexOf).filter(i -> i >= 0).toList());
-    page.put("first", Math.max(0, indexes.indexOf(first())));
+        timeline.findingIndexes().stream()
+            .map(index -> landing(index, frames).orElse(indexes.indexOf(index)))
+            .filter(i -> i >= 0)
+            .toList());
+    page.put("first", first(frames, indexes));
+    page.put("stops", frames.stops.values());
     page.put("previous", links.previous());
     page.put("next", links.next());
     page.put("nextLabel", links.nextLabel());
     return page;
   }
 
-  private Set<Integer> slideIndexes() {
-    return LectureStops.of(timeline).notes().subMap(shown.first(), shown.end()).keySet();
+  /**
+   * The frame at which the page opens: the chosen event's, else a story's violation, else the first
+   * step.
+   */
+  private int first(PageFrames frames, List<Integer> indexes) {
+    if (options.at() != TraceEvent.NONE) {
+      int index = timeline.indexAtOrBefore(options.at());
+      return landing(index, frames).orElse(Math.max(0, indexes.indexOf(index)));
+    }
+    Optional<Integer> violation =
+        steps.steps().isLecture()
+            ? Optional.empty()
+            : Findings.main(timeline.trace())
+                .flatMap(found -> landing(timeline.indexOf(found), frames));
+    return violation.orElse(frames.stops.isEmpty() ? 0 : frames.stops.firstEntry().getValue());
   }
 
-  /**
-   * The index of the event at which the page opens: a lecture's first stop, or else the violation.
-   */
-  private int first() {
-    List<Integer> wanted = new ArrayList<>(slideIndexes());
-    Findings.main(timeline.trace()).map(timeline::indexOf).ifPresent(wanted::add);
-    int usual = wanted.stream().filter(shown.indexes()::contains).findFirst().orElse(shown.focus());
-    return options.at() == TraceEvent.NONE ? usual : timeline.indexOf(options.at());
+  private Optional<Integer> landing(int index, PageFrames frames) {
+    return Optional.ofNullable(frames.stops.get(steps.steps().landing(index).orElse(-1)));
   }
 
   /** The last step of each numbered point in the proof of the run's main violation. */
@@ -143,9 +170,13 @@ record HtmlExporter(Timeline timeline, Excerpt shown, SnapshotOptions options) {
 
   /** Fills a template in a single pass, because a run's text may contain a placeholder's name. */
   static String filled(String template, Map<String, String> texts) {
-    return PLACE
-        .matcher(resource(template))
-        .replaceAll(place -> Matcher.quoteReplacement(texts.getOrDefault(place.group(), "")));
+    String source = resource(template);
+    StringBuilder page = new StringBuilder();
+    int end = 0;
+    for (Matcher place = PLACE.matcher(source); place.find(); end = place.end()) {
+      page.append(source, end, place.start()).append(texts.getOrDefault(place.group(), ""));
+    }
+    return page.append(source, end, source.length()).toString();
   }
 
   static String resource(String name) {

@@ -1,12 +1,13 @@
 package paxoslab.visualizer.image;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -24,28 +25,41 @@ final class PageColours {
     }
   }
 
-  private record ThemedMark(Mark dark, int lightInk) {}
+  /** In the light theme, letters may need a darker shade than shapes. */
+  private record Ink(int dark, boolean letters) {
+    Ink(Mark mark) {
+      this(mark.ink(), mark instanceof Mark.Words);
+    }
+  }
+
+  /** By each ink of the dark theme, its counterpart in the light one. */
+  private final Map<Ink, Integer> lightInks = new HashMap<>();
 
   private final Set<Pair> inks = new LinkedHashSet<>();
 
   /** Most marks recur, and a lookup is faster than writing the element. */
-  private final Map<ThemedMark, String> written = new HashMap<>();
+  private final Map<Mark, String> written = new HashMap<>();
 
-  /** The marks of a picture as SVG, each with a CSS class that selects the theme's colour. */
-  List<String> elements(Drawing dark, Drawing light) {
-    List<String> elements = new ArrayList<>();
-    for (Mark mark : dark.marks()) {
-      int lightInk = light.marks().get(elements.size()).ink();
-      elements.add(written.computeIfAbsent(new ThemedMark(mark, lightInk), this::element));
+  /**
+   * The marks of a picture as SVG, each with a CSS class that selects the theme's colour.
+   *
+   * @param light draws the same picture in the light theme, which only a new ink requires
+   */
+  List<String> elements(Drawing dark, Supplier<Drawing> light) {
+    if (!dark.marks().stream().allMatch(mark -> lightInks.containsKey(new Ink(mark)))) {
+      List<Mark> counterparts = light.get().marks();
+      for (int i = 0; i < dark.marks().size(); i++) {
+        lightInks.putIfAbsent(new Ink(dark.marks().get(i)), counterparts.get(i).ink());
+      }
     }
-    return elements;
+    return dark.marks().stream().map(mark -> written.computeIfAbsent(mark, this::element)).toList();
   }
 
-  private String element(ThemedMark mark) {
-    Pair pair = new Pair(mark.dark.ink(), mark.lightInk);
+  private String element(Mark mark) {
+    Pair pair = new Pair(mark.ink(), Objects.requireNonNull(lightInks.get(new Ink(mark))));
     inks.add(pair);
     return SvgPainter.element(
-        mark.dark, (property, ink) -> " class=\"" + property.charAt(0) + pair.name() + '"');
+        mark, (property, ink) -> " class=\"" + property.charAt(0) + pair.name() + '"');
   }
 
   /**

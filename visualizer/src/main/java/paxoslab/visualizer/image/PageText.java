@@ -20,12 +20,14 @@ final class PageText {
   private PageText() {}
 
   /** A slide's numbered points, or its choices: first as buttons, then marked as right or wrong. */
-  static String boxes(Slide slide) {
+  static String boxes(Slide slide, Timeline run) {
+    Finding violation = slide.violation();
     StringBuilder html = new StringBuilder();
     for (ProofPoint box : slide.boxes()) {
       html.append(
           switch (slide.kind()) {
-            case STATEMENT -> point(box);
+            case STATEMENT ->
+                point(box, violation != null && ProofPoint.wrong(violation, run).test(box.index()));
             case QUESTION ->
                 "<button><kbd>%d</kbd> %s</button>".formatted(box.number(), escaped(box.caption()));
             case ANSWER -> answered(slide, box);
@@ -34,13 +36,15 @@ final class PageText {
     if (slide.kind() != Slide.Kind.STATEMENT || html.isEmpty()) {
       return html.toString();
     }
-    return "<ol class=\"points%s\">%s</ol>"
-        .formatted(slide.violation() == null ? "" : " violation", html);
+    return "<ol class=\"points\">" + html + "</ol>";
   }
 
-  private static String point(ProofPoint point) {
+  private static String point(ProofPoint point, boolean wrong) {
     String disc = point.number() > 0 ? "<i class=\"disc\">" + point.number() + "</i> " : "";
-    return "<li>" + disc + escaped(point.caption()) + "</li>";
+    return (wrong ? "<li class=\"violation\">" : "<li>")
+        + disc
+        + escaped(point.caption())
+        + "</li>";
   }
 
   private static String answered(Slide slide, ProofPoint choice) {

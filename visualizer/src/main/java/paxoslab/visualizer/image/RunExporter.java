@@ -8,12 +8,11 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
-import paxoslab.trace.Finding;
 import paxoslab.trace.ShivizLog;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.files.WholeFile;
@@ -26,10 +25,11 @@ import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.steps.Step;
 
 /**
  * Writes a run for eyes or programs that are not the lab's; needs no screen.
@@ -37,11 +37,8 @@ import paxoslab.visualizer.playback.state.ShardHistory;
  * @param timeline of a run with notes a picture shows a stop: the last one, or that at the event
  */
 public record RunExporter(Timeline timeline, SnapshotOptions options) {
-  /** A page of so many steps takes a browser some tens of megabytes. */
-  private static final int MOST_STEPS = 1_000;
-
-  /** Nobody watches many more frames, each of which takes a second. */
-  private static final int FEW = 30;
+  /** A GIF's palette comes from this many frames, spread over the animation. */
+  private static final int PALETTE_SAMPLES = 6;
 
   private static final int MOST_FRAMES = 300;
 
@@ -68,41 +65,39 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     if (timeline.size() == 0) {
       throw new IllegalArgumentException("the trace holds no events; there is nothing to show");
     }
-    Excerpt shown = excerpt(kind);
+
     switch (kind) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(image(), "png", out));
       case SVG -> WholeFile.write(file, svg());
-      case GIF -> WholeFile.write(file, out -> frames(shown.indexes(), out, percent));
-      case HTML ->
-          WholeFile.write(
-              file,
-              new HtmlExporter(timeline, shown, options).page(code, LectureLinks.NONE, percent));
-      case MMD -> WholeFile.write(file, new MermaidExporter(timeline).text(shown));
+      case GIF -> {
+        ExportedSteps shown = ExportedSteps.of(timeline, code, options, MOST_FRAMES, "a GIF");
+        WholeFile.write(file, out -> frames(shown, out, percent));
+        return shown.leftOut();
+      }
+      case HTML -> {
+        HtmlExporter page = HtmlExporter.of(timeline, code, options);
+        WholeFile.write(file, page.page(LectureLinks.NONE, percent));
+        return page.leftOut();
+      }
+      case MMD -> {
+        Excerpt shown = forMermaid(timeline.size());
+        WholeFile.write(file, new MermaidExporter(timeline).text(shown));
+        return shown.leftOut();
+      }
       case SHIVIZ -> WholeFile.write(file, this::shiviz);
     }
-    return shown.leftOut();
+    return Optional.empty();
   }
 
   /** The page of a lecture that is part of a site. */
   public String page(LectureLinks links) throws IOException {
-    return new HtmlExporter(timeline, excerpt(ExportKind.HTML), options)
-        .page(RunSources.NONE, links, percent -> {});
+    return HtmlExporter.of(timeline, RunSources.NONE, options).page(links, percent -> {});
   }
 
   private void shiviz(OutputStream out) throws IOException {
     Writer log = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
     ShivizLog.write(timeline.trace(), log);
     log.flush();
-  }
-
-  /** The events that a form has room for. */
-  private Excerpt excerpt(ExportKind kind) {
-    return switch (kind) {
-      case GIF -> options.range().excerpt(timeline, MOST_FRAMES, options.at(), "a GIF");
-      case HTML -> options.range().excerpt(timeline, MOST_STEPS, options.at(), "a page");
-      case MMD -> forMermaid(timeline.size());
-      case PNG, SVG, SHIVIZ -> new Excerpt(0, timeline.size(), 0, Optional.empty());
-    };
   }
 
   BufferedImage image() {
@@ -113,38 +108,40 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     return SvgPainter.paint(drawing(SvgPainter.measure()), timeline.title());
   }
 
-  /**
-   * The steps that changed something, or if they are many and lead to a broken rule, those that
-   * prove it; the last frame is shown three times as long as the others.
-   */
-  private void frames(List<Integer> indexes, OutputStream out, IntConsumer percent)
+  /** One frame for each step; a violation and the last step are shown three times as long. */
+  private void frames(ExportedSteps shown, OutputStream out, IntConsumer percent)
       throws IOException {
-    DrawingOptions size = frame();
-    Diagram diagram = new Diagram(timeline, ImagePainter.measure());
-    // The last picture has all colours.
-    int last = indexes.get(indexes.size() - 1);
-    List<Integer> steps = steps(indexes, Selection.of(timeline).all());
-    Finding broken = Findings.main(timeline.trace()).orElse(null);
-    if (steps.size() > FEW && broken != null && indexes.contains(timeline.indexOf(broken))) {
-      steps = steps(indexes, Selection.of(timeline).only(Evidence.of(timeline).numbers().keySet()));
+    List<Step> steps = shown.numbers().stream().map(shown.steps()::get).toList();
+    if (steps.isEmpty()) {
+      steps =
+          List.of(
+              shown
+                  .steps()
+                  .atEvent(options.range().excerpt(timeline, 1, options.at(), "a GIF").first()));
     }
-    BufferedImage begin = ImagePainter.paint(diagram.draw(size, steps.get(0)));
-    BufferedImage end = ImagePainter.paint(diagram.draw(size, last));
-    try (GifWriter gif = new GifWriter(out, begin, end)) {
+    Diagram diagram = new Diagram(timeline, ImagePainter.measure());
+    List<Slide> texts = shown.steps().tallestTexts();
+    BufferedImage[] samples = new BufferedImage[Math.min(PALETTE_SAMPLES, steps.size())];
+    for (int i = 0; i < samples.length; i++) {
+      samples[i] =
+          image(steps.get(steps.size() - 1 - i * steps.size() / samples.length), diagram, texts);
+    }
+    try (GifWriter gif = new GifWriter(out, samples)) {
       for (int i = 0; i < steps.size(); i++) {
-        int shown = i == steps.size() - 1 ? 3 * options.frameMillis() : options.frameMillis();
-        gif.frame(ImagePainter.paint(diagram.draw(size, steps.get(i))), shown);
+        boolean lingers = i == steps.size() - 1 || steps.get(i).text().violation() != null;
+        gif.frame(image(steps.get(i), diagram, texts), options.frameMillis() * (lingers ? 3 : 1));
         percent.accept(100 * (i + 1) / steps.size());
       }
     }
   }
 
-  /** The last event of each step that is shown, and the last of all. */
-  private List<Integer> steps(List<Integer> indexes, BitSet shown) {
-    int last = indexes.get(indexes.size() - 1);
-    BitSet ends = new BitSet();
-    shown.stream().map(timeline::lastOfStep).forEach(ends::set);
-    return indexes.stream().filter(i -> i == last || ends.get(i)).toList();
+  private BufferedImage image(Step step, Diagram diagram, List<Slide> others) {
+    List<Slide> texts = Stream.concat(others.stream(), Stream.of(step.text())).toList();
+    Snippet code = step.code();
+    return ImagePainter.paint(
+        code == null
+            ? diagram.draw(frame(), step.shown(), step.diagram(), step.text(), texts)
+            : diagram.drawCode(frame(), step.shown(), code, step.text()));
   }
 
   /** At most so many events, and as many as Mermaid takes. */

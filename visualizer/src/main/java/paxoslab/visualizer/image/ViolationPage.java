@@ -194,7 +194,7 @@ public final class ViolationPage {
     Diagram diagram = new Diagram(timeline, SvgPainter.measure());
     Drawing drawing = diagram.drawStep(WIDTH, Theme.DARK, lanes, events);
     Drawing light = diagram.drawStep(WIDTH, Theme.LIGHT, lanes, events);
-    String marks = String.join("", inks.elements(drawing, light));
+    String marks = String.join("", inks.elements(drawing, () -> light));
     return "<svg viewBox=\"0 0 %.0f %.0f\" role=\"img\" aria-label=\"%s\">%s</svg>\n%s"
         .formatted(drawing.width(), drawing.height(), escaped(frame.text()), marks, states(held));
   }

@@ -6,10 +6,11 @@
  *
  * <p>Imports {@code course.grading}, {@code debug}, {@code diagnose}, {@code rules}, {@code trace},
  * {@code trace.files}, {@code visualizer.cluster}, {@code visualizer.drawing}, {@code
- * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.playback},
- * {@code visualizer.playback.file}, {@code visualizer.playback.narration}, {@code
- * visualizer.playback.protocol}, {@code visualizer.playback.selection}, {@code
- * visualizer.playback.source}, {@code visualizer.playback.state}, {@code wire}.
+ * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.drawing.panes},
+ * {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
+ * visualizer.playback.state}, {@code visualizer.steps}, {@code wire}.
  *
  * <pre>{@code
  * new RunExporter(timeline, SnapshotOptions.DEFAULT).write(code, kind, file, percent -> {});

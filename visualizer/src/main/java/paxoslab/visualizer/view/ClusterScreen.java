@@ -19,7 +19,11 @@ import paxoslab.visualizer.cluster.live.LectureCode;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.cluster.live.PreparedRun;
 import paxoslab.visualizer.gallery.GalleryRuns;
+import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.steps.StepCursor;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.cluster.ClusterView;
 import paxoslab.visualizer.view.cluster.ClusterWindow;
 import paxoslab.visualizer.view.run.RunScreen;
@@ -147,7 +151,14 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
 
   void showRecorded(PreparedRun run, int index) {
     ClusterPlayer player = new ClusterPlayer(run, null, root, this);
-    player.goToEvent(index);
+    StepCursor cursor = window.player.cursor();
+    if (cursor.steps().isLecture()) {
+      // The lecture keeps its place, and its questions need the slides.
+      cursor =
+          new StepCursor(Steps.all(run.timeline(), RunSources.NONE), new Playhead(run.timeline()));
+      cursor.goToEvent(index);
+    }
+    player.follow(cursor);
     show(new ClusterView(player, this));
   }
 

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view;
 
-import java.util.NavigableSet;
 import java.util.OptionalInt;
 import java.util.Set;
 import javafx.scene.control.TextInputControl;
@@ -8,6 +7,7 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.start.StartView;
@@ -63,6 +63,13 @@ record Controls(LabPane window, RunFiles files) {
     }
     if (window.watches() && !window.screens.wantsAll()) {
       window.screens.togglePresent();
+      // A failure opens at its violation, but a class needs the story from its start.
+      StepCursor cursor = window.player.cursor();
+      if (window.screen() == window.screens.slide
+          && !cursor.steps().isLecture()
+          && cursor.current().text().violation() != null) {
+        window.player.toEnd(false);
+      }
     }
   }
 
@@ -84,51 +91,26 @@ record Controls(LabPane window, RunFiles files) {
 
   // ---- navigation ----
 
-  /** Goes forwards (1) or backwards (-1): by a slide in a lecture, and elsewhere by an event. */
+  /** An arrow key's move. In a what-if, that is by one event. */
   void step(int by) {
-    if (showsLecture()) {
+    if (window.screens.compares()) {
+      window.player.step(by > 0);
+    } else {
       walk(by > 0);
-    } else {
-      window.player.step(by);
     }
   }
 
-  /** The step with Shift: by an event in a lecture, and elsewhere along the event's lane. */
-  void shiftStep(int by) {
-    if (showsLecture()) {
-      window.player.step(by);
-    } else {
-      window.player.move(run -> run.stepOnLane(by));
-    }
-  }
-
-  /** Goes to a lecture's first or last slide, and elsewhere to the first or last event. */
-  void toEnd(boolean last) {
-    if (showsLecture()) {
-      NavigableSet<Integer> stops = window.lecture.stops.notes().navigableKeySet();
-      window.player.goTo(last ? stops.last() : stops.first());
-    } else {
-      window.player.goTo(last ? Integer.MAX_VALUE : 0);
-    }
-  }
-
-  /** A quiz is about the next event, whatever the lecture's stops are. */
-  private boolean showsLecture() {
-    SlideView slide = window.screens.slide;
-    return window.screen() == slide && !window.lecture.isEmpty() && slide.question() == null;
-  }
-
-  /** Steps through the lecture, or event by event if there is none. */
+  /** Goes to the next or the previous step, and from the last one to the course's next lecture. */
   void walk(boolean forwards) {
     SlideView slide = window.screens.slide;
     // As in slide shows, a key during an animation only ends it.
     if (window.branches.walk(forwards) || (forwards && slide.finish())) {
       return;
     }
-    RunScreen run = window.run();
     int before = slide.shown();
-    window.lecture.walk(forwards);
-    if (forwards && window.run() == run) {
+    if (!window.player.step(forwards)) {
+      window.lecture.turn(forwards);
+    } else if (forwards) {
       slide.playFrom(before);
     }
   }

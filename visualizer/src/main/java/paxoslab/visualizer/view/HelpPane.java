@@ -26,9 +26,9 @@ final class HelpPane extends StackPane {
       """
       Move
       Space             play or pause
-      ← →               previous or next slide, event, or step of the proof
-      Shift+← →         one event: in a lecture any, else the same peer's
-      Home End          first or last slide or event
+      ← →               previous or next step; with ↑ ↓, instance
+      Shift+← →         one event; with Alt instead, the same peer's
+      Home End          first or last step
       V  Shift+V        next or previous violation
       [  ]              slower or faster
 
@@ -49,7 +49,7 @@ final class HelpPane extends StackPane {
       In class
       F5  P  F11        present; present or stop; full screen
       .  B              blank the screen while presenting
-      PageUp PageDown   back or on to a stop, an answer or a run
+      PageUp PageDown   previous or next step, then lecture
       Q                 quiz: what happens next?
       M  N  Shift+N     write a note; go to the next or previous one
 
@@ -73,8 +73,8 @@ final class HelpPane extends StackPane {
       """
       Move
       Space             play or pause
-      ← →               previous or next message or event
-      PageUp PageDown   previous headline; play up to the next
+      ← →               previous or next step; in a live run, message
+      PageUp PageDown   previous step or headline; play up to the next
       Home End          the start; the latest moment
       [  ]  V           slower or faster; to the violation
       K                 the diagram or the slide, and back

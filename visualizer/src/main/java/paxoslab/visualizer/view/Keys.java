@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view;
 
 import javafx.scene.control.ButtonBase;
+import javafx.scene.control.Control;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +72,20 @@ final class Keys {
     PlaybackController player = window.player;
 
     return switch (key.getCode()) {
-      case RIGHT, LEFT ->
-          shift ? () -> controls.shiftStep(direction) : () -> controls.step(direction);
-      case HOME -> () -> controls.toEnd(false);
-      case END -> () -> controls.toEnd(true);
+      case RIGHT, LEFT -> {
+        if (key.isAltDown()) {
+          yield () -> player.move(run -> run.stepOnLane(direction));
+        }
+        yield shift
+            ? () -> player.goTo(player.index() + direction)
+            : () -> controls.step(direction);
+      }
+      case DOWN, UP ->
+          key.getTarget() instanceof Control || player.cursor().steps().instances().isEmpty()
+              ? null
+              : () -> player.stepByInstance(key.getCode() == KeyCode.DOWN);
+      case HOME -> () -> player.toEnd(false);
+      case END -> () -> player.toEnd(true);
       case PAGE_DOWN -> () -> controls.walk(true);
       case PAGE_UP -> () -> controls.walk(false);
       case PLUS, ADD, EQUALS -> () -> screens.zoom(1);
@@ -89,7 +100,7 @@ final class Keys {
       case B -> () -> screens.spotlight.follow(By.BALLOT);
       case U -> () -> screens.spotlight.follow(By.VALUE);
       case D -> () -> screens.atDesk(DeskView::toggleCode);
-      case E -> () -> screens.atDesk(DeskView::toggleMoreEvents);
+      case E -> player::toggleAll;
       case R -> () -> screens.atDesk(DeskView::showRule);
       case A -> () -> screens.atDesk(desk -> desk.lanes.toggleHiddenMessages());
       case K -> window.cluster.slides::showCluster;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import javafx.application.Platform;
 import javafx.geometry.Insets;
 import javafx.scene.Node;
@@ -21,6 +22,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.start.Chapters;
@@ -46,7 +48,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   private final Settings settings;
   private final Path gallery;
-  final PlaybackController player = new PlaybackController(this::moved, this::neighbour);
+  final PlaybackController player = new PlaybackController(this::moved, this::movesByEvents);
   final Notice notice = new Notice();
   final Lecture lecture;
   final NoteBar notes;
@@ -74,6 +76,14 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   /** The run that was opened, of which others may be branches. */
   private RunScreen recorded = RunScreen.NONE;
+
+  /** The step from which the user began a what-if; -1 for a single event. */
+  private int stepBeforeWhatIf = -1;
+
+  /** True for a run whose code is at hand, so that a what-if can run it again. */
+  Predicate<RunScreen> canBranch = run -> true;
+
+  private boolean offersWhatIf;
 
   /** The file of the run; null if it was never saved. */
   @Nullable Path file;
@@ -167,10 +177,10 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   public void opened(Path path, boolean anywhere) {
     cluster.runs.keepUnsaved();
     file = path;
-    lecture.answered.clear();
+
     lecture.open(path);
     // A lecture begins at its beginning, a search for a mistake where it shows.
-    boolean turned = anywhere && lecture.begin();
+    boolean turned = anywhere && lecture.begin(screens.presents());
     news.watch(path, run());
     switched();
     if ((turned && presented) || (!lecture.isEmpty() && Chapters.holds(path, gallery))) {
@@ -193,12 +203,18 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     branches.opened();
     screens.opened();
     recorded = revealed(opened);
+    stepBeforeWhatIf = -1;
+    offersWhatIf = canBranch.test(recorded);
+    screens.offerWhatIf(offersWhatIf);
     display(recorded);
     screens.back();
   }
 
   @Override
   public void show(Branch branch, int index, boolean byHand) {
+    if (!screens.compares()) {
+      stepBeforeWhatIf = player.cursor().isOnStep() ? player.cursor().number() : -1;
+    }
     if (byHand) {
       opener.stop();
       news.stop();
@@ -251,11 +267,11 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public boolean isAtStop() {
-    return lecture.here() != null;
+    return lecture.stops.notes().containsKey(index());
   }
 
-  private int neighbour(int by) {
-    return screens.neighbour(by);
+  private boolean movesByEvents() {
+    return screens.compares() || screens.slide.question() != null;
   }
 
   // ---- the screens ----
@@ -272,6 +288,14 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public void back() {
+    // A question and its answer share an event, so the playhead doesn't say which was shown.
+    Steps steps = player.cursor().steps();
+    if (screens.compares()
+        && stepBeforeWhatIf >= 0
+        && stepBeforeWhatIf < steps.size()
+        && steps.index(stepBeforeWhatIf) == index()) {
+      player.cursor().goTo(stepBeforeWhatIf);
+    }
     screens.back();
   }
 
@@ -304,10 +328,14 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   /** To be done after another screen is shown. */
   void switched() {
     boolean toClass = screens.wantsAll();
+    if (toClass) {
+      // At a desk, a lecturer keeps the steps among which they are writing notes.
+      player.follow(lecture.stops);
+    }
     Styles.shown(top, !toClass && !cluster.isShown());
     placeNotice();
     news.allow(!toClass && watches());
-    top.show(watches() ? run().timeline().trace().header() : null);
+    top.show(watches() ? run().timeline().trace().header() : null, offersWhatIf);
     Styles.shown(bar, !toClass && watches() && !(branches.isOn() && branches.hasChosen()));
     Styles.toggle(this, "present", toClass);
     moved();
@@ -321,12 +349,12 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   }
 
   void moved() {
-    if (lecture.waits() && player.playing()) {
-      player.pause();
-    }
+
     screens.moved();
     branches.moved();
-    bar.moved(lecture.stops.noted().keySet());
+    if (bar.isVisible()) {
+      bar.moved(lecture.stops.noted().keySet());
+    }
   }
 
   /** Leaves what is over the run, or before it: the last of it first. */
@@ -371,7 +399,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       StartView start =
           new StartView(
               gallery,
-              settings.file("results.json"),
+              settings.file(""),
               settings.recent(),
               this::openOrContinue,
               branches,

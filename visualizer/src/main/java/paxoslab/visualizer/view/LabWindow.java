@@ -27,6 +27,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 import paxoslab.trace.files.OutputFolder;
+import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.cluster.live.LiveSession;
 import paxoslab.visualizer.gallery.GalleryRuns;
 import paxoslab.visualizer.playback.source.CourseHints;
@@ -151,6 +152,8 @@ public final class LabWindow extends Application {
     DebuggerPane.Opener debuggers =
         trace -> GalleryRuns.debugger(trace, parameters.get("solution"), root);
     LabPane pane = new LabPane(course, root.resolve("docs/gallery"), settings, whatIf, debuggers);
+    pane.canBranch =
+        run -> WhatIf.isPossible(run.timeline(), run.code(), parameters.get("solution"), root);
     pane.hints = run -> hints(run, root);
     if (present) {
       pane.screens.togglePresent();

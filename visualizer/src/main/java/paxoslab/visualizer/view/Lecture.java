@@ -2,9 +2,7 @@ package paxoslab.visualizer.view;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +11,7 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.view.start.Chapters;
 import paxoslab.visualizer.view.widgets.Notice;
 
@@ -34,12 +33,6 @@ final class Lecture {
   private @Nullable Turn turn;
   LectureStops stops = LectureStops.NONE;
 
-  /**
-   * The event indexes of the {@link LectureStops} whose answer is revealed. They stay revealed
-   * after a what-if.
-   */
-  final Set<Integer> answered = new HashSet<>();
-
   /** A move to an adjacent run, which is being opened. */
   private record Turn(Path to, boolean forwards) {}
 
@@ -60,6 +53,7 @@ final class Lecture {
     try {
       notes = Notes.of(trace.toAbsolutePath(), run.trace());
       stops = LectureStops.of(notes, run);
+      player.follow(stops);
       notes.doubts(run.trace()).stream()
           .limit(MAX_ERROR_LINES)
           .reduce((a, b) -> a + "\n" + b)
@@ -102,7 +96,6 @@ final class Lecture {
       notice.say("the note can't be kept in " + notes.file() + ": " + FileErrors.inWords(e));
     } finally {
       stops = LectureStops.of(notes, run);
-      answered.remove(run.indexOf(event));
     }
   }
 
@@ -126,55 +119,9 @@ final class Lecture {
     return stops.notes().isEmpty();
   }
 
-  /** The stop at the present event; null between two of them. */
-  @Nullable Note here() {
-    return stops.notes().get(player.index());
-  }
-
-  /** True while the question at the present event waits for an answer. */
-  boolean waits() {
-    Note note = here();
-    return note != null && !note.ask().isEmpty() && !answered.contains(player.index());
-  }
-
-  /** Shows or hides an answer, else goes to the adjacent stop (without stops, event), else run. */
-  void walk(boolean forwards) {
-    if (forwards && waits()) {
-      answer();
-    } else if (!forwards && isRevealed()) {
-      answered.remove(player.index());
-      player.goTo(player.index());
-    } else if (isEmpty() && (forwards ? !player.run().playhead().atEnd() : player.index() > 0)) {
-      player.step(forwards ? 1 : -1);
-    } else {
-      toAdjacentStop(forwards);
-    }
-  }
-
-  private boolean isRevealed() {
-    Note note = here();
-    return note != null && !note.ask().isEmpty() && !waits();
-  }
-
-  /**
-   * Goes to the next or previous stop. Going forwards shows its question first, and going backwards
-   * its answer.
-   */
-  private void toAdjacentStop(boolean forwards) {
-    Integer stop =
-        forwards ? stops.notes().higherKey(player.index()) : stops.notes().lowerKey(player.index());
-    if (stop == null) {
-      turnTo(forwards ? next() : previous(), forwards);
-      return;
-    } else if (forwards) {
-      answered.remove(stop);
-    } else {
-      answered.add(stop);
-    }
-    player.goTo(stop);
-  }
-
-  private void turnTo(Optional<Path> run, boolean forwards) {
+  /** Opens the next or the previous run of the course, if this run is part of one. */
+  void turn(boolean forwards) {
+    Optional<Path> run = forwards ? next() : previous();
     run.ifPresent(
         path -> {
           turn = new Turn(path, forwards);
@@ -183,19 +130,16 @@ final class Lecture {
   }
 
   /**
-   * Goes to where the lecture that was just opened begins: its first stop, or its end if the
-   * lecturer came back to it.
+   * Goes to the first step of a lecture or a presented run that was just opened, or to the last if
+   * the lecturer came back to it.
    *
    * @return true if the lecturer came from an adjacent run
    */
-  boolean begin() {
+  boolean begin(boolean presents) {
     Turn by = turn != null && turn.to.equals(file) ? turn : null;
     turn = null;
-    if (by != null && !by.forwards) {
-      answered.addAll(stops.notes().keySet());
-      player.goTo(isEmpty() ? Integer.MAX_VALUE : stops.notes().lastKey());
-    } else if (by != null || !isEmpty()) {
-      player.goTo(isEmpty() ? 0 : stops.notes().firstKey());
+    if (by != null || presents || !isEmpty()) {
+      player.toEnd(by != null && !by.forwards);
     }
     return by != null;
   }
@@ -209,24 +153,16 @@ final class Lecture {
     return file == null ? Optional.empty() : Chapters.after(file, gallery);
   }
 
-  void openNext() {
-    turnTo(next(), true);
-  }
-
   /** True where no stop and no answer follows. */
   boolean ends() {
-    return !isEmpty() && player.index() >= stops.notes().lastKey() && !waits();
+    return !isEmpty() && player.isAtEnd();
   }
 
+  /** Reveals the answer, if the open question has such a choice. */
   void choose(int number) {
-    Note note = here();
-    if (note != null && waits() && number <= note.choices().size()) {
-      answer();
+    Step step = player.cursor().current();
+    if (step.asks() && number <= step.text().boxes().size()) {
+      player.step(true);
     }
-  }
-
-  private void answer() {
-    answered.add(player.index());
-    player.goTo(player.index());
   }
 }

@@ -11,9 +11,11 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.RunScreen;
 
 /**
@@ -121,6 +123,8 @@ final class Opener {
       TraceFile file =
           TraceFile.open(path, (events, done) -> reportProgress(reading, events, done));
       RunScreen screen = RunScreen.of(new Timeline(file.trace(), notes(path, file.trace())));
+      // Finding the steps of a long run is too slow for the UI thread.
+      Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotable());
       later(reading, () -> whole(reading, file, screen));
     } catch (CancellationException e) {
       // stop() has already reported this.

@@ -1,33 +1,42 @@
 package paxoslab.visualizer.view;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntUnaryOperator;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.util.Duration;
+import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
+import paxoslab.visualizer.steps.StepCursor;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.RunScreen;
 
-/** Controls playback of a run and moves its playhead. It does nothing while no run is open. */
+/** Moves through the steps of the open run, and plays them. */
 final class PlaybackController {
-  private static final double EVENTS_A_SECOND = 1.5;
+  private static final Duration STEP = Duration.seconds(1.6);
 
   private final Timeline clock;
   private final Runnable moved;
-  private final IntUnaryOperator neighbour;
+  private final BooleanSupplier byEvents;
   private RunScreen run = RunScreen.NONE;
+  private LectureStops stops = LectureStops.NONE;
+  private boolean showsAll;
+
+  /** Made on first use, because a what-if opens many runs and never needs their steps. */
+  private @Nullable StepCursor cursor;
 
   /**
    * Creates a controller without a run.
    *
    * @param moved redraws the window
-   * @param neighbour gives the index that a step forwards (1) or backwards (-1) leads to
+   * @param byEvents true while the screen is about single events, as a quiz or a what-if is
    */
-  PlaybackController(Runnable moved, IntUnaryOperator neighbour) {
+  PlaybackController(Runnable moved, BooleanSupplier byEvents) {
     this.moved = moved;
-    this.neighbour = neighbour;
-    clock = new Timeline(new KeyFrame(Duration.seconds(1 / EVENTS_A_SECOND), e -> tick()));
+    this.byEvents = byEvents;
+    clock = new Timeline(new KeyFrame(STEP, e -> tick()));
     clock.setCycleCount(Animation.INDEFINITE);
   }
 
@@ -39,10 +48,48 @@ final class PlaybackController {
     return run.index();
   }
 
+  StepCursor cursor() {
+    if (cursor == null) {
+      cursor = new StepCursor(steps(), run.playhead());
+    }
+    return cursor;
+  }
+
+  private Steps steps() {
+    return showsAll
+        ? Steps.all(run.timeline(), run.quotable())
+        : Steps.of(run.timeline(), stops, run.quotable());
+  }
+
   /** Pauses, and controls another run from now on. */
   void open(RunScreen newRun) {
     pause();
     run = newRun;
+    stops = LectureStops.of(run.timeline());
+    showsAll = false;
+    cursor = null;
+  }
+
+  /** Takes the steps from these notes, if there are any. */
+  void follow(LectureStops notes) {
+    if (!notes.equals(stops)) {
+      stops = notes;
+      cursor = null;
+    }
+  }
+
+  /** True while the steps are those of the whole run instead of its story or lecture. */
+  boolean showsAll() {
+    return showsAll;
+  }
+
+  void toggleAll() {
+    Steps before = cursor().steps();
+    showsAll = !showsAll;
+    if (steps() != before) {
+      cursor = null;
+    }
+    moved.run();
   }
 
   void pause() {
@@ -53,12 +100,15 @@ final class PlaybackController {
     return clock.getStatus() == Animation.Status.RUNNING;
   }
 
-  /** Advances by one event, and stops at the end. */
+  boolean isAtEnd() {
+    return byEvents.getAsBoolean() ? run.playhead().atEnd() : cursor().isAtEnd();
+  }
+
+  /** Advances by one step, and stops at a question and at the end. */
   void tick() {
-    if (run.playhead().atEnd()) {
+    advance(true);
+    if (isAtEnd() || cursor().current().asks()) {
       clock.stop();
-    } else {
-      run.playhead().seek(index() + 1);
     }
     moved.run();
   }
@@ -67,21 +117,51 @@ final class PlaybackController {
     if (playing()) {
       clock.pause();
     } else {
-      if (run.playhead().atEnd()) {
-        run.playhead().seek(0);
+      if (isAtEnd()) {
+        toEnd(false);
       }
       clock.play();
     }
     moved.run();
   }
 
+  /** Pauses at the next or the previous step; false if there is none. */
+  boolean step(boolean forwards) {
+    pause();
+    boolean exists = advance(forwards);
+    moved.run();
+    return exists;
+  }
+
+  private boolean advance(boolean forwards) {
+    if (!byEvents.getAsBoolean()) {
+      return cursor().move(forwards);
+    }
+    int before = index();
+    run.playhead().seek(before + (forwards ? 1 : -1));
+    return index() != before;
+  }
+
+  /** Pauses at the last or the first step. */
+  void toEnd(boolean last) {
+    if (byEvents.getAsBoolean()) {
+      goTo(last ? Integer.MAX_VALUE : 0);
+    } else {
+      goToStep(last ? cursor().steps().size() - 1 : 0);
+    }
+  }
+
+  void goToStep(int number) {
+    move(any -> cursor().goTo(number));
+  }
+
+  void stepByInstance(boolean forwards) {
+    move(any -> cursor().moveByInstance(forwards));
+  }
+
   /** Pauses at an event index, clamped to the run. */
   void goTo(int index) {
     move(playhead -> playhead.seek(index));
-  }
-
-  void step(int by) {
-    goTo(neighbour.applyAsInt(by));
   }
 
   /** Pauses, and applies a move to the playhead. */

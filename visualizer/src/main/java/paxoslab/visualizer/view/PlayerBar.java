@@ -1,11 +1,14 @@
 package paxoslab.visualizer.view;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
+import javafx.scene.control.MenuButton;
 import javafx.scene.layout.HBox;
+import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Icon;
@@ -20,6 +23,7 @@ final class PlayerBar extends HBox {
   private final CanvasView track = Styles.growing(new CanvasView("The whole run"));
   private final Label place = Styles.label("", "quiet");
   private final ComboBox<String> speed = new ComboBox<>();
+  private final MenuButton instance = new MenuButton();
   private final PlaybackController player;
   private final Runnable focusRun;
 
@@ -32,18 +36,22 @@ final class PlayerBar extends HBox {
     track.setOnMousePressed(
         e -> player.goTo(player.run().overview().indexAt(track.frame(), e.getX())));
     track.setOnMouseDragged(track.getOnMousePressed());
-    place.setMinWidth(USE_PREF_SIZE);
+    // The track must keep its length while it is dragged.
+    place.setStyle("-fx-min-width: 15em; -fx-alignment: center-right;");
     speed.getItems().addAll(SPEEDS);
     speed.setValue("1×");
     speed.setAccessibleText("Speed");
 
     speed.setMinWidth(USE_PREF_SIZE);
     speed.setOnAction(e -> player.speed(Double.parseDouble(speed.getValue().replace("×", ""))));
-    Button first = button(Icon.FIRST, "", "First event (Home)", () -> player.goTo(0));
-    Button back = button(Icon.BACK, "", "Previous event (Left)", () -> player.step(-1));
-    Button next = button(Icon.NEXT, "", "Next event (Right)", () -> player.step(1));
-    Button last = button(Icon.LAST, "", "Last event (End)", () -> player.goTo(Integer.MAX_VALUE));
-    getChildren().addAll(first, back, play, next, last, track, place, speed);
+    instance.setMinWidth(USE_PREF_SIZE);
+    instance.setOnShowing(e -> listInstances());
+    Styles.tooltip(instance, "Follow another instance (Up, Down)");
+    Button first = button(Icon.FIRST, "", "First step (Home)", () -> player.toEnd(false));
+    Button back = button(Icon.BACK, "", "Previous step (Left)", () -> player.step(false));
+    Button next = button(Icon.NEXT, "", "Next step (Right)", () -> player.step(true));
+    Button last = button(Icon.LAST, "", "Last step (End)", () -> player.toEnd(true));
+    getChildren().addAll(first, back, play, next, last, track, instance, place, speed);
     widthProperty().addListener((o, was, is) -> Styles.shown(speed, is.doubleValue() >= NARROW));
   }
 
@@ -66,11 +74,40 @@ final class PlayerBar extends HBox {
 
     int size = now.timeline().size();
     track.paint(frame -> now.overview().draw(frame, now.index(), notes));
-    boolean atEnd = now.playhead().atEnd();
+    boolean atEnd = player.isAtEnd();
     play.setText(playing ? "Pause" : atEnd && size > 1 ? "Again" : "Play");
     play.setGraphic((playing ? Icon.PAUSE : Icon.PLAY).node());
 
     String id = now.playhead().event().map(e -> "event " + e.id()).orElse("");
-    place.setText(size > 0 ? id + " of " + now.timeline().event(size - 1).id() : "");
+    String event = size > 0 ? id + " of " + now.timeline().event(size - 1).id() : "";
+    StepCursor cursor = player.cursor();
+    String step = "step %d of %d · ".formatted(cursor.number() + 1, cursor.steps().size());
+    place.setText(cursor.isOnStep() && size > 0 ? step + id : event);
+    int followed = cursor.steps().instance(cursor.number());
+    instance.setText(followed < 0 ? "↑↓ instances" : "↑↓ instance " + followed);
+    Styles.shown(instance, !cursor.steps().instances().isEmpty());
+  }
+
+  private void listInstances() {
+    instance.getItems().clear();
+    Set<Integer> listed = new HashSet<>();
+    player
+        .cursor()
+        .steps()
+        .instances()
+        .forEach(
+            (step, seq) -> {
+              if (seq >= 0 && listed.add(seq)) {
+                instance
+                    .getItems()
+                    .add(
+                        Styles.item(
+                            "instance " + seq,
+                            () -> {
+                              player.goToStep(step);
+                              focusRun.run();
+                            }));
+              }
+            });
   }
 }

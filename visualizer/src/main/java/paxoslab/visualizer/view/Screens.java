@@ -208,9 +208,9 @@ final class Screens extends StackPane {
     }
   }
 
-  /** The index that a step forwards (1) or backwards (-1) leads to. */
-  int neighbour(int by) {
-    return shown() == desk ? desk.lanes.neighbour(by) : player.index() + by;
+  void offerWhatIf(boolean works) {
+    slide.offerWhatIf(works);
+    controls.offerWhatIf(works);
   }
 
   void moved() {

@@ -60,7 +60,7 @@ final class SlideClusters {
             origin = lecture;
             show.run();
             then.run();
-            if (window.lecture.waits()) {
+            if (window.player.cursor().current().asks()) {
               screen.view().keepQuestionOpen();
             }
           }

@@ -4,6 +4,7 @@ import java.util.function.IntConsumer;
 import javafx.animation.PauseTransition;
 import javafx.geometry.Insets;
 import javafx.geometry.Pos;
+import javafx.scene.control.Button;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.StackPane;
 import javafx.util.Duration;
@@ -13,6 +14,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 /** The mouse controls of the slide screen, which appear while the mouse moves. */
 final class SlideControls extends HBox {
   private final PauseTransition time = new PauseTransition(Duration.seconds(3));
+  private final Button whatIf;
 
   SlideControls(
       PlaybackController player, IntConsumer step, Runnable ask, Runnable gallery, Runnable leave) {
@@ -21,18 +23,24 @@ final class SlideControls extends HBox {
     // On the left, the controls would hide the start of a lecture.
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
     StackPane.setMargin(this, new Insets(24));
+    whatIf =
+        Styles.button(Icon.BRANCH, "What if…", "What if a message were lost or late? (W)", ask);
 
     getChildren()
         .addAll(
             Styles.button(Icon.BACK, "", "Back (Left)", () -> step.accept(-1)),
             Styles.button(Icon.PLAY, "", "Play or pause (Space)", player::playOrPause),
             Styles.button(Icon.NEXT, "", "Forward (Right)", () -> step.accept(1)),
-            Styles.button(Icon.BRANCH, "What if…", "What if a message were lost or late? (W)", ask),
+            whatIf,
             Styles.button(Icon.HOME, "Gallery", "The gallery (G)", gallery),
             Styles.button(Icon.CLOSE, "Leave", "Leave presentation mode (Esc)", leave));
     getChildren().forEach(button -> button.setFocusTraversable(false));
     time.setOnFinished(e -> setVisible(false));
     setVisible(false);
+  }
+
+  void offerWhatIf(boolean works) {
+    Styles.shown(whatIf, works);
   }
 
   void reveal() {

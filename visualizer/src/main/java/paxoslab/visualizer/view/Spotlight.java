@@ -15,7 +15,7 @@ import paxoslab.visualizer.view.widgets.Notice;
  */
 record Spotlight(PlaybackController player, Notice notice, LanesView lanes, SlideView slide) {
   private void on(@Nullable BitSet events) {
-    lanes.look(lanes.look().dimming(events));
+    lanes.light(events);
     slide.light(events);
   }
 
@@ -25,7 +25,7 @@ record Spotlight(PlaybackController player, Notice notice, LanesView lanes, Slid
 
   /** The events that are not dimmed; null if none is. */
   @Nullable BitSet lit() {
-    return lanes.look().lit();
+    return lanes.lit();
   }
 
   /** Toggles dimming everything except the current event's causal past and future. */

@@ -13,7 +13,6 @@ import paxoslab.explore.LiveRun;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.start.Chapters;
-import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -35,7 +34,7 @@ final class TopBar extends HBox {
     Screens screens = window.screens;
     Button open = Styles.button(Icon.OPEN, "Open", "Open a trace (Ctrl+O)", controls::chooseFile);
     String forClass = "Present to a class (F5)";
-    present = Styles.button(Icon.PRESENT, "Present", forClass, screens::togglePresent);
+    present = Styles.button(Icon.PRESENT, "Present", forClass, controls::present);
     String another = "What if another message came next? (W)";
     whatIf = Styles.button(Icon.BRANCH, "What if…", another, controls::toggleWhatIf);
     String ring = "The servers and their messages at this moment (K)";
@@ -94,14 +93,14 @@ final class TopBar extends HBox {
   }
 
   /** Shows the run's title, or the course's name on the start page. */
-  void show(@Nullable Header header) {
+  void show(@Nullable Header header, boolean branches) {
     title.setText(header == null ? course : RunTitles.withId(header));
     about.setText(header == null ? "" : "seed " + header.seed() + ", " + nodes(header));
     Styles.shown(present, header != null);
     Styles.shown(cluster, header != null);
     // A manual run needs no "what if".
     boolean byHand = header != null && header.scenario().equals(LiveRun.SCENARIO);
-    Styles.shown(whatIf, header != null && !byHand && Branches.canBranch(header));
+    Styles.shown(whatIf, header != null && !byHand && branches);
   }
 
   private static String nodes(Header header) {

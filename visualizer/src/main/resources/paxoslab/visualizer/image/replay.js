@@ -1,10 +1,12 @@
 "use strict";
-// Shows the steps that HtmlExporter has drawn. A lecture moves by slides, and any other run by events.
+// Shows the frames that HtmlExporter has drawn. The keys and Play follow the stops, and Shift the events.
 const element = id => document.getElementById(id);
 const page = JSON.parse(element("page").textContent);
 const steps = page.steps, last = steps.length - 1;
-const stops = [...steps.keys()].filter(i => steps[i].slide);
-const isLecture = stops.length > 0;
+const stops = page.stops;
+const isLecture = page.slides.length > 0;
+const instances = stops.filter(stop => steps[stop].instance >= 0
+  && stop === stops.find(first => steps[first].instance === steps[stop].instance));
 const pictures = [element("diagram"), element("columns")];
 const side = element("side"), slider = element("slider");
 const USUAL_PAUSE = 900;
@@ -12,13 +14,13 @@ const USUAL_PAUSE = 900;
 const chosen = history.state ?? {};
 let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE;
 
-const nextStop = () => stops.find(stop => stop > step);
-const previousStop = () => stops.findLast(stop => stop < step);
+const nextStop = () => stops.find(stop => steps[stop].number >= steps[step].number && stop !== step);
+const previousStop = () => stops.findLast(stop => steps[stop].number < steps[step].number);
 const position = i => `${100 * i / Math.max(1, last)}%`;
 
 function address(i) {
   const {slide, kind, id} = steps[i];
-  if (!slide) return `#${id}`;
+  if (!slide) return stops.includes(i) ? `#step-${steps[i].number + 1}` : `#${id}`;
   return kind === "ANSWER" ? `#slide-${slide}-answer` : `#slide-${slide}`;
 }
 
@@ -72,15 +74,18 @@ function show(wanted) {
   showControls();
   announce();
   if (losesFocus) element(isLecture ? "forward" : "next").focus({preventScroll: true});
-  if (step === last || now.slide) stopPlaying();
+  if (nextStop() === undefined || now.kind === "QUESTION") stopPlaying();
   history.replaceState(chosen, "", address(step));
 }
 
 function showControls() {
-  const {id, slide} = steps[step];
+  const {id, slide, instance} = steps[step];
   cursor.style.left = position(step);
   slider.value = step;
-  element("place").textContent = `event ${id} of ${steps[last].id}`;
+  element("place").textContent = !isLecture && stops.includes(step)
+    ? `step ${stops.indexOf(step) + 1} of ${stops.length} · event ${id}`
+    : `event ${id} of ${steps[last].id}`;
+  element("instance").value = instances.find(first => steps[first].instance === instance) ?? "";
   slider.setAttribute("aria-valuetext", element("place").textContent);
   element("number").textContent = slide ? `${slide}/${page.slides.length}` : "";
   element("forward").textContent = forwardLabel();
@@ -131,18 +136,19 @@ function stopPlaying() {
   element("play").textContent = "Play";
 }
 
-function playNextEvent() {
+function playNextStop() {
   timer = setTimeout(() => {
-    playNextEvent();
-    show(step + 1);
-  }, pause);
+    playNextStop();
+    endFilm();
+    forward();
+  }, 2 * pause);
 }
 
 function togglePlaying() {
   if (timer) return stopPlaying();
-  if (step === last) show(0);
+  if (nextStop() === undefined) keys.Home();
   element("play").textContent = "Pause";
-  playNextEvent();
+  playNextStop();
 }
 
 // Settings carry over to the next lecture, unless the browser denies the page its storage.
@@ -180,9 +186,9 @@ const eventKeys = {
 };
 const slideKeys = {
   ArrowRight: forward, PageDown: forward, ArrowLeft: backward, PageUp: backward, " ": forward, Enter: forward,
-  Home: () => show(stops[0]), End: () => show(stops.at(-1))
+  Home: () => show(stops[0] ?? 0), End: () => show(stops.at(-1) ?? last)
 };
-const keys = isLecture ? slideKeys : eventKeys;
+const keys = isLecture ? slideKeys : {...slideKeys, " ": togglePlaying};
 const shortcuts = {
   v: () => show(page.findings.find(at => at > step) ?? page.findings[0] ?? step),
   t: changeTheme,
@@ -199,7 +205,7 @@ function actionOf({key, shiftKey}) {
     if (!element("shortcuts").checked) return null;
     const choice = side.querySelectorAll("button")[key - 1];
     return choice ? () => choose(choice) : shortcuts[key.toLowerCase()];
-  } else if (focused.matches(".code")) {
+  } else if (focused.matches(".code, select")) {
     return null;
   }
   return (shiftKey || focused === slider ? eventKeys : keys)[key];
@@ -213,8 +219,9 @@ document.onkeydown = event => {
 };
 element("forward").onclick = () => animation || page.next || nextStop() !== undefined ? forward() : keys.Home();
 element("previous").onclick = backward;
-element("back").onclick = previousEvent;
-element("next").onclick = nextEvent;
+element("back").onclick = isLecture ? previousEvent : backward;
+element("next").onclick = isLecture ? nextEvent : forward;
+element("instance").onchange = ({target}) => target.value && show(Number(target.value));
 element("play").onclick = togglePlaying;
 element("theme").onclick = changeTheme;
 element("shortcuts").onchange = ({target}) => setting("shortcuts", target.checked);
@@ -238,6 +245,8 @@ page.slides.forEach((sentence, i) => {
   const link = Object.assign(document.createElement("a"), {href: `#slide-${i + 1}`, textContent: sentence});
   element("outline").appendChild(document.createElement("li")).append(link);
 });
+instances.forEach(first => element("instance").add(new Option(`instance ${steps[first].instance}`, first)));
+element("instance").hidden = instances.length === 0;
 slider.max = last;
 element("events").hidden = isLecture;
 element("shortcuts").checked = setting("shortcuts") !== "false";

@@ -3,6 +3,7 @@ package paxoslab.visualizer.branch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.cluster.live.LiveSession;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
 
@@ -375,5 +378,21 @@ class WhatIfTest {
   @Test
   void theSolutionThatTheTraceNamesIsFound() throws Exception {
     assertThat(WhatIf.of(Runs.of("A01", REFERENCE), null, ROOT).original().number()).isZero();
+  }
+
+  @Test
+  void aWhatIfIsOfferedOnlyWithTheCodeOfTheRun(@TempDir Path students) throws IOException {
+    Path staff = ProjectRoot.ofProcess();
+    Timeline lecture =
+        new Timeline(TraceFile.open(staff.resolve("docs/gallery/02-adoption.jsonl")).trace());
+    Timeline own = new Timeline(Runs.of("A01", Runs.reference()));
+    Map<String, List<String>> files = Map.of("PaxosPeer.java", List.of());
+
+    assertThat(WhatIf.isPossible(lecture, RunSources.NONE, null, staff)).isTrue();
+    assertThat(WhatIf.isPossible(lecture, RunSources.NONE, null, students)).isFalse();
+    assertThat(WhatIf.isPossible(own, new RunSources(files, false, false), null, staff)).isTrue();
+    assertThat(WhatIf.isPossible(own, new RunSources(files, true, false), null, staff)).isFalse();
+    assertThat(WhatIf.isPossible(own, RunSources.NONE, null, staff)).isFalse();
+    assertThat(WhatIf.isPossible(own, RunSources.NONE, "reference", staff)).isTrue();
   }
 }

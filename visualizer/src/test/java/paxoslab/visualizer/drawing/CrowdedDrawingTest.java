@@ -14,7 +14,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Selection;
@@ -35,7 +35,7 @@ class CrowdedDrawingTest {
     Timeline timeline = new Timeline(trace);
     DrawingOptions frame = new DrawingOptions(900, 500, Theme.DARK, 1);
     List<String> times =
-        texts(new Diagram(timeline, MEASURE).drawLanes(frame, 600, ViewFilter.ALL)).stream()
+        texts(new Diagram(timeline, MEASURE).drawLanes(frame, 600, Content.PROOF)).stream()
             .filter(text -> text.endsWith(" ms"))
             .toList();
     assertThat(times).hasSizeGreaterThan(3).doesNotHaveDuplicates();
@@ -54,7 +54,10 @@ class CrowdedDrawingTest {
               .orElseThrow();
       Axis axis = Axis.of(timeline, Selection.of(timeline).all(), Set.of());
       WhatIfLayout strip = new WhatIfLayout(axis, axis.at(600), asked, null);
-      assertThat(texts(run.drawLanes(frame, 600, ViewFilter.ALL.in(strip))))
+      assertThat(
+              texts(
+                  run.drawLanes(
+                      frame, 600, new Content.WhatIf(Selection.of(timeline).all(), null, strip))))
           .contains("#" + instance)
           .doesNotContain("#" + (1 - instance));
     }

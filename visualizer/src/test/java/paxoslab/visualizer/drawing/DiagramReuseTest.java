@@ -17,7 +17,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -39,11 +39,11 @@ class DiagramReuseTest {
   @Test
   void movingTheMouseLaysOutNothing() {
     Diagram diagram = new Diagram(new Timeline(StoreSample.staleRead()), measure);
-    diagram.drawLanes(FRAME, 5, ViewFilter.ALL);
+    diagram.drawLanes(FRAME, 5, Content.PROOF);
     measured.set(0);
 
     for (int x = 0; x < FRAME.width(); x += 40) {
-      diagram.eventAt(FRAME, 5, ViewFilter.ALL, x, 200);
+      diagram.eventAt(FRAME, 5, Content.PROOF, x, 200);
     }
 
     assertThat(measured).hasValue(0);
@@ -57,8 +57,8 @@ class DiagramReuseTest {
     for (int i = 0; i < run.size(); i += 2) {
       DrawingOptions frame =
           new DrawingOptions(1280, 720, i % 3 == 0 ? Theme.LIGHT : Theme.DARK, 1);
-      assertThat(used.drawLanes(frame, i, ViewFilter.ALL))
-          .isEqualTo(new Diagram(run, measure).drawLanes(frame, i, ViewFilter.ALL));
+      assertThat(used.drawLanes(frame, i, Content.PROOF))
+          .isEqualTo(new Diagram(run, measure).drawLanes(frame, i, Content.PROOF));
     }
   }
 
@@ -69,20 +69,20 @@ class DiagramReuseTest {
     Path file = ProjectRoot.ofProcess().resolve(name);
     Labs.use(TraceFile.header(file).lab(), ProjectRoot.ofProcess());
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
-    ViewFilter look = ViewFilter.ALL.lecture(LectureStops.of(run), null, run);
+    Content content = Content.Lecture.at(null, false, LectureStops.of(run), run);
     Diagram diagram = new Diagram(run, measure);
 
     int[] skipped =
         IntStream.range(0, run.size())
             .filter(i -> Boolean.getBoolean("lab.ci") || i % 5 == 0)
-            .filter(i -> diagram.isUnchanged(FRAME, i, look))
+            .filter(i -> diagram.isUnchanged(FRAME, i, content))
             .toArray();
 
     assertThat(skipped).isNotEmpty();
     for (int i : skipped) {
-      assertThat(content(diagram.drawLanes(FRAME, i, look)))
+      assertThat(content(diagram.drawLanes(FRAME, i, content)))
           .as("event %d", run.event(i).id())
-          .isEqualTo(content(diagram.drawLanes(FRAME, i - 1, look)));
+          .isEqualTo(content(diagram.drawLanes(FRAME, i - 1, content)));
     }
   }
 

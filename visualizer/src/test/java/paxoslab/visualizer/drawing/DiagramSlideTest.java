@@ -20,7 +20,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.LectureStops;
@@ -63,9 +63,9 @@ class DiagramSlideTest {
       if (stops.view(stop.getKey()) != Note.View.DIAGRAM) {
         continue;
       }
-      ViewFilter look = ViewFilter.ALL.lecture(stops, note, run);
-      DiagramLayout slide = diagram.layOutSlide(FRAME, shown, look, false);
-      assertThat(numbers(diagram.drawColumns(PHONE, shown, look)))
+      Content content = Content.Lecture.at(note, false, stops, run);
+      DiagramLayout slide = diagram.layOutSlide(FRAME, shown, content, false, null);
+      assertThat(numbers(diagram.drawColumns(PHONE, shown, content)))
           .as("%s: the steps of slide %d on a phone", file, run.event(stop.getKey()).id())
           .isEqualTo(numbers(slide.drawing()));
       List<Integer> cited = new ArrayList<>(LectureStops.marks(note, run));

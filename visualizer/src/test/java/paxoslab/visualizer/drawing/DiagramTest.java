@@ -30,13 +30,14 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
@@ -76,7 +77,7 @@ class DiagramTest {
     Timeline timeline = new Timeline(gallery("04-why-the-highest"));
     int broken = timeline.indexOf(timeline.trace().failure().orElseThrow());
     DrawingOptions frame = new DrawingOptions(530, 380, Theme.DARK, 1);
-    assertThat(texts(new Diagram(timeline, MEASURE).drawLanes(frame, broken, ViewFilter.ALL)))
+    assertThat(texts(new Diagram(timeline, MEASURE).drawLanes(frame, broken, Content.PROOF)))
         .contains("1", "2", "p0")
         .doesNotContain("promised");
   }
@@ -100,14 +101,10 @@ class DiagramTest {
   @Test
   void aStepsWordStandsAtTheRequestWhoseReplyIsEvidence() throws IOException {
     Timeline run = new Timeline(gallery("03-why-promises"));
-    ViewFilter answer = ViewFilter.ALL.keeping(Origins.of(run, List.of(30, 42, 55, 62)));
+    Content answer = new Content.Excerpt(Origins.of(run, List.of(30, 42, 55, 62)), List.of(30, 42));
     Drawing slide =
         new Diagram(run, MEASURE)
-            .drawSlide(
-                new DrawingOptions(1920, 800, Theme.DARK, 1),
-                62,
-                answer.marking(List.of(30, 42)),
-                false);
+            .drawSlide(new DrawingOptions(1920, 800, Theme.DARK, 1), 62, answer, false);
     assertThat(height(slide, "accept 3 \"v0\""))
         .as("p0 asks itself, above its lane; p2's lane is below")
         .isLessThan(height(slide, "p0"));
@@ -149,7 +146,7 @@ class DiagramTest {
     BitSet only = new BitSet();
     only.set(FINDING);
     Drawing all = diagram.draw(frame, FINDING);
-    Drawing dimmed = diagram.drawLanes(frame, FINDING, ViewFilter.ALL.dimming(only));
+    Drawing dimmed = diagram.layOut(frame, FINDING, Content.PROOF, only).drawing();
     int full = Theme.DARK.phase(Phase.PREPARE);
     assertThat(all.marks(Mark.Path.class)).anyMatch(path -> path.ink() == full);
     assertThat(dimmed.marks(Mark.Path.class)).noneMatch(path -> path.ink() == full);
@@ -163,7 +160,7 @@ class DiagramTest {
     DrawingOptions frame = new DrawingOptions(1000, 500, Theme.DARK, 1);
     for (double zoom : new double[] {1, 0.5, 0.3}) {
       List<Mark.Area> heads =
-          diagram.drawLanes(frame.zoomed(zoom), 300, ViewFilter.ALL).marks(Mark.Area.class).stream()
+          diagram.drawLanes(frame.zoomed(zoom), 300, Content.PROOF).marks(Mark.Area.class).stream()
               .filter(area -> area.points().size() == 3 && area.ink() != Theme.DARK.violation())
               .toList();
       assertThat(heads)
@@ -186,7 +183,9 @@ class DiagramTest {
     WhatIfLayout.Choice choice = new WhatIfLayout.Choice(false, true, List.of());
     WhatIfLayout strip =
         new WhatIfLayout(new Columns(run, new BitSet(), Set.of(), choice).axis(), 0, -1, choice);
-    Drawing drawing = new Diagram(run, MEASURE).drawLanes(frame, 0, ViewFilter.ALL.in(strip));
+    Drawing drawing =
+        new Diagram(run, MEASURE)
+            .drawLanes(frame, 0, new Content.WhatIf(new BitSet(), null, strip));
     assertThat(texts(drawing)).contains("p0", "p1", "p2");
     assertThat(new Diagram(run, MEASURE).drawSmall(frame).marks(Mark.Line.class)).hasSize(3);
   }
@@ -218,14 +217,14 @@ class DiagramTest {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     DrawingOptions frame = new DrawingOptions(1920, 1080, Theme.DARK, 1);
     Mark.Ring playhead =
-        diagram.drawLanes(frame, FINDING, ViewFilter.ALL).marks(Mark.Ring.class).stream()
+        diagram.drawLanes(frame, FINDING, Content.PROOF).marks(Mark.Ring.class).stream()
             .filter(ring -> ring.ink() == Theme.DARK.text())
             .findFirst()
             .orElseThrow();
     double x = playhead.centre().x();
     double y = playhead.centre().y();
-    assertThat(diagram.eventAt(frame, FINDING, ViewFilter.ALL, x + 3, y - 4)).hasValue(FINDING);
-    assertThat(diagram.eventAt(frame, FINDING, ViewFilter.ALL, 5, 5)).isEmpty();
+    assertThat(diagram.eventAt(frame, FINDING, Content.PROOF, x + 3, y - 4)).hasValue(FINDING);
+    assertThat(diagram.eventAt(frame, FINDING, Content.PROOF, 5, 5)).isEmpty();
   }
 
   @Test
@@ -238,9 +237,9 @@ class DiagramTest {
   void aQuizShowsNeitherWhatComesNorWhatBreaks() {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     DrawingOptions frame = DrawingOptions.of(1920, 1080, Theme.DARK);
-    ViewFilter look = ViewFilter.ALL.asking(true);
+    Content content = asking(Selection.of(new Timeline(Samples.brokenPromise())).all());
     Slide question = Slide.of("What comes next?");
-    Drawing asked = diagram.draw(frame, FINDING - 1, look, question, List.of(question));
+    Drawing asked = diagram.draw(frame, FINDING - 1, content, question, List.of(question));
     Drawing open = diagram.draw(frame, FINDING - 1);
     double playhead = asked.marks(Mark.Ring.class).stream().findFirst().orElseThrow().centre().x();
     assertThat(asked.marks(Mark.Path.class))
@@ -257,7 +256,7 @@ class DiagramTest {
         .filteredOn(area -> area.ink() == Theme.DARK.violation())
         .as("where a rule will break")
         .hasSize(1);
-    assertThat(texts(diagram.draw(frame, FINDING, look, question, List.of(question))))
+    assertThat(texts(diagram.draw(frame, FINDING, content, question, List.of(question))))
         .noneMatch(t -> t.contains("promised b"));
   }
 
@@ -406,8 +405,8 @@ class DiagramTest {
         .contains("promises 5", "accepts 3");
     assertThat(drawing.marks(Mark.Disc.class))
         .filteredOn(disc -> disc.ink() == Theme.DARK.violation())
-        .as("two above the picture, two on the lane")
-        .hasSize(4);
+        .as("the violating step, above the picture and on the lane")
+        .hasSize(2);
   }
 
   @Test
@@ -432,12 +431,12 @@ class DiagramTest {
   void onANarrowPageTimeRunsDownAndEachPeersStateStandsAtItsFoot() {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     Drawing drawing =
-        diagram.drawColumns(new DrawingOptions(358, 560, Theme.DARK, 1), FINDING, ViewFilter.ALL);
+        diagram.drawColumns(new DrawingOptions(358, 560, Theme.DARK, 1), FINDING, Content.PROOF);
     assertThat(texts(drawing))
         .contains("p0", "p2", "promised", "5", "accepted", "\"a\" at 3", "1", "2");
     List<Mark.Disc> marks =
         drawing.marks(Mark.Disc.class).stream()
-            .filter(disc -> disc.ink() == Theme.DARK.violation())
+            .filter(disc -> disc.radius() == Sizes.DISC)
             .toList();
     assertThat(marks).hasSize(2);
     assertThat(marks.get(0).centre().x()).isEqualTo(marks.get(1).centre().x());
@@ -450,7 +449,7 @@ class DiagramTest {
     List<String> narrow =
         texts(
             diagram.drawColumns(
-                new DrawingOptions(240, 560, Theme.DARK, 1), FINDING, ViewFilter.ALL));
+                new DrawingOptions(240, 560, Theme.DARK, 1), FINDING, Content.PROOF));
     assertThat(narrow).contains("promised", "accepted", "5").doesNotContain("promised 5");
   }
 
@@ -459,8 +458,8 @@ class DiagramTest {
     Timeline run = new Timeline(Samples.brokenPromise());
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions frame = new DrawingOptions(1920, 680, Theme.DARK, 2.25);
-    ViewFilter all = ViewFilter.ALL.asking(true);
-    ViewFilter few = all.keeping(Origins.of(run, List.of(FINDING - 1)));
+    Content all = asking(Selection.of(run).all());
+    Content few = asking(Origins.of(run, List.of(FINDING - 1)));
     Drawing drawing = diagram.drawSlide(frame, FINDING - 1, few, false);
     assertThat(texts(drawing)).contains("?");
     assertThat(drawing.marks(Mark.Path.class))
@@ -508,5 +507,9 @@ class DiagramTest {
     assertThat(texts(draw(builder.build(), 250)))
         .anyMatch(t -> t.matches("2(49|50|51) ms"))
         .noneMatch(t -> t.equals("1 ms"));
+  }
+
+  private static Content asking(BitSet events) {
+    return new Content.Lecture(events, Set.of(), null, true, true);
   }
 }

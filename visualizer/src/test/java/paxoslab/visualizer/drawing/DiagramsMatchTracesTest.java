@@ -22,7 +22,7 @@ import paxoslab.trace.Trace;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -154,15 +154,12 @@ class DiagramsMatchTracesTest {
         .ifPresent(
             finding ->
                 views.check(
-                    "proof",
-                    run.indexOf(finding),
-                    ViewFilter.ofProof(true),
-                    ProofPoint.of(finding, run)));
+                    "proof", run.indexOf(finding), Content.PROOF, ProofPoint.of(finding, run)));
     int end = Findings.main(run.trace()).map(run::indexOf).orElse(run.size() - 1);
     for (int present : new int[] {end / 2, end}) {
-      views.check("whole run", present, ViewFilter.ofProof(false), List.of());
+      views.check("whole run", present, Content.WHOLE_RUN, List.of());
     }
-    views.check("export", end, ViewFilter.ALL, List.of());
+    views.check("export", end, Content.PROOF, List.of());
     // A report's command opens the violating event, which may lie long before a missed deadline.
     Findings.main(run.trace())
         .filter(finding -> run.indexOf(finding.at()) >= 0)
@@ -171,7 +168,7 @@ class DiagramsMatchTracesTest {
                 views.check(
                     "large export",
                     run.indexOf(finding.at()),
-                    ViewFilter.ALL,
+                    Content.PROOF,
                     ProofPoint.of(finding, run),
                     LARGE));
     views.checkState(end);
@@ -185,7 +182,7 @@ class DiagramsMatchTracesTest {
                 views.check(
                     "lecture",
                     LectureStops.shown(note, index, false, run),
-                    ViewFilter.ALL.lecture(stops, note, run),
+                    Content.Lecture.at(note, false, stops, run),
                     List.of()));
     return problems;
   }
@@ -234,15 +231,16 @@ class DiagramsMatchTracesTest {
       }
     }
 
-    void check(String view, int present, ViewFilter filter, List<ProofPoint> cards) {
+    void check(String view, int present, Content filter, List<ProofPoint> cards) {
       check(view, present, filter, cards, FRAME);
     }
 
     void check(
-        String view, int present, ViewFilter filter, List<ProofPoint> cards, DrawingOptions frame) {
+        String view, int present, Content filter, List<ProofPoint> cards, DrawingOptions frame) {
       DiagramLayout layout = diagram.layOut(frame, present, filter);
       DiagramAudit audit =
-          new DiagramAudit(run, facts, layout, frame.theme(), present, filter.endsNow());
+          new DiagramAudit(
+              run, facts, layout, frame.theme(), present, filter instanceof Content.Lecture);
       audit.ofMarks();
       Stream.of(
               audit.ofCards(cards),

@@ -19,7 +19,7 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -110,7 +110,8 @@ public final class Figure {
     int end = timeline.size() - 1;
     Viewport view = Viewport.of(axis, area, 1, axis.at(end), 1);
     Box room = new Box(area.x(), 4, picture.right() - area.x() - 4, area.bottom() - 4);
-    return Plan.of(sketch, view, new Labels(sketch, room, true), end, ViewFilter.ALL, null);
+    return Plan.of(
+        sketch, view, new Labels(sketch, room, true), end, Content.WHOLE_RUN, null, null);
   }
 
   private void names(Plan plan) {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.api.GetArgs;
@@ -24,14 +23,13 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
-import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -105,7 +103,7 @@ class LabPictureTest {
   private static Drawing whole(Timeline run) {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     return diagram.drawLanes(
-        DrawingOptions.of(1280, 480, THEME), run.size() - 1, ViewFilter.ofProof(false));
+        DrawingOptions.of(1280, 480, THEME), run.size() - 1, Content.WHOLE_RUN);
   }
 
   @Test
@@ -130,33 +128,18 @@ class LabPictureTest {
   void thePictureOfAProofStaysWhereItIsWhileSomebodySteps() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     int broken = Findings.main(run.trace()).map(run::indexOf).orElseThrow();
-    List<Point> atTheMistake = numbers(run, broken, ViewFilter.ofProof(true));
+    List<Point> atTheMistake = numbers(run, broken, Content.PROOF);
     assertThat(atTheMistake).hasSize(4);
     for (int present = 0; present < broken; present++) {
-      assertThat(numbers(run, present, ViewFilter.ofProof(true))).isEqualTo(atTheMistake);
+      assertThat(numbers(run, present, Content.PROOF)).isEqualTo(atTheMistake);
     }
-    assertThat(numbers(run, broken, ViewFilter.ofProof(false))).isNotEqualTo(atTheMistake);
-  }
-
-  @Test
-  void aStepInThePictureOfAProofLeadsToTheNextEventThatItDraws() throws IOException {
-    Timeline run = run("raft", "figure-8b-early-commit");
-    int broken = Findings.main(run.trace()).map(run::indexOf).orElseThrow();
-    Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
-    DrawingOptions frame = DrawingOptions.of(1280, 480, THEME);
-    List<Integer> way =
-        IntStream.iterate(
-                broken, i -> i > 0, i -> diagram.next(frame, i, ViewFilter.ofProof(true), -1))
-            .boxed()
-            .toList();
-    assertThat(way).hasSizeLessThan(broken / 2).containsAll(Evidence.of(run).steps().values());
-    assertThat(diagram.next(frame, 200, ViewFilter.ofProof(false), -1)).isEqualTo(199);
+    assertThat(numbers(run, broken, Content.WHOLE_RUN)).isNotEqualTo(atTheMistake);
   }
 
   /** The places of the discs with the numbers of a proof's steps. */
-  private static List<Point> numbers(Timeline run, int present, ViewFilter look) {
+  private static List<Point> numbers(Timeline run, int present, Content content) {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
-    Drawing lanes = diagram.drawLanes(DrawingOptions.of(1280, 480, THEME), present, look);
+    Drawing lanes = diagram.drawLanes(DrawingOptions.of(1280, 480, THEME), present, content);
     return lanes.marks(Mark.Disc.class).stream()
         .filter(disc -> disc.radius() == Sizes.DISC)
         .map(Mark.Disc::centre)

@@ -19,7 +19,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -158,7 +158,7 @@ class LeaderFramesTest {
             .layOut(
                 DrawingOptions.of(1600, 900, Theme.DARK),
                 last,
-                ViewFilter.ALL.keeping(run.where(e -> e.id() == first || e.id() == last)));
+                new Content.Excerpt(run.where(e -> e.id() == first || e.id() == last)));
 
     assertThat(layout.drawing().marks(Mark.Box.class))
         .filteredOn(box -> Math.abs(box.y() + box.height() / 2 - layout.view().y(0)) < 1)

@@ -17,14 +17,13 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.selection.Selection;
 
 class LostMessagesTest {
-  private static final ViewFilter FOR_CLASS =
-      new ViewFilter(null, false, null, null, Set.of(), true, null, null);
 
   private static final double LEGEND = 680;
 
@@ -59,7 +58,11 @@ class LostMessagesTest {
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
     Drawing drawing =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .drawSlide(frame, 30, FOR_CLASS, false);
+            .drawSlide(
+                frame,
+                30,
+                new Content.Lecture(Selection.of(run).all(), Set.of(), null, true, false),
+                false);
     Mark.Words between =
         drawing.marks(Mark.Words.class).stream()
             .filter(words -> words.text().equals("p1"))
@@ -80,7 +83,12 @@ class LostMessagesTest {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.55);
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
     for (int present : new int[] {14, 18, 30, 62}) {
-      Drawing drawing = diagram.drawSlide(frame, present, FOR_CLASS, false);
+      Drawing drawing =
+          diagram.drawSlide(
+              frame,
+              present,
+              new Content.Lecture(Selection.of(run).all(), Set.of(), null, true, false),
+              false);
       List<Mark.Box> boxes =
           drawing.marks(Mark.Box.class).stream()
               .filter(box -> box.ink() == Theme.LIGHT.now())

@@ -13,7 +13,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -27,9 +27,9 @@ class MultiPaxosSlidesTest {
   private static final DrawingOptions SLIDE = new DrawingOptions(1280, 440, Theme.DARK, 1.5);
   private static final DrawingOptions PHONE = new DrawingOptions(358, 620, Theme.DARK, 1);
 
-  private record Stop(Timeline run, int index, ViewFilter look) {
+  private record Stop(Timeline run, int index, Content content) {
     DiagramLayout slide() {
-      return diagram().layOutSlide(SLIDE, index, look, false);
+      return diagram().layOutSlide(SLIDE, index, content, false, null);
     }
 
     Diagram diagram() {
@@ -43,7 +43,7 @@ class MultiPaxosSlidesTest {
     Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
     LectureStops stops = LectureStops.of(run);
     var note = first ? stops.notes().firstEntry() : stops.notes().lastEntry();
-    return new Stop(run, note.getKey(), ViewFilter.ALL.lecture(stops, note.getValue(), run));
+    return new Stop(run, note.getKey(), Content.Lecture.at(note.getValue(), false, stops, run));
   }
 
   private static List<String> texts(Drawing drawing) {
@@ -59,7 +59,7 @@ class MultiPaxosSlidesTest {
   void soDoesAPhone() throws IOException {
     Stop last = stop("02-hole", false);
 
-    assertThat(texts(last.diagram().drawColumns(PHONE, last.index, last.look)))
+    assertThat(texts(last.diagram().drawColumns(PHONE, last.index, last.content)))
         .containsSequence("b7: no-op", "b7: y", "b7: x")
         .contains("slot 1", "slot 3", "crashed", "leads");
   }

@@ -15,7 +15,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
@@ -103,7 +103,7 @@ class OmissionsTest {
     var wide =
         new Diagram(new Timeline(b.build()), (text, font) -> text.length() * font.size() * 0.75);
 
-    assertThat(wide.layOut(FRAME, last, ViewFilter.ALL).labels())
+    assertThat(wide.layOut(FRAME, last, Content.PROOF).labels())
         .anyMatch(label -> label.text().startsWith("accept 4"));
   }
 
@@ -140,7 +140,7 @@ class OmissionsTest {
   private DiagramLayout layOut(int present, int omitted) {
     Timeline run = new Timeline(b.build());
     BitSet kept = run.where(event -> event.id() != omitted);
-    return diagram(run).layOut(FRAME, present, ViewFilter.ALL.keeping(kept));
+    return diagram(run).layOut(FRAME, present, new Content.Excerpt(kept));
   }
 
   private static Diagram diagram(Timeline run) {

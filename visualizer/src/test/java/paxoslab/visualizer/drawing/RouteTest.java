@@ -19,7 +19,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -44,7 +44,7 @@ class RouteTest {
         .layOut(
             DrawingOptions.of(1600, 900, Theme.DARK),
             run.size() - 1,
-            ViewFilter.ALL.keeping(run.where(kept)));
+            new Content.Excerpt(run.where(kept)));
   }
 
   @Test
@@ -136,7 +136,7 @@ class RouteTest {
             .layOut(
                 DrawingOptions.of(1600, 900, Theme.DARK),
                 last,
-                ViewFilter.ALL.keeping(run.where(event -> true)));
+                new Content.Excerpt(run.where(event -> true)));
 
     assertThat(layout.routes())
         .filteredOn(route -> route.arrow().from() == 0)

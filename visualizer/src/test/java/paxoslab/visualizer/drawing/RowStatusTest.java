@@ -14,7 +14,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -131,7 +131,7 @@ class RowStatusTest {
     Timeline timeline =
         new Timeline(
             Samples.adapted(new Trace(run.header(), run.choices(), run.events(), List.of(late))));
-    ViewFilter proof = ViewFilter.ofProof(true).keeping(timeline.where(event -> event.id() <= 57));
+    Content proof = new Content.Excerpt(timeline.where(event -> event.id() <= 57));
 
     List<Mark.Words> words =
         new Diagram(timeline, (line, font) -> line.length() * font.size() * 0.5)

@@ -18,7 +18,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
@@ -46,7 +46,7 @@ class ShardValuesTest {
     Timeline run = LabPictureTest.run("shards", "half-a-swap");
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = DrawingOptions.of(900, 600, Theme.DARK).zoomed(8);
-    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, ViewFilter.ALL);
+    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, Content.PROOF);
     ShardHistory history = ShardHistory.of(run).orElseThrow();
 
     assertThat(history.effects()).allMatch(effect -> layout.x(effect.index()) < 0);
@@ -97,7 +97,7 @@ class ShardValuesTest {
     Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
     DiagramLayout layout =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)
-            .layOut(DrawingOptions.of(300, 600, Theme.DARK), run.size() - 1, ViewFilter.ALL);
+            .layOut(DrawingOptions.of(300, 600, Theme.DARK), run.size() - 1, Content.PROOF);
     int arrives = ShardHistory.of(run).orElseThrow().moves().get(0).arrives();
     var outline = layout.drawing().marks(Mark.Area.class).get(0).points();
     double lowest = outline.stream().mapToDouble(Point::y).max().orElseThrow();
@@ -190,7 +190,7 @@ class ShardValuesTest {
   private static Drawing draw(Timeline run) {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);
-    return diagram.layOut(frame, run.size() - 1, ViewFilter.ALL).drawing();
+    return diagram.layOut(frame, run.size() - 1, Content.PROOF).drawing();
   }
 
   /** The values in the strands; those in the clients' bars have smaller type. */

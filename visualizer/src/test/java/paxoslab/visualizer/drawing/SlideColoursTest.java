@@ -24,7 +24,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -86,10 +86,10 @@ class SlideColoursTest {
         drawings.add(ring.draw(desktop, MEASURE));
         drawings.add(ring.draw(phone, MEASURE));
       } else {
-        ViewFilter look = ViewFilter.ALL.asking(asks).lecture(stops, note, run);
+        Content content = Content.Lecture.at(note, asks, stops, run);
         int shown = LectureStops.shown(note, stop, asks, run);
-        drawings.add(diagram.drawLanes(desktop, shown, look));
-        drawings.add(diagram.drawColumns(phone, shown, look));
+        drawings.add(diagram.drawLanes(desktop, shown, content));
+        drawings.add(diagram.drawColumns(phone, shown, content));
       }
     }
     return drawings;

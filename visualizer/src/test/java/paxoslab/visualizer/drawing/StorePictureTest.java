@@ -22,7 +22,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;
@@ -44,7 +44,7 @@ class StorePictureTest {
 
   private static Drawing draw(Timeline run, int present) {
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
-    return new Diagram(run, MEASURE).drawLanes(frame, present, ViewFilter.ALL);
+    return new Diagram(run, MEASURE).drawLanes(frame, present, Content.PROOF);
   }
 
   private static List<String> texts(Drawing drawing) {
@@ -72,7 +72,7 @@ class StorePictureTest {
     int written = ObjectHistory.of(run).values().get(1).from();
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
-    DiagramLayout layout = diagram.layOut(frame, written - 1, ViewFilter.ALL);
+    DiagramLayout layout = diagram.layOut(frame, written - 1, Content.PROOF);
 
     assertThat(layout.drawing().marks(Mark.Box.class))
         .filteredOn(box -> box.ink() == THEME.panel())
@@ -101,7 +101,7 @@ class StorePictureTest {
     Timeline run = new Timeline(b.build());
     Diagram diagram = new Diagram(run, MEASURE);
     int last = run.size() - 1;
-    ViewFilter near = ViewFilter.ALL.keeping(Selection.of(run).only(List.of(last)));
+    Content near = new Content.Excerpt(Selection.of(run).only(List.of(last)));
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
     assertThat(texts(diagram.drawLanes(frame, last, near)))
         .contains("3 requests lost")
@@ -113,7 +113,7 @@ class StorePictureTest {
   void aPictureWithoutEventsStillShowsTheKey() {
     Timeline run = new Timeline(StoreSample.healthy());
     DrawingOptions frame = new DrawingOptions(1280, 500, THEME, 1.5);
-    ViewFilter none = new ViewFilter(null, false, new BitSet(), null, Set.of(), true, null, null);
+    Content none = new Content.Lecture(new BitSet(), Set.of(), null, true, false);
     assertThat(texts(new Diagram(run, MEASURE).drawSlide(frame, 0, none, true))).contains("k");
   }
 
@@ -130,9 +130,9 @@ class StorePictureTest {
 
   private static List<Mark.Box> now(Timeline run, int present, BitSet kept) {
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
-    ViewFilter look = ViewFilter.ALL.keeping(kept);
+    Content content = new Content.Excerpt(kept);
     return new Diagram(run, MEASURE)
-        .drawLanes(frame, present, look).marks(Mark.Box.class).stream()
+        .drawLanes(frame, present, content).marks(Mark.Box.class).stream()
             .filter(box -> box.ink() == THEME.now() && box.height() > 400)
             .toList();
   }
@@ -241,7 +241,7 @@ class StorePictureTest {
     }
     DrawingOptions frame = new DrawingOptions(2400, 372, Theme.DARK, 1);
     Drawing drawing =
-        new Diagram(new Timeline(b.build()), MEASURE).drawLanes(frame, 0, ViewFilter.ALL);
+        new Diagram(new Timeline(b.build()), MEASURE).drawLanes(frame, 0, Content.PROOF);
     List<Mark.Words> names =
         drawing.marks(Mark.Words.class).stream()
             .filter(words -> words.text().matches("[sc]\\d+"))

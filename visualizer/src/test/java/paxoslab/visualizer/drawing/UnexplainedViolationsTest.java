@@ -9,7 +9,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.sample.Samples;
@@ -79,8 +79,7 @@ class UnexplainedViolationsTest {
 
   private static List<String> wordsAtTheEnd(TraceBuilder b, int lastDrawn) {
     Timeline run = new Timeline(Samples.adapted(b.build()));
-    ViewFilter proof =
-        ViewFilter.ofProof(true).keeping(run.where(event -> event.id() <= lastDrawn));
+    Content proof = new Content.Excerpt(run.where(event -> event.id() <= lastDrawn));
     return new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
         .drawLanes(FRAME, run.size() - 1, proof).marks(Mark.Words.class).stream()
             .map(Mark.Words::text)

@@ -23,7 +23,7 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.selection.Selection;
@@ -66,21 +66,20 @@ class WhatIfArrowsTest {
     kept.or(timeline.arrows().events(arrow -> !arrow.loopback()));
     WhatIfLayout.Choice choice = new WhatIfLayout.Choice(false, true, run.delayed());
     Axis axis = new Columns(timeline, kept, Set.of(), choice).last(columns);
-    ViewFilter look =
-        ViewFilter.ALL
-            .marking(List.of())
-            .keeping(kept)
-            .in(
-                new WhatIfLayout(
-                    axis,
-                    0,
-                    -1,
-                    choice,
-                    -1,
-                    new WhatIfLayout.Steps(
-                        Set.of(), Map.of(), ManualRunCaptions.turningPoints(timeline))));
+    Content content =
+        new Content.WhatIf(
+            kept,
+            List.of(),
+            new WhatIfLayout(
+                axis,
+                0,
+                -1,
+                choice,
+                -1,
+                new WhatIfLayout.Steps(
+                    Set.of(), Map.of(), ManualRunCaptions.turningPoints(timeline))));
     DrawingOptions frame = new DrawingOptions(1024, 340, Theme.DARK, 1);
-    return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), look);
+    return new Diagram(timeline, MEASURE).drawLanes(frame, run.lastStep(), content);
   }
 
   private Mark.Words word(String text) {

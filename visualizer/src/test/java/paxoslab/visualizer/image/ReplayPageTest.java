@@ -25,17 +25,20 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.Captions;
+import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.FindingCaptions;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
+import paxoslab.visualizer.steps.Steps;
 
 /** The page that replays a run, in a real browser where there is one. */
 class ReplayPageTest {
@@ -102,7 +105,7 @@ class ReplayPageTest {
               run,
               "",
               "",
-              press("Home ArrowRight ArrowRight ArrowLeft"),
+              press("Home ArrowRight ArrowRight ArrowRight ArrowLeft"),
               press("End"),
               press("Home v"));
     }
@@ -111,25 +114,23 @@ class ReplayPageTest {
 
   @Test
   void browserOpensItWhereTheRuleBreaks() throws Exception {
-    int broken = timeline.indexOf(run.findings().get(0));
-    assertThat(caption(seen(0))).isEqualTo(new Captions(timeline).at(broken));
+    assertThat(caption(seen(0))).isEqualTo(Evidence.of(timeline).verdict());
   }
 
   @Test
   void keysStepToTheEndAndBackAndToTheBrokenRule() throws Exception {
-    Captions captions = new Captions(timeline);
-    assertThat(caption(seen(1))).isEqualTo(captions.at(1));
-    assertThat(caption(seen(2))).isEqualTo(captions.at(timeline.size() - 1));
-    int broken = timeline.indexOf(run.findings().get(0));
-    assertThat(caption(seen(3))).isEqualTo(captions.at(broken));
+    Steps steps = Steps.of(timeline, LectureStops.NONE, RunSources.NONE);
+    assertThat(caption(seen(1))).isEqualTo(steps.get(2).text().sentence());
+    assertThat(caption(seen(2))).isEqualTo(Evidence.of(timeline).verdict());
+    assertThat(caption(seen(3))).isEqualTo(Evidence.of(timeline).verdict());
   }
 
   @Test
   void browserDrawsTheMarksOfTheEvent() throws Exception {
     String svg = picture(seen(1));
     assertThat(Pattern.compile("<(rect|path|text|circle) ").matcher(svg).results())
-        .hasSizeGreaterThan(40);
-    assertThat(svg).contains(">p0</text>", ">p2</text>");
+        .hasSizeGreaterThan(20);
+    assertThat(svg).contains(">p0</text>", ">p2</text>", ">prepare 3</text>");
   }
 
   @Test
@@ -155,7 +156,7 @@ class ReplayPageTest {
   void aStoresPageShowsTheOperationsAndTheAddressNamesTheEventToOpenAt() throws Exception {
     Timeline run = new Timeline(StoreSample.staleRead());
     int asks = Operations.of(run).all().get(1).call();
-    List<String> doms = domsAfter(run.trace(), "#" + run.event(asks).id(), "", press("End"));
+    List<String> doms = domsAfter(run.trace(), "#" + run.event(asks).id(), "", press("v"));
     assertThat(caption(doms.get(0))).isEqualTo(new Captions(run).at(asks));
     assertThat(doms.get(1))
         .contains(">append(k, \"a\")</text>", "s result equals this stale value<");

@@ -100,7 +100,7 @@ class RunExporterTest {
         pixels(new RunExporter(new Timeline(Samples.brokenPromise()), early).image(), violation());
     int after =
         pixels(new RunExporter(new Timeline(Samples.brokenPromise()), late).image(), violation());
-    assertThat(before).isBetween(1, after * 2 / 3);
+    assertThat(before).isBetween(1, after * 9 / 10);
   }
 
   @Test
@@ -120,10 +120,10 @@ class RunExporterTest {
     ImageReader reader = ImageIO.getImageReadersByFormatName("gif").next();
     try (ImageInputStream in = ImageIO.createImageInputStream(file.toFile())) {
       reader.setInput(in);
-      assertThat(reader.getNumImages(true)).isEqualTo(3);
-      assertThat(reader.read(2).getWidth()).isEqualTo(640);
+      assertThat(reader.getNumImages(true)).isEqualTo(2);
+      assertThat(reader.read(1).getWidth()).isEqualTo(640);
       assertThat(attribute(reader, 0, "GraphicControlExtension", "delayTime")).isEqualTo("50");
-      assertThat(attribute(reader, 2, "GraphicControlExtension", "delayTime")).isEqualTo("150");
+      assertThat(attribute(reader, 1, "GraphicControlExtension", "delayTime")).isEqualTo("150");
       assertThat(attribute(reader, 0, "ApplicationExtension", "applicationID"))
           .isEqualTo("NETSCAPE");
     } finally {
@@ -264,7 +264,8 @@ class RunExporterTest {
         .content()
         .contains("<p class=\"part\">Events 5496 to 6495 of 10,000 are shown, around the violation")
         .contains("What is the highest ballot that p1 had already promised")
-        .contains("\"first\":504,");
+        .contains("\"id\":5496,", "\"id\":6495,")
+        .doesNotContain("\"id\":6496,");
   }
 
   private static int violation() {

@@ -270,7 +270,7 @@ class BranchesTest {
           Toolkit.press(pane.getCenter(), KeyCode.W);
           assertThat(pane.notice.label.getText()).startsWith("What if: replaying the run");
           Toolkit.press(pane.getCenter(), KeyCode.RIGHT);
-          assertThat(pane.index()).isEqualTo(1);
+          assertThat(pane.player.cursor().number()).isEqualTo(1);
           Toolkit.press(pane.getCenter(), KeyCode.W);
           assertThat(pane.notice.label.getText())
               .as("nothing is refused")

@@ -16,11 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.config.ProjectRoot;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
@@ -81,7 +83,7 @@ class ClusterScreenTest {
     press(KeyCode.RIGHT, KeyCode.K);
     Toolkit.await(pane, pane.screens::wantsAll);
     assertThat(pane.index()).isEqualTo(question);
-    assertThat(pane.lecture.waits()).isTrue();
+    assertThat(pane.player.cursor().current().asks()).isTrue();
   }
 
   @Test
@@ -195,5 +197,30 @@ class ClusterScreenTest {
     press(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN, KeyCode.PAGE_UP, KeyCode.F5);
     assertThat(pane.file).hasFileName("00b-majority.jsonl");
     assertThat(pane.screens.wantsAll()).isTrue();
+  }
+
+  @Test
+  void theRingOfARecordedRunFollowsTheStepsOfItsDiagram() throws Exception {
+    open(
+        Map.of(
+            "trace",
+            ProjectRoot.ofProcess()
+                .resolve("visualizer/src/test/resources/last-promise-wins.jsonl")
+                .toString()));
+    press(KeyCode.HOME, KeyCode.RIGHT, KeyCode.K);
+    Toolkit.await(pane, pane.cluster::isShown);
+    press(KeyCode.PAGE_DOWN, KeyCode.RIGHT);
+    Steps steps = pane.player.cursor().steps();
+    assertThat(pane.cluster.player().now().index()).isEqualTo(steps.index(3));
+
+    Toolkit.onScreen(
+        () -> {
+          pane.cluster.player().play();
+          for (int second = 0; second < 2 * steps.size(); second++) {
+            pane.cluster.player().tick(1);
+          }
+        });
+    assertThat(pane.cluster.player().isAtViolation()).isTrue();
+    assertThat(pane.cluster.player().isPlaying()).isFalse();
   }
 }

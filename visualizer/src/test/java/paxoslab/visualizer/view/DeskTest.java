@@ -32,7 +32,7 @@ class DeskTest {
 
   private static DiagramLayout layout(LabPane pane) {
     LanesView lanes = pane.screens.desk.lanes;
-    return lanes.diagram().layOut(lanes.frame(), pane.index(), lanes.look());
+    return lanes.diagram().layOut(lanes.frame(), pane.index(), lanes.content());
   }
 
   private static void pressWithControl(LabPane pane, KeyCode code) {
@@ -48,13 +48,14 @@ class DeskTest {
         pane -> {
           Toolkit.show(pane, LongSample.of(2_000));
           Toolkit.layout(pane);
+          pane.player.toggleAll();
           pane.player.goTo(1_000);
           double before = layout(pane).x(1_000);
           Toolkit.mouse(pane.screens.desk.lanes, MouseEvent.MOUSE_PRESSED, 700, 100);
           Toolkit.mouse(pane.screens.desk.lanes, MouseEvent.MOUSE_DRAGGED, 500, 100);
           assertThat(layout(pane).x(1_000)).isCloseTo(before - 200, within(1.0));
           assertThat(pane.index()).isEqualTo(1_000);
-          pane.player.step(1);
+          pane.player.goTo(1_001);
           assertThat(layout(pane).pan()).isZero();
         });
   }
@@ -65,6 +66,7 @@ class DeskTest {
         directory,
         pane -> {
           Toolkit.show(pane, Samples.healthy());
+          pane.player.goToStep(2);
           Toolkit.layout(pane);
           DiagramLayout layout = layout(pane);
           double y = (layout.y(0).orElseThrow() + layout.y(1).orElseThrow()) / 2;

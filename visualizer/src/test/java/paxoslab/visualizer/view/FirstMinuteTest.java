@@ -138,7 +138,7 @@ class FirstMinuteTest {
         pane ->
             new StartView(
                 Toolkit.GALLERY,
-                directory.resolve("results.json"),
+                directory,
                 List.of(),
                 run -> {},
                 pane.branches,
@@ -149,14 +149,9 @@ class FirstMinuteTest {
 
   @Test
   void afterAGradingTheStartPageBeginsAtTheMistake() throws Exception {
-    Files.writeString(
-        directory.resolve("results.json"),
-        """
-        {"lessons": [
-          {"id": "A07", "title": "A promise", "failure":
-            {"rule": "promise-kept", "text": "p1 broke it.", "trace": "target/lab/run.jsonl"}},
-          {"id": "A08", "title": "Fine"}]}
-        """);
+    // A grading that stops at its first failure writes no results.json.
+    Files.copy(directory.resolve("run.jsonl"), directory.resolve("A07-3.jsonl"));
+    Files.writeString(directory.resolve("failed.txt"), "/A07\t2\tskeleton\n/A07\t3\tskeleton");
     Toolkit.inWindow(
         directory,
         pane -> {
@@ -196,7 +191,7 @@ class FirstMinuteTest {
           Button last =
               pane.lookupAll(".button").stream()
                   .map(Button.class::cast)
-                  .filter(b -> b.getAccessibleText().startsWith("Last event"))
+                  .filter(b -> b.getAccessibleText().startsWith("Last step"))
                   .findAny()
                   .orElseThrow();
           Toolkit.press(last, KeyCode.SPACE);
@@ -204,7 +199,7 @@ class FirstMinuteTest {
           Toolkit.press(last, KeyCode.SPACE);
           assertThat(pane.index()).isZero();
           Toolkit.press(last, KeyCode.ENTER);
-          assertThat(pane.run().playhead().atEnd()).isTrue();
+          assertThat(pane.player.isAtEnd()).isTrue();
         });
   }
 

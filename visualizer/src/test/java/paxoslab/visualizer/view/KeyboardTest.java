@@ -11,6 +11,7 @@ import javafx.scene.input.MouseEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.sample.Samples;
 
 /** The desk can be used without a mouse. */
@@ -51,7 +52,7 @@ class KeyboardTest {
           Toolkit.show(pane, Samples.brokenPromise());
 
           Toolkit.press(pane.screen(), KeyCode.E);
-          assertThat(pane.screens.desk.lanes.look().proof()).isFalse();
+          assertThat(pane.screens.desk.lanes.content()).isEqualTo(Content.WHOLE_RUN);
           Toolkit.press(pane.screen(), KeyCode.R);
           assertThat(pane.notice.explains()).isTrue();
         });

@@ -6,6 +6,7 @@ import static paxoslab.visualizer.view.Toolkit.whatIf;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -118,7 +119,7 @@ class LectureTest {
   /** Goes to the lecture's first question. */
   static Note toQuestion(LabPane pane) {
     pane.player.goTo(questions(pane).findFirst().orElseThrow());
-    return pane.lecture.here();
+    return pane.lecture.note();
   }
 
   private static Stream<Integer> questions(LabPane pane) {
@@ -192,7 +193,7 @@ class LectureTest {
     inWindow(
         Toolkit.GALLERY.resolve("01-one-proposer.jsonl"),
         pane -> {
-          while (!pane.lecture.waits()) {
+          while (!pane.player.cursor().current().asks()) {
             press(pane, KeyCode.PAGE_DOWN, "");
           }
           int asked = event(pane);
@@ -286,7 +287,7 @@ class LectureTest {
         pane -> {
           press(pane, KeyCode.END, "");
           Toolkit.layout(pane);
-          assertThat(pane.lecture.here().choices()).hasSizeGreaterThan(3);
+          assertThat(pane.lecture.note().choices()).hasSizeGreaterThan(3);
           assertThat(pane.screens.slide.lookup(".picture").getLayoutBounds().getHeight())
               .isGreaterThan(pane.getHeight() / 2);
         });
@@ -303,10 +304,10 @@ class LectureTest {
         Toolkit.GALLERY.resolve("05-duel.jsonl"),
         pane -> {
           Note question = toQuestion(pane);
-          pane.player.step(-1);
+          pane.player.step(false);
           press(pane, KeyCode.SPACE, " ");
           pane.player.tick();
-          assertThat(pane.lecture.here()).isEqualTo(question);
+          assertThat(pane.lecture.note()).isEqualTo(question);
           assertThat(pane.player.playing()).isFalse();
           press(pane, KeyCode.DIGIT1, "1");
           assertThat(told(pane)).contains(asShown(question.answer()));
@@ -379,7 +380,7 @@ class LectureTest {
     inWindow(
         onDiagram(run),
         pane -> {
-          pane.player.goTo(pane.run().timeline().size() - 1);
+          pane.player.toEnd(true);
           assertThat(words(pane).keySet().stream().filter(word -> word.contains("is cut off")))
               .hasSameSizeAs(pane.run().timeline().cuts());
         });
@@ -425,8 +426,11 @@ class LectureTest {
         trace,
         pane -> {
           press(pane, KeyCode.P, "p");
-          pane.player.goTo(pane.run().timeline().size() - 1);
-          assertThat(words(pane).keySet())
+          List<String> seen = new ArrayList<>();
+          while (pane.player.step(true)) {
+            seen.addAll(words(pane).keySet());
+          }
+          assertThat(seen)
               .as("its first operation to its last")
               .anyMatch(word -> word.startsWith("\"served\""))
               .anyMatch(word -> word.startsWith("get(k)"));

@@ -41,7 +41,7 @@ class RemoteTest {
           press(pane, KeyCode.PAGE_DOWN);
           assertThat(pane.screens.isBlank()).isFalse();
           assertThat(pane.screens.wantsAll()).isTrue();
-          assertThat(pane.lecture.waits()).isTrue();
+          assertThat(pane.player.cursor().current().asks()).isTrue();
         });
   }
 

@@ -124,13 +124,8 @@ class StartViewTest {
 
   @Test
   void itBeginsAtTheLabOfTheLastLectureOrElseOfTheMistake() throws Exception {
-    Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), root.resolve("T20.jsonl"));
-    Files.writeString(
-        root.resolve("results.json"),
-        """
-        {"lessons": [{"id": "T20", "title": "A voter crashes", "failure":
-          {"rule": "one-vote", "text": "s1 voted twice.", "trace": "T20.jsonl"}}]}
-        """);
+    Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), root.resolve("T20-1.jsonl"));
+    Files.writeString(root.resolve("failed.txt"), "raft/T20\t1\tskeleton");
     Toolkit.onScreen(
         () -> {
           LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);

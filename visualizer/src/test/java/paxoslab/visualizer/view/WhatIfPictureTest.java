@@ -73,7 +73,7 @@ class WhatIfPictureTest {
   private static Drawing lower(LabPane pane) throws Exception {
     LanesView lanes = whatIf(pane).lower();
     return onScreen(
-        () -> pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.look()));
+        () -> pane.run().diagram().drawLanes(lanes.frame(), pane.index(), lanes.content()));
   }
 
   /** The words of the legend, or of the picture. */
@@ -151,7 +151,7 @@ class WhatIfPictureTest {
   void theTableHasAProposersOwnAcceptanceWithItsRequest() throws Exception {
     LabPane pane = after("docs/gallery/02-adoption", SECOND_STOP, KeyCode.DIGIT1);
     Timeline run = whatIf(pane).compared().timeline();
-    BitSet kept = Objects.requireNonNull(whatIf(pane).lower().look().kept());
+    BitSet kept = Objects.requireNonNull(whatIf(pane).lower().content().events());
     int last = new WhatIfEvents(run, -1, 0, RunSummary.NONE).last(kept);
     assertThat(Acceptors.of(run).at(last, 0, 2).na()).isEqualTo(5);
   }
@@ -204,8 +204,8 @@ class WhatIfPictureTest {
     for (KeyCode key : List.of(KeyCode.PAGE_DOWN, KeyCode.W, KeyCode.DIGIT2, KeyCode.PAGE_DOWN)) {
       press(pane, key);
     }
-    assertThat(pane.lecture.here()).isNotNull().matches(stop -> !stop.ask().isEmpty());
-    assertThat(pane.lecture.waits()).isFalse();
+    assertThat(pane.lecture.note()).isNotNull().matches(stop -> !stop.ask().isEmpty());
+    assertThat(pane.player.cursor().current().asks()).isFalse();
   }
 
   private static List<String> answers(LabPane pane) throws Exception {

@@ -75,7 +75,7 @@ class WindowSmokeTest {
   @Test
   void pressedKeysStepAndJump() {
     robot.type(KeyCode.RIGHT, KeyCode.RIGHT, KeyCode.LEFT);
-    assertThat(index()).isEqualTo(1);
+    assertThat(onScreen(() -> pane.player.cursor().number())).isEqualTo(1);
     robot.type(KeyCode.V);
     assertThat(index()).isEqualTo(FINDING);
     robot.type(KeyCode.HOME);
@@ -112,7 +112,7 @@ class WindowSmokeTest {
     robot.type(KeyCode.P);
     assertThat(onScreen(() -> pane.screens.wantsAll())).isTrue();
     robot.type(KeyCode.PAGE_DOWN, KeyCode.PAGE_DOWN);
-    assertThat(index()).isEqualTo(2);
+    assertThat(onScreen(() -> pane.player.cursor().number())).isEqualTo(2);
     robot.type(KeyCode.Q);
     assertThat(onScreen(() -> pane.screens.slide.question() != null)).isTrue();
     robot.type(KeyCode.P);
@@ -125,6 +125,6 @@ class WindowSmokeTest {
     robot.interact(() -> pane.open(broken));
     assertThat(onScreen(() -> pane.notice.label.getText())).contains("broken.jsonl", "line 1");
     robot.type(KeyCode.END);
-    assertThat(index()).isEqualTo(28);
+    assertThat(index()).isEqualTo(FINDING);
   }
 }

@@ -31,7 +31,7 @@ import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -157,7 +157,7 @@ public final class Decisions {
     // With a constant width, words of another length can't move anything.
     Diagram diagram = new Diagram(run, (text, font) -> 2 * font.size());
     for (boolean proof : new boolean[] {true, false}) {
-      List<Mark> marks = diagram.layOut(FRAME, end, ViewFilter.ofProof(proof)).drawing().marks();
+      List<Mark> marks = diagram.layOut(FRAME, end, new Content.Run(proof)).drawing().marks();
       Stream<String> shapes =
           marks.stream()
               .map(

@@ -17,6 +17,8 @@ import paxoslab.visualizer.cluster.Moment;
 import paxoslab.visualizer.cluster.Motion;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.StepCursor;
 
 /**
  * The playhead of the cluster view, in a recorded or a live run. A live run is a trace that reaches
@@ -58,6 +60,9 @@ public final class ClusterPlayer {
   private double validUntil;
 
   private boolean computing;
+
+  /** Null for a live run, whose future is unknown. */
+  private @Nullable StepPlayback steps;
 
   /** The UI that owns a player. */
   public interface Host {
@@ -158,9 +163,32 @@ public final class ClusterPlayer {
 
   // ---- moving ----
 
+  /** Moves a recorded run by the steps of a cursor from now on. */
+  public void follow(StepCursor cursor) {
+    steps = new StepPlayback(cursor, run.motion());
+    show(steps.rest());
+  }
+
+  /** The step or single event that the ring shows; empty in a live run, and between events. */
+  public Optional<Step> currentStep() {
+    return Optional.ofNullable(steps)
+        .map(StepPlayback::cursor)
+        .filter(cursor -> cursor.isOnStep() || now.equals(run.motion().atEvent(now.index())))
+        .map(StepCursor::current);
+  }
+
+  public void toStart() {
+    if (steps == null) {
+      goTo(0);
+    } else {
+      steps.cursor().goTo(0);
+      show(steps.rest());
+    }
+  }
+
   public void play() {
     if (isAtEnd() && session == null) {
-      goTo(0);
+      toStart();
     }
     playing = !isAtEnd();
     pauseAt = Double.POSITIVE_INFINITY;
@@ -182,6 +210,9 @@ public final class ClusterPlayer {
   public void tick(double seconds) {
     if (!playing) {
       return;
+    } else if (steps != null) {
+      show(steps.play(seconds * speed));
+      return;
     }
     Motion motion = run.motion();
     double next = motion.atSecond(motion.secondsAt(now) + seconds * speed).micros();
@@ -196,13 +227,20 @@ public final class ClusterPlayer {
   /** Moves to a virtual time, but not past the computed part of the run. */
   public void goTo(double micros) {
     double limit = isBehind() ? validUntil : run.end();
-    show(run.motion().atTime(Math.max(0, Math.min(micros, limit))));
+    jump(run.motion().atTime(Math.max(0, Math.min(micros, limit))));
   }
 
   public void goToEvent(int index) {
     if (index != now.index()) {
-      show(run.motion().atEvent(index));
+      jump(run.motion().atEvent(index));
     }
+  }
+
+  private void jump(Moment moment) {
+    if (steps != null) {
+      steps.cursor().goToEvent(moment.index());
+    }
+    show(moment);
   }
 
   private void show(Moment moment) {
@@ -220,11 +258,19 @@ public final class ClusterPlayer {
   }
 
   private boolean isAtEnd() {
+    if (steps != null) {
+      return steps.isAtEnd() && !steps.isMoving();
+    }
     return isComplete() && now.micros() >= run.end();
   }
 
-  /** Pauses at the next or previous headline or message, skipping routine messages. */
+  /** Pauses at the next or previous step; in a live run, at a headline or a new message. */
   public void step(boolean forwards) {
+    if (steps != null) {
+      playing = false;
+      show(steps.move(forwards));
+      return;
+    }
     whenComputed(
         () -> {
           NavigableSet<Double> stops = headlines();
@@ -241,6 +287,10 @@ public final class ClusterPlayer {
    * these two keys.
    */
   public void turnPage(boolean forwards) {
+    if (steps != null) {
+      step(forwards);
+      return;
+    }
     whenComputed(
         () -> {
           Double stop =

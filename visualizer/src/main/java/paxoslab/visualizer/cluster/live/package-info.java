@@ -5,7 +5,8 @@
  * <p>Imports {@code bundle}, {@code cli.common}, {@code course}, {@code debug}, {@code diagnose},
  * {@code explore}, {@code host}, {@code lab}, {@code runner}, {@code sim}, {@code solution}, {@code
  * store}, {@code trace}, {@code visualizer.branch}, {@code visualizer.cluster}, {@code
- * visualizer.playback}, {@code visualizer.playback.protocol}, {@code visualizer.playback.source},
+ * visualizer.playback}, {@code visualizer.playback.narration}, {@code
+ * visualizer.playback.protocol}, {@code visualizer.playback.source}, {@code visualizer.steps},
  * {@code wire}.
  *
  * <pre>{@code

@@ -28,6 +28,8 @@ final class LabelSearch {
   /** The rank of a message that a lecture is about. Without room, its label hides other lines. */
   static final double CITED = PROOF + 1.5;
 
+  static final double CURRENT = 5 * PROOF;
+
   /** A label with more characters than this would hide its message, so it takes two rows. */
   private static final int LONG = 36;
 
@@ -118,7 +120,7 @@ final class LabelSearch {
             .toList();
     List<Integer> first = all.stream().filter(i -> labels.get(i).rank() >= PROOF - 2).toList();
     // A label that has room where it belongs isn't pushed aside by one that may go elsewhere.
-    for (int i : first.stream().filter(i -> !place(i) && !(mustCover(i) && cover(i))).toList()) {
+    for (int i : first.stream().filter(i -> !placeEarly(i)).toList()) {
       Label label = labels.get(i);
       if (label.rank() < PROOF || !area.leads() || !lead(i)) {
         Label other = label.fallback();
@@ -133,6 +135,33 @@ final class LabelSearch {
     }
     all.stream().skip(first.size()).forEach(this::place);
     return placed;
+  }
+
+  private boolean placeEarly(int index) {
+    if (labels.get(index).rank() == CURRENT) {
+      return place(index) || cover(index) || lead(index) || force(index);
+    }
+    return place(index) || (mustCover(index) && cover(index));
+  }
+
+  /** Places a label inside the bounds, over as few other labels and symbols as possible. */
+  private boolean force(int index) {
+    Form form = forms(index).get(0);
+    Box bounds = area.bounds();
+    Function<Spot, Box> inside =
+        spot -> {
+          Box box = form.size().at(spot.centre());
+          double x = Math.max(bounds.x(), Math.min(box.x(), bounds.right() - box.width()));
+          double y = Math.max(bounds.y(), Math.min(box.y(), bounds.bottom() - box.height()));
+          return new Box(x, y, box.width(), box.height());
+        };
+    Optional<Spot> best =
+        spots(form)
+            .min(
+                Comparator.comparing(
+                    inside.andThen(box -> taken.stream().filter(box::overlaps).count())));
+    best.ifPresent(spot -> take(form, inside.apply(spot), spot.meant(), true, List.of()));
+    return best.isPresent();
   }
 
   /** The rows of a text that has no room in one. */

@@ -16,6 +16,9 @@ public final class Labels {
   /** The rank of a message that a lecture is about. */
   public static final double CITED = LabelSearch.CITED;
 
+  /** The rank of what the current step is about. Such a label is always written. */
+  public static final double CURRENT = LabelSearch.CURRENT;
+
   /** The ink of a label that has its place, but isn't written yet. */
   public static final int LATER = 0x00ffffff;
 

@@ -209,4 +209,24 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
   public Drawing finish() {
     return new Drawing(frame.width(), frame.height(), theme().ground(), marks);
   }
+
+  /** A disc with a number or a sign in it. */
+  public void disc(Point centre, String text, double radius, int ink) {
+    Theme theme = theme();
+    Font font = font(radius * 1.15, true);
+    add(new Mark.Disc(centre, px(radius), ink));
+    centred(centre, text, font, theme.ground());
+  }
+
+  /** The symbol of a broken rule: a triangle with an exclamation mark. */
+  public void triangle(Point centre, double size) {
+    double half = px(size);
+    double wide = half * 1.1;
+    double low = half * 0.85;
+    var corners = List.of(centre.plus(0, -half), centre.plus(wide, low), centre.plus(-wide, low));
+    add(new Mark.Area(corners, theme().violation()));
+    Point top = centre.plus(0, -half * 0.35);
+    add(new Mark.Line(top, centre.plus(0, half * 0.28), half * 0.24, 0, 0xffffffff));
+    add(new Mark.Disc(centre.plus(0, half * 0.6), half * 0.14, 0xffffffff));
+  }
 }

@@ -32,7 +32,7 @@ public record WhatIfLayout(
       Map<Integer, String> turningPoints,
       int outcome,
       Fate fate) {
-    static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of());
+    public static final Steps NONE = new Steps(Set.of(), Map.of(), Map.of());
 
     public Steps(
         Set<Integer> wrong, Map<Integer, String> labels, Map<Integer, String> turningPoints) {
@@ -66,17 +66,23 @@ public record WhatIfLayout(
     this(axis, middle, message, choice, -1, Steps.NONE);
   }
 
-  Mode mode() {
-    if (choice == null) {
-      return divergence < 0 ? Mode.COMPARISON : Mode.OUTCOME;
-    } else if (choice.manual()) {
-      return divergence < 0 ? Mode.MANUAL : Mode.CLUSTERS;
-    }
-    return Mode.QUESTION;
+  /** True if the user decides about every message. */
+  public boolean isManual() {
+    return choice != null && choice.manual();
+  }
+
+  /** True if captions beside the diagram state each step and the result. */
+  public boolean isOutcome() {
+    return divergence >= 0;
   }
 
   /** The send index of the message that the user is asked about; -1 for none. */
   public int asked() {
     return choice != null && choice.asks() ? message : -1;
+  }
+
+  /** True for one of two clusters that got the same messages, with and without a rule. */
+  public boolean isOneOfTwoClusters() {
+    return isManual() && isOutcome();
   }
 }

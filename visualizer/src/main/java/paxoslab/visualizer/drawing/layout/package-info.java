@@ -6,7 +6,7 @@
  * visualizer.playback.state}.
  *
  * <pre>{@code
- * ViewFilter proof = ViewFilter.ALL.keeping(events);
+ * Content excerpt = new Content.Excerpt(events);
  * double column = Axis.of(timeline, events, Set.of()).at(11);
  * }</pre>
  */

@@ -63,7 +63,7 @@ public abstract sealed class Protocol permits PaxosProtocol, LabProtocol {
     return new NodeState("", open, -1, false, down, List.of());
   }
 
-  private boolean isDown(int index, int lane) {
+  public final boolean isDown(int index, int lane) {
     return run.hasCrashes()
         && run.last(index, lane, Origins::isCrash).orElse(null) instanceof TraceEvent.Kill;
   }

@@ -14,6 +14,8 @@ import paxoslab.debug.Place;
 
 /** A few statements of a student's code that explain one step, each in one row. */
 public record Snippet(List<Row> rows) {
+  private static final int SCREEN_LINES = 13;
+
   private static final int BEFORE = 2;
 
   private static final String CONTROL = "(\\}? ?else|if|for|while|do|try|switch|synchronized)\\b.*";
@@ -161,5 +163,21 @@ public record Snippet(List<Row> rows) {
   private static int indent(String line) {
     String spaces = line.replace("\t", "    ");
     return spaces.length() - spaces.stripLeading().length();
+  }
+
+  /** The lines of a place, marked, among as many neighbours as fit a screen. */
+  public static Snippet around(RunSources code, Blame blame) {
+    List<String> file = code.files().getOrDefault(blame.first().file(), List.of());
+    int last = Math.min(file.size(), blame.last() + SCREEN_LINES / 4);
+    int first = Math.max(1, last - SCREEN_LINES + 1);
+    List<Row> rows = new ArrayList<>();
+    for (int number = first; number <= last; number++) {
+      String line = file.get(number - 1).replace("\t", "  ");
+      boolean marked = blame.first().line() <= number && number <= blame.last();
+      rows.add(
+          new Row(
+              number, line.length() - line.stripLeading().length(), line.strip(), marked, false));
+    }
+    return new Snippet(rows);
   }
 }

@@ -173,8 +173,8 @@ public final class ClusterView extends BorderPane {
     HBox bar =
         new HBox(
             play,
-            keys.button("Back", "←", "The previous message or event", () -> player.step(false)),
-            keys.button("Step", "→", "The next message or event", () -> player.step(true)),
+            keys.button("Back", "←", "The previous step", () -> player.step(false)),
+            keys.button("Step", "→", "The next step", () -> player.step(true)),
             track,
             clock,
             keys.button("Slower", "[", "Half the speed", () -> player.changeSpeed(false)),
@@ -213,6 +213,7 @@ public final class ClusterView extends BorderPane {
   private Drawing draw(DrawingOptions frame) {
     ClusterDrawing drawing =
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
+    player.currentStep().ifPresent(drawing::describe);
     if (player.now().equals(question)) {
       drawing.keepQuestionOpen();
     }
@@ -281,11 +282,11 @@ public final class ClusterView extends BorderPane {
     }
     switch (key.getCode()) {
       case SPACE -> playOrPause();
-      case LEFT -> player.step(false);
-      case RIGHT -> player.step(true);
+      case LEFT -> step(false, key.isShiftDown());
+      case RIGHT -> step(true, key.isShiftDown());
       case PAGE_UP -> player.turnPage(false);
       case PAGE_DOWN -> player.turnPage(true);
-      case HOME -> player.goTo(0);
+      case HOME -> player.toStart();
       case END -> player.goTo(player.seen());
       case PLUS, ADD, EQUALS, CLOSE_BRACKET -> player.changeSpeed(true);
       case MINUS, SUBTRACT, OPEN_BRACKET -> player.changeSpeed(false);
@@ -300,6 +301,15 @@ public final class ClusterView extends BorderPane {
       }
     }
     return true;
+  }
+
+  private void step(boolean forwards, boolean byEvent) {
+    if (byEvent) {
+      player.pause();
+      player.whenComputed(() -> player.goToEvent(player.now().index() + (forwards ? 1 : -1)));
+    } else {
+      player.step(forwards);
+    }
   }
 
   private boolean pressOnCards(KeyEvent key) {

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.view.run;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,9 +22,15 @@ import paxoslab.visualizer.drawing.DiagramLayout.ArrowHit;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
-import paxoslab.visualizer.drawing.layout.Trait;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.panes.CodeDrawing;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.selection.Selection;
+import paxoslab.visualizer.playback.source.Snippet;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.widgets.Appearance;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
@@ -60,7 +67,9 @@ public final class LanesView extends CanvasView {
   private static final double BUTTON = 32;
 
   private final Tooltip hint = new Tooltip();
-  private ViewFilter look = ViewFilter.ALL;
+  private Content content = Content.PROOF;
+  private @Nullable BitSet lit;
+  private @Nullable Snippet code;
   private double zoom = 1;
   private RunScreen run = RunScreen.NONE;
   private IntSupplier present = () -> 0;
@@ -130,21 +139,23 @@ public final class LanesView extends CanvasView {
     }
     run = newRun;
     present = newRun::index;
-    look = ViewFilter.ofProof(true);
+    content = Content.PROOF;
     zoom = 1;
     pan = 0;
     Optional<String> hidden = Protocol.of(newRun.timeline()).hiddenMessages();
     Styles.shown(paxos, hidden.isPresent());
     paxos.setText(hidden.orElse(""));
-    unfold();
-    paint(this::draw);
+    opened = paxos.isSelected() ? unfolded() : null;
   }
 
   private DiagramLayout laidOut() {
-    return diagram().layOut(frame(), present.getAsInt(), look);
+    return diagram().layOut(frame(), present.getAsInt(), content(), lit);
   }
 
   private Drawing draw(DrawingOptions frame) {
+    if (code != null) {
+      return CodeDrawing.of(code, frame, CanvasPainter.measure());
+    }
     DiagramLayout layout = laidOut();
     Drawing lanes = layout.drawing();
     List<Mark> marks = new ArrayList<>(overlay.apply(layout, frame));
@@ -169,9 +180,12 @@ public final class LanesView extends CanvasView {
 
   /** Shows or hides the messages between a store's servers, according to the toggle button. */
   private void unfold() {
-    opened =
-        paxos.isSelected() ? new Diagram(run.timeline().unfolded(), CanvasPainter.measure()) : null;
+    opened = paxos.isSelected() ? unfolded() : null;
     repaint();
+  }
+
+  private Diagram unfolded() {
+    return new Diagram(run.timeline().unfolded(), CanvasPainter.measure());
   }
 
   /** The current diagram, with or without the messages between a store's servers. */
@@ -180,17 +194,17 @@ public final class LanesView extends CanvasView {
   }
 
   /** Draws a compared run or a what-if run, up to an event. */
-  public void strip(RunScreen strip, int last, ViewFilter newLook) {
+  public void strip(RunScreen strip, int last, Content newContent) {
     run = strip;
     present = () -> last;
-    look = newLook;
+    content = newContent;
     paint(this::draw);
     setAccessibleText(NAME + ". " + strip.captions().at(last));
   }
 
   /** The diagram's legend, scaled to fit a row of buttons. */
   public Drawing legend(DrawingOptions frame) {
-    return run.diagram().drawLegend(frame.scaled(Math.max(1, frame.height() / BUTTON)), look);
+    return run.diagram().drawLegend(frame.scaled(Math.max(1, frame.height() / BUTTON)), content);
   }
 
   /** The drawing options. Text is larger for a class if there is room. */
@@ -198,18 +212,18 @@ public final class LanesView extends CanvasView {
   public DrawingOptions frame() {
     Appearance window = window();
     boolean presents = window != null && window.presents();
-    double most = presents || !look.has(Trait.MARGINS) ? DrawingOptions.PRESENT : DESK;
-    boolean two = !look.has(Trait.TABLE);
+    double most = presents || isBranch() ? DrawingOptions.PRESENT : DESK;
+    boolean two = content instanceof Content.WhatIf whatIf && whatIf.layout().isOneOfTwoClusters();
     double lanes = two ? HALF : Math.max(STRIP, LANE * run.timeline().peerLanes().size());
-    double needs = look.has(Trait.MARGINS) ? HIGH : lanes;
+    double needs = isBranch() ? lanes : HIGH;
     double room = ROOM;
     if (two) {
       room = ROOM - TABLE;
-    } else if (look.has(Trait.ALL_IN_FLIGHT)) {
+    } else if (content instanceof Content.WhatIf whatIf && whatIf.layout().isManual()) {
       room = HAND;
     }
     double scale = Math.max(1, Math.min(most, Math.min(getHeight() / needs, getWidth() / room)));
-    boolean byTime = window != null && window.byTime() && look.has(Trait.MARGINS);
+    boolean byTime = window != null && window.byTime() && !isBranch();
     return new DrawingOptions(
         getWidth(),
         getHeight(),
@@ -231,22 +245,65 @@ public final class LanesView extends CanvasView {
     repaint();
   }
 
-  public ViewFilter look() {
-    return look;
+  /**
+   * What is drawn. A page of steps can't be zoomed, spaced by time or unfolded, but the run can.
+   */
+  public Content content() {
+    boolean paged = content instanceof Content.Replay || content instanceof Content.Lecture;
+    return paged && (zoom != 1 || opened != null || frame().byTime()) ? Content.WHOLE_RUN : content;
   }
 
-  public void look(ViewFilter newLook) {
-    look = newLook;
+  private boolean isBranch() {
+    return content instanceof Content.WhatIf || content instanceof Content.Comparison;
+  }
+
+  /** The events that are not dimmed; null if none is. */
+  public @Nullable BitSet lit() {
+    return lit;
+  }
+
+  public void light(@Nullable BitSet events) {
+    lit = events;
     repaint();
   }
 
-  /** The index of the next event that the diagram shows, or of the previous one if negative. */
-  public int neighbour(int by) {
-    return diagram().next(frame(), run.index(), look, by);
+  /**
+   * Shows the current step.
+   *
+   * @param all true to draw the whole run around it
+   */
+  public void show(StepCursor cursor, boolean all) {
+    Step step = cursor.current();
+    boolean inProof =
+        content.equals(Content.PROOF) && !cursor.isOnStep() && isInProof(step.index());
+    present = step::shown;
+    code = step.code();
+
+    if (all) {
+      content = Content.WHOLE_RUN;
+    } else if (!inProof) {
+      content = step.diagram();
+    }
+    paint(this::draw);
+  }
+
+  /** A click on an event of the proof must not replace its diagram. */
+  private boolean isInProof(int index) {
+    Timeline timeline = run.timeline();
+    return Evidence.about(timeline, index)
+        .filter(
+            found ->
+                timeline.indexOf(found.at()) == index
+                    || Selection.of(timeline).proof(found).stream()
+                        .anyMatch(events -> events.get(index)))
+        .isPresent();
   }
 
   /** The event at a point; for a message, its arrival or loss. */
   public OptionalInt eventAt(double x, double y) {
+    if (code != null) {
+      return OptionalInt.empty();
+    }
     return arrowAt(x, y)
         .map(arrow -> OptionalInt.of(arrow.index()))
         .orElseGet(() -> laidOut().eventAt(x, y));
@@ -268,7 +325,7 @@ public final class LanesView extends CanvasView {
   private void point(double x, double y) {
     String words = words(x, y);
     hint(words);
-    setCursor(words == null || !look.has(Trait.MARGINS) ? null : Cursor.HAND);
+    setCursor(words == null || isBranch() ? null : Cursor.HAND);
     highlight(arrowAt(x, y).orElse(null));
   }
 

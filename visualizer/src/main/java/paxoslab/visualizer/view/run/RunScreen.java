@@ -6,7 +6,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.drawing.Diagram;
-import paxoslab.visualizer.drawing.Overview;
+import paxoslab.visualizer.drawing.panes.Overview;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;

@@ -3,9 +3,10 @@
  *
  * <p>Imports {@code diagnose}, {@code trace}, {@code visualizer.branch}, {@code
  * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
- * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.narration},
- * {@code visualizer.playback.protocol}, {@code visualizer.playback.source}, {@code
- * visualizer.playback.state}, {@code visualizer.view.widgets}.
+ * visualizer.drawing.panes}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
+ * visualizer.playback.state}, {@code visualizer.steps}, {@code visualizer.view.widgets}.
  *
  * <pre>{@code
  * lanes.show(RunScreen.of(timeline));

@@ -70,16 +70,16 @@ record RunCards(Consumer<Path> open, Executor background) {
   }
 
   Node of(FailedTest failure) {
-    CanvasView picture = new CanvasView("A diagram of " + failure.testName());
-    Label verdict = Styles.text(failure.text(), "verdict");
-    String test = "In the test \"" + failure.title() + '"';
+    CanvasView picture = new CanvasView("A diagram of " + RunTitles.withId(failure.header()));
+    Label verdict = Styles.text("Reading the run …", "verdict");
+    String test = "In the test \"" + failure.header().title() + '"';
     VBox words = new VBox(verdict, Styles.text(test, "second"));
     words.setMaxHeight(Region.USE_PREF_SIZE);
     Label go = Styles.label("See why ▸", "primary");
     go.setMinWidth(Region.USE_PREF_SIZE);
     HBox card = Styles.growing(new HBox(picture, Styles.growing(words), go));
     background.execute(() -> read(failure.trace(), picture, verdict, false));
-    String name = "See what went wrong in " + failure.testName();
+    String name = "See what went wrong in " + RunTitles.withId(failure.header());
     return Styles.clickable(card, name, () -> open.accept(failure.trace()), "card", "mistake");
   }
 

@@ -59,14 +59,14 @@ public final class StartView extends BorderPane {
   /**
    * Creates the page.
    *
-   * @param results the file that holds the results of the last test run
+   * @param output the folder with the traces of failed tests
    * @param recent the runs opened last, the latest first
    * @param cluster starts a live cluster
    * @param background draws the thumbnails, which takes longer than showing the titles
    */
   public StartView(
       Path gallery,
-      Path results,
+      Path output,
       List<Path> recent,
       Consumer<Path> open,
       Branches live,
@@ -74,7 +74,7 @@ public final class StartView extends BorderPane {
       Executor background) {
     cards = new RunCards(open, background);
     clusterPage = new ClusterPage(cluster, background);
-    List<FailedTest> failures = FailedTest.in(results);
+    List<FailedTest> failures = FailedTest.in(output, MAX_FAILURES);
     addFailures(failures);
     List<Path> failed = failures.stream().map(FailedTest::trace).map(Chapters::normal).toList();
     Predicate<Path> elsewhere = run -> Chapters.holds(run, gallery) || failed.contains(run);
@@ -194,9 +194,9 @@ public final class StartView extends BorderPane {
       return;
     }
     HBox row = Styles.styled(new HBox(), "mistakes");
-    all.stream().limit(MAX_FAILURES).map(cards::of).forEach(row.getChildren()::add);
-    String count = all.size() == 1 ? "1 bug" : all.size() + " problems";
-    VBox found = new VBox(6, Styles.label("Your last grading found " + count, "heading"), row);
+    all.stream().map(cards::of).forEach(row.getChildren()::add);
+
+    VBox found = new VBox(6, Styles.label("Your latest failed runs", "heading"), row);
     own.getChildren().add(Styles.growing(found));
   }
 

@@ -142,16 +142,6 @@ public final class Branches {
     runner.forget();
   }
 
-  /**
-   * True if a run can be branched. A lab's gallery runs name no solution, so they need the
-   * reference.
-   */
-  public static boolean canBranch(Header header) {
-    return header.lab().isEmpty()
-        || header.solution() != null
-        || SolutionFinder.hasDurable(ProjectRoot.ofProcess());
-  }
-
   /** Starts a what-if at the current event, or leaves it. */
   public void toggle() {
     if (session != null && isOn() && !session.isManual()) {

@@ -19,7 +19,7 @@ import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
@@ -195,11 +195,9 @@ final class CompareView extends BorderPane {
     double length = Math.max(own.length(), its.length());
     double place = run.timeline().size() == 0 ? 0 : own.at(run.index());
     int shown = run.playhead().atEnd() ? others.length() : its.firstFrom(Math.nextUp(place));
-    ViewFilter ours =
-        ViewFilter.ALL.keeping(kept).in(new WhatIfLayout(own.until(length), place, -1, null));
+    Content ours = new Content.Comparison(kept, own.until(length), place);
     lower.strip(run, run.index(), ours);
-    ViewFilter theirs =
-        ViewFilter.ALL.keeping(others).in(new WhatIfLayout(its.until(length), place, -1, null));
+    Content theirs = new Content.Comparison(others, its.until(length), place);
     upper.strip(compared(), Math.max(0, shown - 1), theirs);
   }
 
@@ -239,7 +237,7 @@ final class CompareView extends BorderPane {
 
     // Numbers in the diagram need captions that explain them.
     boolean proves = showsViolation || (timeline.trace().failure().isPresent() && !choice.asks());
-    ViewFilter look = (proves ? ViewFilter.ALL : ViewFilter.ALL.marking(past)).keeping(kept);
+
     Map<Integer, String> words = own ? FindingText.told(timeline, timeline.size()) : Map.of();
     Map<Integer, String> turns = ManualRunCaptions.turningPoints(timeline);
     var red = Findings.main(timeline.trace()).map(f -> ProofPoint.wrong(f, timeline));
@@ -247,7 +245,7 @@ final class CompareView extends BorderPane {
     var stepHints = new WhatIfLayout.Steps(wrong, words, turns);
     WhatIfLayout strip =
         new WhatIfLayout(axis.until(length), place, message, choice, -1, stepHints);
-    lower.strip(run, run.index(), look.in(strip));
+    lower.strip(run, run.index(), new Content.WhatIf(kept, proves ? null : past, strip));
   }
 
   /**
@@ -274,12 +272,14 @@ final class CompareView extends BorderPane {
   private void drawCluster(
       LanesView in, RunScreen of, RunSummary summary, Axis axis, WhatIfLayout.Choice choice) {
     WhatIfLayout.Steps steps = new WhatIfLayout.Steps(summary.wrong(), Map.of(), Map.of());
-    ViewFilter look =
-        ViewFilter.ALL.marking(summary.events()).keeping(manualRunEvents(of.timeline()));
+
     in.strip(
         of,
         of.timeline().size() - 1,
-        look.in(new WhatIfLayout(axis, 0, -1, choice, fork(), steps)));
+        new Content.WhatIf(
+            manualRunEvents(of.timeline()),
+            summary.events(),
+            new WhatIfLayout(axis, 0, -1, choice, fork(), steps)));
   }
 
   /**
@@ -303,8 +303,8 @@ final class CompareView extends BorderPane {
     WhatIfLayout.Steps stepHints = shown.steps(their.run(), before ? Change.Kind.DELIVER : choice);
     axis = axis.until(axis.length() + (stepHints.fate() == WhatIfLayout.Fate.LAST ? 1 : 0));
     WhatIfLayout strip = new WhatIfLayout(axis, 0, shown.message(), null, fork(), stepHints);
-    ViewFilter look = ViewFilter.ALL.marking(shown.numberedEvents()).keeping(events).in(strip);
-    lower.strip(before ? compared() : run, shown.last(events), look);
+    Content content = new Content.WhatIf(events, shown.numberedEvents(), strip);
+    lower.strip(before ? compared() : run, shown.last(events), content);
     steps.show(Boxes.of(shown.summary()));
     Styles.toggle(this, "result", true);
   }

@@ -30,7 +30,7 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Selection;
@@ -236,7 +236,7 @@ class RaftProofsTest {
   private List<String> drawn() {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = new DrawingOptions(1024, 400, Theme.DARK, 1);
-    Drawing lanes = diagram.drawLanes(frame, run.indexOf(finding), ViewFilter.ofProof(true));
+    Drawing lanes = diagram.drawLanes(frame, run.indexOf(finding), Content.PROOF);
     return lanes.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
   }
 

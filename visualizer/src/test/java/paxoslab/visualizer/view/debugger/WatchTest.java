@@ -14,7 +14,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.Samples;
 
@@ -28,7 +28,7 @@ class WatchTest {
   @ValueSource(ints = {130, 200, 720})
   void valuesStayOnTheirOwnLaneAndAreWholeOrLeftOut(int height) {
     DrawingOptions frame = new DrawingOptions(1280, height, Theme.DARK, 1);
-    DiagramLayout layout = new Diagram(run, MEASURE).layOut(frame, run.size() - 1, ViewFilter.ALL);
+    DiagramLayout layout = new Diagram(run, MEASURE).layOut(frame, run.size() - 1, Content.PROOF);
     List<Sample> values =
         IntStream.range(0, run.size())
             .mapToObj(i -> new Sample(run.event(i).id(), i % 2 == 0 ? "7" : "x".repeat(300)))

@@ -1,4 +1,4 @@
-package paxoslab.visualizer.drawing;
+package paxoslab.visualizer.drawing.panes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

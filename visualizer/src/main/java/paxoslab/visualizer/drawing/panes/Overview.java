@@ -1,4 +1,4 @@
-package paxoslab.visualizer.drawing;
+package paxoslab.visualizer.drawing.panes;
 
 import java.util.BitSet;
 import java.util.HashSet;
@@ -77,7 +77,7 @@ public final class Overview {
     for (Finding finding : timeline.trace().findings()) {
       if (!focus.equals(Optional.of(finding))) {
         Point at = new Point(x(frame, timeline.indexOf(finding)), middle);
-        FindingMarks.triangle(sketch, at, 9 / frame.scale());
+        sketch.triangle(at, 9 / frame.scale());
       }
     }
     Evidence proof = focus.map(finding -> Evidence.of(finding, timeline)).orElse(Evidence.NONE);
@@ -88,7 +88,7 @@ public final class Overview {
       Point at = new Point(Math.max(INSET, Math.min(free, x(frame, step.getValue()))), middle);
       free = at.x() - sketch.px(19);
       int ink = red.test(step.getValue()) ? frame.theme().violation() : frame.theme().text();
-      FindingMarks.disc(sketch, at, step.getKey().toString(), 9, ink);
+      sketch.disc(at, step.getKey().toString(), 9, ink);
     }
   }
 

@@ -5,7 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
@@ -16,7 +20,8 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.ViewFilter;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
@@ -24,9 +29,14 @@ import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.source.Snippet;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.Steps;
 
-/** Draws and describes the steps of a page: one for each event, and another for each question. */
-final class PageSteps {
+/**
+ * Draws and describes the frames of a page: one for each step, and for each event between steps.
+ */
+final class PageFrames {
   /** Frames a second on the ring. Each frame adds about two kilobytes to the page. */
   private static final int RING_RATE = 12;
 
@@ -36,19 +46,23 @@ final class PageSteps {
   private static final int DIAGRAM_FRAMES = 6;
 
   /**
-   * A step as {@code replay.js} reads it. Texts are positions in {@link #words}, and each list has
+   * A frame as {@code replay.js} reads it. Texts are positions in {@link #words}, and each list has
    * an entry for the wide and for the narrow picture.
    *
    * @param id the event's id
    * @param slide the number of the lecture's slide, from 1; 0 between two slides
+   * @param number the number of the step, or of the next one for a single event
+   * @param instance the Paxos instance that the step follows, or -1
    * @param tick the phase of the message that arrives, or ""
    * @param description the picture's text alternative
    * @param messages the buttons that cover the messages; empty in a diagram
    * @param film the animation from the slide before
    */
-  record Step(
+  record Frame(
       int id,
       int slide,
+      int number,
+      int instance,
       Slide.Kind kind,
       String tick,
       int head,
@@ -60,7 +74,10 @@ final class PageSteps {
 
   record Film(int rate, List<List<List<Integer>>> frames) {}
 
-  final List<Step> all = new ArrayList<>();
+  final List<Frame> all = new ArrayList<>();
+
+  /** By the number of a step, the position of its frame. */
+  final NavigableMap<Integer, Integer> stops = new TreeMap<>();
 
   /** The sentence or question of each slide. */
   final List<String> slides = new ArrayList<>();
@@ -77,84 +94,125 @@ final class PageSteps {
   private final TextMeasure measure = SvgPainter.measure();
   private final Timeline timeline;
   private final RunSources code;
-  private final LectureStops stops;
+  private final LectureStops notes;
   private final Diagram diagram;
-  private final ViewFilter betweenSlides;
+  private final Steps steps;
   private final DrawingOptions wide;
   private final DrawingOptions narrow;
 
   /** The last event that the latest slide showed; -1 before the first slide. */
   private int lastShown = -1;
 
-  PageSteps(Timeline timeline, RunSources code, DrawingOptions wide, DrawingOptions narrow) {
+  PageFrames(
+      Timeline timeline, Steps steps, RunSources code, DrawingOptions wide, DrawingOptions narrow) {
     this.timeline = timeline;
     this.code = code;
     this.wide = wide;
     this.narrow = narrow;
-    this.stops = LectureStops.of(timeline);
+    this.notes = LectureStops.of(timeline);
     this.diagram = new Diagram(timeline, measure);
-    // A lecture shows nothing that comes later, as that would answer its questions.
-    this.betweenSlides =
-        stops.notes().isEmpty() ? ViewFilter.ALL : ViewFilter.ALL.lecture(stops, null, timeline);
+    this.steps = steps;
   }
 
-  /** Adds the steps of the next event. */
-  void add(int index) {
-    Note note = stops.notes().get(index);
-    if (note != null) {
-      slides.add(Slide.at(timeline, index, note, true).sentence());
-      if (!note.ask().isEmpty()) {
-        add(index, note, true);
+  /** Adds the frames of steps and of single events, in the order of the events. */
+  void add(List<Integer> numbers, List<Integer> events, IntConsumer percent) {
+    Map<Integer, List<Integer>> byEvent = new TreeMap<>();
+    events.forEach(index -> byEvent.put(index, new ArrayList<>()));
+    numbers.forEach(
+        number ->
+            byEvent.computeIfAbsent(steps.index(number), any -> new ArrayList<>()).add(number));
+    int done = 0;
+    for (Map.Entry<Integer, List<Integer>> event : byEvent.entrySet()) {
+      int index = event.getKey();
+      if (event.getValue().isEmpty()) {
+        add(single(index), steps.following(index), false);
+      }
+      for (int number : event.getValue()) {
+        stops.put(number, all.size());
+        add(steps.get(number), number, true);
+      }
+      percent.accept(100 * ++done / byEvent.size());
+    }
+  }
+
+  /** A lecture keeps its diagram between two slides, because those frames make its animations. */
+  private Step single(int index) {
+    if (!steps.isLecture()) {
+      return steps.atEvent(index);
+    }
+    return new Step(
+        index,
+        index,
+        List.of(index),
+        Slide.at(timeline, index, null, false),
+        Content.Lecture.at(null, false, notes, timeline),
+        null);
+  }
+
+  private void add(Step step, int number, boolean isStop) {
+    int index = step.index();
+    Slide text = step.text();
+    boolean lecture = steps.isLecture();
+    boolean slide = lecture && isStop;
+    RingSlide ring = new RingSlide(timeline, notes, index, step.asks());
+    boolean onRing = lecture && notes.view(index) == Note.View.CLUSTER;
+    String description = isStop ? text.sentence() : new Captions(timeline).at(index);
+    Film film = null;
+    if (slide) {
+      description = ring.description();
+      if (lastShown >= 0) {
+        film = onRing ? ringFilm(ring) : diagramFilm();
+      }
+      lastShown = step.shown();
+      if (text.kind() != Slide.Kind.ANSWER) {
+        slides.add(text.sentence());
       }
     }
-    add(index, note, false);
-  }
-
-  private void add(int index, @Nullable Note note, boolean waits) {
-    RingSlide ring = new RingSlide(timeline, stops, index, waits);
-    boolean onRing = stops.view(index) == Note.View.CLUSTER;
-    Film film = null;
-    if (note != null && lastShown >= 0) {
-      film = onRing ? ringFilm(ring) : diagramFilm();
-    }
-    Slide slide = Slide.at(timeline, index, note, waits);
-    boolean lecture = !stops.notes().isEmpty();
-    // A lecture asks its own questions, and its slides explain the rule.
-    String side = lecture ? PageText.boxes(slide) : PageText.question(timeline, index);
-    if (note == null) {
-      side += PageText.rule(timeline, index);
-    }
-    if (slide.kind() == Slide.Kind.STATEMENT) {
-      side += PageText.line(timeline, code, index);
-    }
     all.add(
-        new Step(
+        new Frame(
             timeline.event(index).id(),
-            note == null ? 0 : slides.size(),
-            slide.kind(),
+            slide ? slides.size() : 0,
+            number,
+            steps.instance(number),
+            text.kind(),
             tick(index),
-            word(PageText.escaped(slide.sentence()) + (lecture ? "" : PageText.boxes(slide))),
-            word(side),
-            word(note == null ? new Captions(timeline).at(index) : ring.description()),
-            onRing ? drawBoth(frame -> ring.draw(frame, measure)) : diagrams(index, note, waits),
+            word(
+                PageText.escaped(text.sentence())
+                    + (lecture ? "" : PageText.boxes(text, timeline))),
+            word(side(step, slide)),
+            word(description),
+            onRing ? drawBoth(frame -> ring.draw(frame, measure)) : diagrams(step, isStop),
             onRing ? List.of(messages(ring, wide), messages(ring, narrow)) : List.of(),
             film == null || film.frames.isEmpty() ? null : film));
-    if (note != null) {
-      lastShown = LectureStops.shown(note, index, waits, timeline);
-    }
   }
 
-  private List<List<Integer>> diagrams(int index, @Nullable Note note, boolean waits) {
-    ViewFilter look =
-        note == null ? betweenSlides : ViewFilter.ALL.asking(waits).lecture(stops, note, timeline);
-    boolean between = !all.isEmpty() && note == null && !stops.notes().containsKey(index - 1);
-    if (between && diagram.isUnchanged(wide, index, look)) {
+  /** A lecture asks its own questions, and its slides explain the rule. */
+  private String side(Step step, boolean slide) {
+    String side =
+        steps.isLecture()
+            ? PageText.boxes(step.text(), timeline)
+            : PageText.question(timeline, step.index());
+    if (!slide) {
+      side += PageText.rule(timeline, step.index());
+    }
+    if (step.text().kind() == Slide.Kind.STATEMENT) {
+      side += PageText.line(timeline, code, step.index());
+    }
+    return side;
+  }
+
+  private List<List<Integer>> diagrams(Step step, boolean isStop) {
+    Snippet lines = step.code();
+    if (lines != null) {
+      return drawBoth(frame -> CodeDrawing.of(lines, frame, measure));
+    }
+    boolean between = !all.isEmpty() && !isStop && !notes.notes().containsKey(step.index() - 1);
+    if (between && diagram.isUnchanged(wide, step.index(), step.diagram())) {
       return all.get(all.size() - 1).drawings;
     }
-    int present = LectureStops.shown(note, index, waits, timeline);
     return List.of(
-        draw(wide, frame -> diagram.drawLanes(frame, present, look)),
-        draw(narrow, frame -> diagram.drawColumns(frame, present, look)));
+        draw(wide, frame -> diagram.drawLanes(frame, step.shown(), step.diagram())),
+        draw(narrow, frame -> diagram.drawColumns(frame, step.shown(), step.diagram())));
   }
 
   private Film ringFilm(RingSlide ring) {
@@ -170,7 +228,7 @@ final class PageSteps {
   private Film diagramFilm() {
     int from = timeline.event(lastShown).id();
     List<List<List<Integer>>> since =
-        all.stream().filter(step -> step.id > from).map(Step::drawings).distinct().toList();
+        all.stream().filter(step -> step.id > from).map(Frame::drawings).distinct().toList();
     int count = Math.min(DIAGRAM_FRAMES, since.size());
     return new Film(
         DIAGRAM_RATE,
@@ -182,8 +240,8 @@ final class PageSteps {
   }
 
   private List<Integer> draw(DrawingOptions frame, Function<DrawingOptions, Drawing> painter) {
-    Drawing light =
-        painter.apply(new DrawingOptions(frame.width(), frame.height(), Theme.LIGHT, 1));
+    Supplier<Drawing> light =
+        () -> painter.apply(new DrawingOptions(frame.width(), frame.height(), Theme.LIGHT, 1));
     return inks.elements(painter.apply(frame), light).stream()
         .map(element -> marks.computeIfAbsent(element, any -> marks.size()))
         .toList();

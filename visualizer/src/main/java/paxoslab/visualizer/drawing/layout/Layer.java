@@ -1,0 +1,41 @@
+package paxoslab.visualizer.drawing.layout;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * The things that one or more steps add to a diagram.
+ *
+ * @param points the indexes of the events that have a symbol
+ */
+public record Layer(List<Arrow> arrows, List<Integer> points) {
+  public static final Layer EMPTY = new Layer(List.of(), List.of());
+
+  public Layer and(Layer other) {
+    return new Layer(
+        Stream.concat(arrows.stream(), other.arrows.stream()).distinct().toList(),
+        Stream.concat(points.stream(), other.points.stream()).distinct().toList());
+  }
+
+  /** The indexes of the points and of both ends of the arrows. */
+  public BitSet events() {
+    BitSet events = new BitSet();
+    points.forEach(events::set);
+    arrows.forEach(arrow -> arrow.addTo(events));
+    return events;
+  }
+
+  public Set<Integer> lanes(Timeline run) {
+    Set<Integer> lanes = new TreeSet<>();
+    points.forEach(index -> lanes.add(run.lane(index)));
+    arrows.forEach(arrow -> lanes.addAll(List.of(arrow.from(), arrow.to())));
+    lanes.remove(TraceEvent.NONE);
+    return lanes;
+  }
+}

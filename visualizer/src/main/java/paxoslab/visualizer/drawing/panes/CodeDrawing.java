@@ -1,0 +1,57 @@
+package paxoslab.visualizer.drawing.panes;
+
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.source.Snippet;
+
+/** Draws the student's lines that a violation points to. */
+public final class CodeDrawing {
+  private static final double MARGIN = 24;
+  private static final double SIZE = 17;
+  private static final double LEADING = 1.6;
+
+  private CodeDrawing() {}
+
+  public static Drawing of(Snippet code, DrawingOptions frame, TextMeasure measure) {
+    Sketch sketch = new Sketch(frame, measure);
+    draw(code, sketch, 0);
+    return sketch.finish();
+  }
+
+  /** Draws below a height, in the largest type that fits. */
+  public static void draw(Snippet code, Sketch sketch, double top) {
+    Theme theme = sketch.theme();
+    double left = sketch.px(MARGIN);
+    double width = sketch.frame().width() - 2 * left;
+    int rows = code.rows().size();
+    double size = Math.min(sketch.px(SIZE), (sketch.frame().height() - top) / (rows + 1) / LEADING);
+    for (Snippet.Row row : code.rows()) {
+      double ems = indent(row) + sketch.width(row.text(), new Mark.Font(SIZE, true)) / SIZE;
+      size = Math.min(size, width / ems);
+    }
+    double baseline = top;
+    for (Snippet.Row row : code.rows()) {
+      Mark.Font font = new Mark.Font(size, row.marked());
+      baseline += size * LEADING;
+
+      if (row.marked()) {
+        sketch.box(
+            new Box(left / 2, baseline - 1.15 * size, width + left, size * LEADING),
+            0,
+            theme.faint(theme.violation(), 0.22));
+      }
+      sketch.words(left, baseline, String.valueOf(row.number()), font, theme.muted());
+      sketch.words(left + indent(row) * size, baseline, row.text(), font, theme.text());
+    }
+  }
+
+  /** The distance of a row's text from the start of its number, in em. */
+  private static double indent(Snippet.Row row) {
+    return 3 + 0.6 * row.indent();
+  }
+}

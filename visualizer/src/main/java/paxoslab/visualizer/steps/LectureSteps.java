@@ -1,0 +1,84 @@
+package paxoslab.visualizer.steps;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Note;
+import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.source.RunSources;
+
+/** The steps that notes supply: one for each note, and before it one for its question. */
+final class LectureSteps implements Steps {
+  private final Timeline run;
+  private final LectureStops stops;
+  private final List<Stop> all = new ArrayList<>();
+
+  private record Stop(int index, Note note, boolean asks) {}
+
+  LectureSteps(Timeline run, LectureStops stops) {
+    this.run = run;
+    this.stops = stops;
+    stops
+        .notes()
+        .forEach(
+            (index, note) -> {
+              if (!note.ask().isEmpty()) {
+                all.add(new Stop(index, note, true));
+              }
+              all.add(new Stop(index, note, false));
+            });
+  }
+
+  @Override
+  public int size() {
+    return all.size();
+  }
+
+  @Override
+  public int index(int number) {
+    return all.get(number).index;
+  }
+
+  @Override
+  public Step get(int number) {
+    Stop stop = all.get(number);
+    List<Integer> marks = stop.asks ? List.of() : LectureStops.marks(stop.note, run);
+    return new Step(
+        stop.index,
+        LectureStops.shown(stop.note, stop.index, stop.asks, run),
+        marks.isEmpty() ? List.of(stop.index) : marks,
+        Slide.at(run, stop.index, stop.note, stop.asks),
+        Content.Lecture.at(stop.note, stop.asks, stops, run),
+        null);
+  }
+
+  @Override
+  public Step atEvent(int index) {
+    return Steps.all(run, RunSources.NONE).atEvent(index);
+  }
+
+  @Override
+  public Step quizAt(int index) {
+    return Steps.all(run, RunSources.NONE).quizAt(index);
+  }
+
+  @Override
+  public int following(int index) {
+    return (int) all.stream().filter(stop -> stop.index < index).count();
+  }
+
+  @Override
+  public OptionalInt landing(int index) {
+    return stops.notes().containsKey(index)
+        ? OptionalInt.of(following(index))
+        : OptionalInt.empty();
+  }
+
+  @Override
+  public List<Slide> tallestTexts() {
+    return Slide.all(stops, run);
+  }
+}

@@ -1,0 +1,212 @@
+package paxoslab.visualizer.steps;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import paxoslab.trace.Finding;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Captions;
+import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.source.Blame;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.source.Snippet;
+import paxoslab.visualizer.playback.state.Acceptors;
+
+/** The steps that events supply: the start, what happens, and any violation with its line. */
+final class ReplaySteps implements Steps {
+  /** The captions of a long run repeat, so its first ones stand for all. */
+  private static final int MEASURED = 20;
+
+  private final Timeline run;
+  private final List<ActionGroup> groups;
+  private final StepPages pages;
+  private final int start;
+  private final List<Step> ending = new ArrayList<>();
+  private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
+
+  ReplaySteps(Timeline run, List<ActionGroup> groups, RunSources code) {
+    this.run = run;
+    this.groups = groups;
+    this.pages = new StepPages(run, groups);
+    for (int i = 0; i < groups.size(); i++) {
+      if (groups.get(i).instance() != instance(i)) {
+        instances.put(i + 1, groups.get(i).instance());
+      }
+    }
+    if (run.size() > 0) {
+      Findings.main(run.trace()).ifPresent(violation -> addEnding(violation, code));
+    }
+    this.start =
+        groups.isEmpty() || ending.isEmpty()
+            ? 0
+            : Math.max(0, groups.get(0).layer().events().nextSetBit(0) - 1);
+  }
+
+  private Step verdict(Finding violation) {
+    int index = run.indexOf(violation);
+    List<Integer> evidence = List.copyOf(Evidence.of(violation, run).steps().values());
+    Slide verdict = Slide.of(run, index, Optional.of(violation));
+    return new Step(index, index, evidence, verdict, Content.PROOF, null);
+  }
+
+  private void addEnding(Finding violation, RunSources code) {
+    Step verdict = verdict(violation);
+    ending.add(verdict);
+    Blame blame = Blame.of(violation, run, code).orElse(null);
+
+    // A class may be watching, so the reference solution's code is never shown.
+    if (blame != null
+        && code.isStudents()
+        && !blame.changed()
+        && code.text(blame.first()).isPresent()) {
+      Slide text =
+          new Slide(
+              verdict.text().sentence() + ". " + blame.tag() + " " + blame.place(),
+              Slide.Kind.STATEMENT,
+              violation,
+              List.of(),
+              0);
+      ending.add(
+          new Step(
+              verdict.index(),
+              verdict.index(),
+              verdict.events(),
+              text,
+              Content.PROOF,
+              Snippet.around(code, blame)));
+    }
+  }
+
+  @Override
+  public int size() {
+    return 1 + groups.size() + ending.size();
+  }
+
+  @Override
+  public int index(int number) {
+    if (number == 0) {
+      return start;
+    }
+    return number <= groups.size() ? groups.get(number - 1).index() : ending.get(0).index();
+  }
+
+  @Override
+  public Step get(int number) {
+    if (number == 0) {
+      return first();
+    } else if (number > groups.size()) {
+      return ending.get(number - 1 - groups.size());
+    }
+    ActionGroup group = groups.get(number - 1);
+    String caption = new StepCaptions(run).of(group, index(number - 1));
+    if (number == size() - 1) {
+      caption += ". The trace ends without a violation.";
+    }
+    Slide text = new Slide(caption, Slide.Kind.STATEMENT, null, group.evidence(), 0);
+    int instance =
+        group.last().kind() == Action.Kind.FAULT ? group.instance() : group.last().instance(run);
+    return step(
+        group.index(), text, pages.diagram(number - 1, group.index(), group.layer(), instance));
+  }
+
+  private Step first() {
+    if (run.size() == 0) {
+      return new Step(0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.WHOLE_RUN, null);
+    }
+    int instance =
+        groups.stream()
+            .mapToInt(group -> group.last().instance(run))
+            .filter(seq -> seq >= 0)
+            .findFirst()
+            .orElse(-1);
+    return step(
+        start,
+        Slide.of(new StepCaptions(run).start(start, instance)),
+        pages.diagram(0, start, Layer.EMPTY, instance));
+  }
+
+  private static Step step(int index, Slide text, Content.Replay diagram) {
+    List<Integer> events =
+        diagram.current().events().stream().filter(event -> event <= index).boxed().toList();
+    return new Step(index, index, events, text, diagram, null);
+  }
+
+  @Override
+  public Step atEvent(int index) {
+    return Evidence.about(run, index)
+        .filter(found -> run.indexOf(found) == index)
+        .map(this::verdict)
+        .orElseGet(() -> single(index, false));
+  }
+
+  @Override
+  public Step quizAt(int index) {
+    return single(index, true);
+  }
+
+  private Step single(int index, boolean asks) {
+    if (run.size() == 0) {
+      return first();
+    }
+    Action event = Action.ofEvent(index, run);
+    int group = Math.min(groups.size(), Math.max(0, following(index) - 1));
+    Content.Replay diagram = pages.diagram(group, index, event.layer(), event.instance(run));
+    return step(index, Slide.of(new Captions(run).at(index)), asks ? diagram.asking() : diagram);
+  }
+
+  @Override
+  public int following(int index) {
+    int wanted = instances.isEmpty() ? -1 : Acceptors.of(run).lastInstance(index);
+    int first = 0;
+    int end = size();
+    for (Map.Entry<Integer, Integer> instance : instances.entrySet()) {
+      if (wanted >= 0
+          && instance.getValue() == wanted
+          && (first == 0 || index(instance.getKey()) <= index)) {
+        first = instance.getKey();
+        end = Objects.requireNonNullElse(instances.higherKey(first), end);
+      }
+    }
+    // The steps after the last instance follow all others in time.
+    if (!instances.isEmpty()
+        && instances.lastEntry().getValue() < 0
+        && index >= index(instances.lastKey())) {
+      first = instances.lastKey();
+      end = size();
+    }
+    return IntStream.range(first, end)
+        .filter(number -> index(number) >= index)
+        .findFirst()
+        .orElse(end);
+  }
+
+  @Override
+  public OptionalInt landing(int index) {
+    if (!ending.isEmpty() && index == ending.get(0).index()) {
+      return OptionalInt.of(groups.size() + 1);
+    }
+    return index == 0 && start == 0 ? OptionalInt.of(0) : OptionalInt.empty();
+  }
+
+  @Override
+  public NavigableMap<Integer, Integer> instances() {
+    return instances;
+  }
+
+  @Override
+  public List<Slide> tallestTexts() {
+    return IntStream.rangeClosed(0, Math.min(groups.size(), MEASURED))
+        .mapToObj(number -> get(number).text())
+        .toList();
+  }
+}

@@ -1,0 +1,16 @@
+/**
+ * The one list of steps that the keys, Play, the ring and the exports follow. Notes supply the
+ * steps of a lecture, and any other run gets them from its events.
+ *
+ * <p>Imports {@code debug}, {@code diagnose}, {@code trace}, {@code visualizer.drawing.canvas},
+ * {@code visualizer.drawing.layout}, {@code visualizer.playback}, {@code visualizer.playback.file},
+ * {@code visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
+ * visualizer.playback.state}, {@code wire}.
+ *
+ * <pre>{@code
+ * Steps steps = Steps.of(run, LectureStops.of(run), RunSources.NONE);
+ * String caption = steps.get(1).text().sentence();
+ * }</pre>
+ */
+package paxoslab.visualizer.steps;

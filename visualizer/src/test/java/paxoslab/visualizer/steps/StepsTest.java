@@ -1,0 +1,150 @@
+package paxoslab.visualizer.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import paxoslab.api.PrepareArgs;
+import paxoslab.config.ProjectRoot;
+import paxoslab.debug.Place;
+import paxoslab.lab.Labs;
+import paxoslab.trace.Finding;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.Runs;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Playhead;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.narration.ProofPoint;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.sample.TraceBuilder;
+
+class StepsTest {
+  private static final Path ROOT = ProjectRoot.ofProcess();
+
+  private static Timeline recorded(String file) throws IOException {
+    Trace trace = TraceFile.open(ROOT.resolve(file)).trace();
+    Labs.use(trace.header().lab(), ROOT);
+    return new Timeline(trace);
+  }
+
+  private static List<Step> list(Steps steps) {
+    return IntStream.range(0, steps.size()).mapToObj(steps::get).toList();
+  }
+
+  private static List<List<MessageLabel.Kind>> messages(Timeline run) {
+    return list(Steps.all(run, RunSources.NONE)).stream()
+        .map(step -> ((Content.Replay) step.diagram()).current().arrows())
+        .map(arrows -> arrows.stream().map(arrow -> MessageLabel.of(arrow, run).kind()).toList())
+        .toList();
+  }
+
+  @Test
+  void aBroadcastIsOneStepAndSoAreTheRepliesUpToItsMajority() {
+    assertThat(messages(new Timeline(Runs.of("A01", Runs.reference()))))
+        .containsExactly(
+            List.of(),
+            List.of(MessageLabel.Kind.PREPARE, MessageLabel.Kind.PREPARE),
+            List.of(MessageLabel.Kind.PROMISE),
+            List.of(MessageLabel.Kind.ACCEPT, MessageLabel.Kind.ACCEPT),
+            List.of(MessageLabel.Kind.ACCEPTED),
+            List.of(MessageLabel.Kind.DECISION, MessageLabel.Kind.DECISION),
+            List.of());
+  }
+
+  @Test
+  void threeProposersDecideInAboutADozenSteps() {
+    assertThat(Steps.all(new Timeline(Runs.of("B01", Runs.reference())), RunSources.NONE).size())
+        .isBetween(10, 14);
+  }
+
+  @Test
+  void onlyTheFirstHeartbeatOfEachLeaderIsAStep() throws IOException {
+    Timeline run = recorded("engine/src/test/released/cc2603f9b/runs/03-next-leader.jsonl");
+
+    assertThat(messages(run))
+        .filteredOn(kinds -> kinds.contains(MessageLabel.Kind.HEARTBEAT))
+        .hasSize(2);
+  }
+
+  @Test
+  void concurrentInstancesAreFollowedOneAtATime() {
+    Timeline run = new Timeline(Runs.of("C01", Runs.reference()));
+    Steps steps = Steps.all(run, RunSources.NONE);
+
+    assertThat(steps.instances().values())
+        .filteredOn(seq -> seq >= 0)
+        .hasSize(20)
+        .doesNotHaveDuplicates();
+    for (int number = 1; number < steps.size(); number++) {
+      assertThat(steps.get(number).events())
+          .map(Acceptors.of(run)::instance)
+          .isSubsetOf(-1, steps.instance(number));
+    }
+    StepCursor cursor = new StepCursor(steps, new Playhead(run));
+    cursor.goTo(3);
+    cursor.moveByInstance(true);
+    assertThat(steps.instance(cursor.number())).isEqualTo(1);
+    cursor.moveByInstance(false);
+    assertThat(cursor.number()).isOne();
+  }
+
+  @Test
+  void aStoryHasItsEvidenceInOrderThenTheViolationAndThenOnlyAStudentsLine() throws IOException {
+    Timeline run = recorded("visualizer/src/test/resources/last-promise-wins.jsonl");
+    Finding violation = run.trace().failure().orElseThrow();
+    Place line = Place.of(violation.line()).orElseThrow();
+    Map<String, List<String>> files =
+        Map.of(line.file(), Collections.nCopies(line.line(), violation.origin().source()));
+
+    List<Step> story = list(Steps.of(run, LectureStops.NONE, new RunSources(files, false, false)));
+
+    assertThat(story).map(step -> run.column(step.index())).isSorted();
+    assertThat(story.subList(0, story.size() - 2))
+        .flatMap(step -> step.text().boxes())
+        .isEqualTo(ProofPoint.of(violation, run));
+    assertThat(story.get(story.size() - 2).text().violation()).isEqualTo(violation);
+    assertThat(story.get(story.size() - 1).code().rows())
+        .anyMatch(row -> row.marked() && row.number() == line.line());
+    assertThat(list(Steps.of(run, LectureStops.NONE, new RunSources(files, false, true))))
+        .allMatch(step -> step.code() == null);
+  }
+
+  @Test
+  void fromASingleEventTheKeysLeadToTheStepsAroundIt() {
+    Timeline run = new Timeline(Samples.healthy());
+    Steps steps = Steps.all(run, RunSources.NONE);
+    StepCursor cursor = new StepCursor(steps, new Playhead(run));
+    for (boolean forwards : List.of(true, false)) {
+      cursor.goToEvent(steps.index(1) + 1);
+      assertThat(cursor.isOnStep()).isFalse();
+      cursor.move(forwards);
+      assertThat(cursor.number()).isEqualTo(forwards ? 2 : 1);
+    }
+  }
+
+  @Test
+  void futileRetriesAreCountedInsteadOfShown() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int cause = b.start(0, 0, "x");
+    for (int ballot = 3; ballot <= 15; ballot += 3) {
+      b.drop(b.send(0, 1, new PrepareArgs(0, ballot), cause), TraceEvent.Why.LOSS);
+      cause = b.after(500_000).timer(0, cause);
+    }
+
+    assertThat(MessageActions.of(new Timeline(b.build()), new BitSet(), false))
+        .map(Action::repetitions)
+        .containsExactly(4);
+  }
+}
