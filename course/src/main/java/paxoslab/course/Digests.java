@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import paxoslab.graded.GradedSuite;
 import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
@@ -36,6 +37,9 @@ public final class Digests {
   /** Packages that can't affect a test's outcome, so changing them doesn't force a regrade. */
   private static final Set<String> WITHOUT_EFFECT =
       Set.of("bench", "bundle", "cli", "gradebook", "net");
+
+  private static final Pattern DOCUMENT =
+      Pattern.compile("(?i)(\\.(md|html|pdf|tex|docx|pptx|png|jpe?g|gif|svg|webp)|~)$");
 
   private Digests() {}
 
@@ -71,11 +75,16 @@ public final class Digests {
     return ofText(files.toString()).substring(0, 12);
   }
 
-  /** A digest of a folder with tests, such as a lab's, ignoring the recorded runs for lectures. */
+  /** A digest of a folder with tests, such as a lab's, without its documents and lectures. */
   public static String ofLessons(Path sources) throws IOException {
-    Predicate<Path> counts =
-        file -> !file.startsWith("gallery") || file.toString().endsWith(".java");
-    return ofText(byName(sources, counts).toString()).substring(0, 12);
+    return ofText(byName(sources, Digests::mayAffectTests).toString()).substring(0, 12);
+  }
+
+  private static boolean mayAffectTests(Path file) {
+    if (file.startsWith("gallery")) {
+      return file.toString().endsWith(".java");
+    }
+    return !file.startsWith("hidden/gallery") && !DOCUMENT.matcher(file.toString()).find();
   }
 
   /** False also for the manifest and the sources, which only a packaged jar has. */

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.graded.GradedSuite;
 import paxoslab.sim.World;
 import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.WholeFile;
 
 @Tag("slow")
 class DigestsTest {
@@ -123,5 +124,22 @@ class DigestsTest {
     assertThat(Digests.ofClasses(List.of(jar)))
         .isEqualTo(Digests.ofClasses(modules))
         .isNotEqualTo(Digests.ofClasses(modules.subList(0, 1)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "handout.md",
+        "figures/log.PNG",
+        "slides.pdf",
+        "hidden/gallery/a.json",
+        "hidden/gallery/Scenes.java"
+      })
+  void digestOfALabIgnoresItsHandoutAndLectures(String file) throws IOException {
+    String before = Digests.ofLessons(folder);
+
+    WholeFile.write(folder.resolve(file), "Office hours are on Tuesday.");
+
+    assertThat(Digests.ofLessons(folder)).isEqualTo(before);
   }
 }
