@@ -35,7 +35,7 @@ jobs:
           apt-get update && apt-get install -y --no-install-recommends ca-certificates git unzip
           openjdk-17-jdk maven libpangoft2-1.0-0 fontconfig fonts-dejavu-core xvfb
       - uses: actions/checkout@v7
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         with:
           micromamba-binary-path: /usr/local/bin/micromamba
           init-shell: none

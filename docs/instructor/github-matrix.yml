@@ -1,7 +1,8 @@
 # Grades a course on four machines, and puts the results together.
 #
 # Copy it to .github/workflows/grade.yml of a repository that staff alone can read, with the lab at
-# the top and what was handed in below submissions/. LAB_SECRET_SEED is one of its secrets.
+# the top, the submissions in submissions/, and names and submission times in roster.csv, without
+# which late work may count as on time. LAB_SECRET_SEED is one of its secrets.
 #
 # Results travel as archives: GitHub leaves hidden files out, which hold the roster and rubric,
 # and refuses names with : or ?, which a submission can have.
@@ -63,7 +64,7 @@ jobs:
       - name: Unpack all parts
         run: for part in part*.tar.gz; do tar -xzf "$part"; done
       - name: Put all parts together
-        run: ./lab grade --merge part1 part2 part3 part4 --out results
+        run: ./lab grade --merge part1 part2 part3 part4 --out results --roster roster.csv
       - name: Pack the results
         if: ${{ !cancelled() }}
         run: tar -czf results.tar.gz results

@@ -198,7 +198,7 @@ class CourseFilesTest {
     assertThat(matrix.get("shard")).isEqualTo(List.of("1", "2", "3", "4"));
     assertThat(text)
         .contains("--shard \"${{ matrix.shard }}/4\"")
-        .contains("--merge part1 part2 part3 part4 ");
+        .containsPattern("--merge part1 part2 part3 part4 .*--roster ");
     assertThat(text.lines().filter(line -> line.strip().startsWith("path: ")))
         .as("GitHub leaves hidden files out, which hold roster and rubric")
         .hasSize(2)
