@@ -5,8 +5,9 @@
  * process, because wall time on a busy machine says little.
  *
  * <p>Imports {@code child}, {@code debug}, {@code diagnose}, {@code explore}, {@code graded},
- * {@code history}, {@code host}, {@code host.local}, {@code lab}, {@code net}, {@code rules},
- * {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code wire}.
+ * {@code history}, {@code host}, {@code host.local}, {@code lab}, {@code net}, {@code os}, {@code
+ * rules}, {@code runner}, {@code sim}, {@code solution}, {@code store}, {@code trace}, {@code
+ * wire}.
  *
  * <pre>{@code
  * List<Figure> figures = HarnessBench.calls(pool);

@@ -32,6 +32,7 @@ import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
 import paxoslab.lab.InstalledLab;
+import paxoslab.os.JvmArguments;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
@@ -159,8 +160,8 @@ final class BenchCommand extends LabCommand {
     FaultTrial correct = FaultTrial.of(FaultsCommand.sources(root()), List.of());
     Path submission = FaultsCommand.write(folder.resolve("correct"), correct.sources());
     List<String> command = new ArrayList<>(WorkerCommands.lab(surroundings(), "-Xmx256m"));
-    command.addAll(List.of("grade", submission.toString()));
-    command.addAll(List.of("--out", folder.resolve("out").toString()));
+    command.addAll(List.of("grade", JvmArguments.encode(submission.toString())));
+    command.addAll(List.of("--out", JvmArguments.encode(folder.resolve("out").toString())));
     return new JobBench(command).measure();
   }
 

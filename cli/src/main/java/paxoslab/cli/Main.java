@@ -45,6 +45,7 @@ import paxoslab.course.CourseException;
 import paxoslab.diagnose.Hints;
 import paxoslab.faults.FaultFileException;
 import paxoslab.host.ThreadRefusedException;
+import paxoslab.os.JvmArguments;
 import paxoslab.report.Shell;
 import paxoslab.solution.SolutionException;
 import picocli.CommandLine;
@@ -125,7 +126,8 @@ public final class Main implements Runnable, RootCommand {
     // A peer's output must not mix with output that a program reads.
     System.setOut(System.err);
     new OutOfMemory(process).install(args);
-    int status = new Main(process).run(withoutComment(args, Shell.ofProcess()));
+    Stream<String> words = Stream.of(withoutComment(args, Shell.ofProcess()));
+    int status = new Main(process).run(words.map(JvmArguments::decode).toArray(String[]::new));
     process.out().flush();
     ClassArchive.makeAfterwards();
     System.exit(status);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import paxoslab.host.Effect;
+import paxoslab.os.JvmArguments;
 import paxoslab.solution.Solution;
 
 /**
@@ -41,7 +42,7 @@ public final class ServerMain {
     System.setOut(stream(FileDescriptor.err));
     try {
       serve(
-          Path.of(arguments[0]),
+          Path.of(JvmArguments.decode(arguments[0])),
           Long.parseLong(arguments[1]),
           Integer.parseInt(arguments[2]),
           new BufferedReader(

@@ -10,7 +10,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
-import paxoslab.os.PathArguments;
+import paxoslab.os.JvmArguments;
 
 /** The launcher's handle on a server's process: sends it commands, and reads its replies. */
 final class ServerProcess {
@@ -55,7 +55,7 @@ final class ServerProcess {
             "-cp",
             System.getProperty("java.class.path"),
             ServerMain.class.getName(),
-            PathArguments.of(turns),
+            JvmArguments.encode(turns.toString()),
             String.valueOf(begun),
             String.valueOf(http));
     this.name = name;

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.bundle.Bundle;
 import paxoslab.cli.common.ClassArchive;
@@ -21,6 +20,7 @@ import paxoslab.cli.common.WorkerCommands;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.course.CourseException;
 import paxoslab.lab.InstalledLab;
+import paxoslab.os.JvmArguments;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.SolutionCompiler;
@@ -121,15 +121,13 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
   }
 
   private void test(List<String> options) throws IOException {
-    String classPath =
-        bundle.classPath().stream()
-            .map(path -> folder.resolve(path).toString())
-            .collect(Collectors.joining(File.pathSeparator));
+    // Paths are relative, because the code page may lack a character of the temporary folder.
+    String classPath = String.join(File.pathSeparator, bundle.classPath());
     List<String> command = new ArrayList<>(List.of(ClassArchive.java()));
     command.addAll(WorkerCommands.JVM);
-    command.addAll(List.of("-Dlab.root=" + folder, "-cp", classPath));
+    command.addAll(List.of("-Dlab.root=.", "-cp", classPath));
     command.addAll(List.of(RootCommand.MAIN_CLASS, "test"));
-    command.addAll(options);
+    options.forEach(option -> command.add(JvmArguments.encode(option)));
     Process lab =
         new ProcessBuilder(command).directory(folder.toFile()).redirectErrorStream(true).start();
     lab.getOutputStream().close();

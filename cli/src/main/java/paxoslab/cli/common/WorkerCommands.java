@@ -10,6 +10,7 @@ import paxoslab.course.Submission;
 import paxoslab.course.grading.WorkerHeaps;
 import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.host.Processors;
+import paxoslab.os.JvmArguments;
 import paxoslab.os.PathArguments;
 import paxoslab.trace.files.OutputFolder;
 
@@ -84,10 +85,11 @@ public final class WorkerCommands implements WorkerLauncher {
       command.addAll(List.of(PROCESSOR_FOLDERS, String.join(" ", wanted)));
     }
     command.addAll(lab(surroundings, "-Xmx" + memory.workerMegabytes() + "m"));
-    command.addAll(
-        List.of("grade-one", "--worker", "--out", PathArguments.of(out.toAbsolutePath())));
-    command.addAll(options);
-    command.addAll(List.of("--", PathArguments.of(submission.path())));
+    List<String> arguments = new ArrayList<>(List.of("grade-one", "--worker"));
+    arguments.addAll(List.of("--out", out.toAbsolutePath().toString()));
+    arguments.addAll(options);
+    arguments.addAll(List.of("--", submission.path().toString()));
+    arguments.forEach(argument -> command.add(JvmArguments.encode(argument)));
     return command;
   }
 

@@ -22,7 +22,6 @@ import paxoslab.course.rubric.Base;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
-import paxoslab.os.PathArguments;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.Solution;
@@ -311,7 +310,7 @@ public final class CourseOptions {
     List<String> arguments = argumentsWithoutRubric();
     if (rubric != null) {
       Path file = surroundings().file(rubric).toAbsolutePath();
-      arguments.addAll(List.of("--rubric", PathArguments.of(file)));
+      arguments.addAll(List.of("--rubric", file.toString()));
     }
     return arguments;
   }

@@ -13,6 +13,7 @@ import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.WorkerCommands;
 import paxoslab.lab.Labs;
+import paxoslab.os.JvmArguments;
 import paxoslab.runner.EventBreakpoint;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
@@ -53,7 +54,7 @@ public record DebuggedReplay(
             "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,quiet=y,address=127.0.0.1:"
                 + port);
     command.add(1, "-D" + INSTRUCTED + "=true");
-    command.addAll(arguments);
+    arguments.forEach(argument -> command.add(JvmArguments.encode(argument)));
     surroundings.err().println(instructions(port));
     Process replay = new ProcessBuilder(command).inheritIO().start();
     // It would wait forever for a debugger that nobody starts.

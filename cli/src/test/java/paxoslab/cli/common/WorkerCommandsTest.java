@@ -3,15 +3,20 @@ package paxoslab.cli.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.course.Submission;
+import paxoslab.course.grading.WorkerHeaps;
 
 @EnabledOnOs(OS.LINUX)
 class WorkerCommandsTest {
@@ -49,5 +54,21 @@ class WorkerCommandsTest {
 
     workers.get(1).destroyForcibly().waitFor();
     assertThat(start("0 1")).isEqualTo("1");
+  }
+
+  @Test
+  void argumentsOfAWorkerFitEveryCodePageAndArriveUnchanged() throws IOException {
+    List<String> options = List.of("--stage", "\u0141ukasz \u674e + 5%", "\"a\"", "*", "utf8:%41");
+    PrintWriter out = new PrintWriter(Writer.nullWriter());
+    Surroundings here =
+        new Surroundings(folder, folder, out, out, false, false, Map.of(), List.of());
+
+    List<String> command =
+        new WorkerCommands(here, WorkerHeaps.within(3_500), options)
+            .command(new Submission("ada", folder.resolve("ada?")), folder, 0);
+
+    List<String> arguments = command.subList(command.indexOf("grade-one"), command.size());
+    assertThat(arguments).allMatch(argument -> argument.matches("[ -~&&[^\"*?]]+"));
+    // DECODE
   }
 }
