@@ -1,25 +1,22 @@
 package paxoslab.gradebook;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.Folders;
 import paxoslab.trace.files.WholeFile;
 import paxoslab.trace.files.WrittenFiles;
 
 /** Writes exported files and folders into a results folder, never leaving one half-written. */
 record ExportFiles(ResultFolder results) {
-  /** Prefixes the hidden copy of a table as the grader wrote it, which reveals manual edits. */
+  /** Prefixes the hidden copy by which earlier versions recorded a table. */
   private static final String WRITTEN = ".written-";
 
   /** Makes a person's name safe for a file name on every system, and removes underscores. */
@@ -32,28 +29,50 @@ record ExportFiles(ResultFolder results) {
     return plain(reader.name()) + "_" + reader.number() + "_assignfeedback_file_" + page;
   }
 
-  /** Writes a table. If someone has edited the old one, it is kept under another name. */
-  List<Path> table(String name, byte[] content) throws IOException {
-    List<Path> changed = keepChanged(name, content);
-    Path table = file(name, content);
-    var unused = file(WRITTEN + name, content);
-    return Stream.concat(Stream.of(table), changed.stream()).toList();
+  private WrittenFiles record(String name) throws IOException {
+    WrittenFiles written = new WrittenFiles(results.root(), name, results.userFiles());
+    Path copy = results.root().resolve(WRITTEN + name);
+    if (Files.isRegularFile(copy)) {
+      written.record(results.root().resolve(name), copy);
+      HeldFiles.delete(copy);
+    }
+    return written;
   }
 
-  private List<Path> keepChanged(String name, byte[] content) throws IOException {
+  /** True if an earlier command exported this file or folder, and it is still there. */
+  boolean has(String name) throws IOException {
+    Path target = results.root().resolve(name);
+    if (record(name).hasManifest()) {
+      return Files.exists(target);
+    }
+    // Earlier versions kept no record of a folder, but named its files after the results.
+    for (Path file :
+        Files.isDirectory(target) ? Folders.files(target, 2, false) : List.<Path>of()) {
+      if (Files.exists(results.file(file.getFileName().toString().replaceFirst("\\.\\w+$", "")))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Writes a table. If someone has edited the old one, it is kept under another name. */
+  List<Path> table(String name, byte[] content) throws IOException {
+    boolean isCurrent = WholeFile.has(results.root().resolve(name), content);
+    List<Path> written = new ArrayList<>(isCurrent ? List.of() : keepChanged(name));
+    written.add(0, file(name, content));
+    return written;
+  }
+
+  private List<Path> keepChanged(String name) throws IOException {
     Path table = results.root().resolve(name);
-    Path asWritten = results.root().resolve(WRITTEN + name);
-    if (!Files.exists(table)
-        || !Files.exists(asWritten)
-        || Files.mismatch(table, asWritten) < 0
-        || Arrays.equals(Files.readAllBytes(table), content)) {
+    if (!record(name).isEdited(table)) {
       return List.of();
     }
     String kept = name.replace(".csv", Gradebook.CHANGED);
     for (int next = 2; Files.exists(results.root().resolve(kept)); next++) {
       kept = name.replace(".csv", "-" + next + Gradebook.CHANGED);
     }
-    return List.of(Files.copy(table, results.root().resolve(kept)));
+    return List.of(HeldFiles.move(table, results.root().resolve(kept)));
   }
 
   /**
@@ -61,64 +80,26 @@ record ExportFiles(ResultFolder results) {
    * {@code stays}.
    */
   void removeUploads(ExportFormat platform, Predicate<Path> stays) throws IOException {
-    if (!Files.isDirectory(results.root())) {
-      return;
-    }
-    try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(results.root(), WRITTEN + platform + "*.csv")) {
-      for (Path asWritten : all) {
-        String name = String.valueOf(asWritten.getFileName()).substring(WRITTEN.length());
-        if (!stays.test(results.root().resolve(name))) {
-          keepChanged(name, new byte[0]);
-          Files.deleteIfExists(results.root().resolve(name));
-          Files.deleteIfExists(results.root().resolve(name.replace(".csv", "-feedback.zip")));
-          Files.delete(asWritten);
-        }
+    for (Path table : Folders.files(results.root(), 1, false)) {
+      String name = String.valueOf(table.getFileName());
+      if (name.startsWith(platform.toString()) && name.endsWith(".csv") && !stays.test(table)) {
+        keepChanged(name);
+        record(name).keepOnly(List.of());
+        record(name.replace(".csv", "-feedback.zip")).keepOnly(List.of());
       }
     }
   }
 
   Path file(String name, byte[] content) throws IOException {
-    Path file = results.root().resolve(name);
-    WholeFile.writeSafely(file, content);
-    return file;
+    record(name).replace(results.root(), Map.of(name, content));
+    return results.root().resolve(name);
   }
 
   /** Replaces the files that an earlier export wrote into a folder. */
   Path folder(String name, Map<String, byte[]> contents) throws IOException {
-    Path folder = Files.createDirectories(results.root().resolve(name));
-    WrittenFiles written = new WrittenFiles(results.root(), name);
-    if (!written.hasManifest()) {
-      written.keepOnly(unlistedExports(folder, contents.keySet()));
-    }
-    written.replace(folder, contents);
+    Path folder = results.root().resolve(name);
+    record(name).replace(folder, contents);
     // An export without files still has its folder.
     return Files.createDirectories(folder);
-  }
-
-  /**
-   * Recognizes the exports of a version without manifests: those that are written again, and those
-   * that differ from one of them only in the submission's name.
-   */
-  private List<Path> unlistedExports(Path folder, Set<String> paths) throws IOException {
-    List<String> submissions = results.names();
-    Set<String> patterns =
-        paths.stream().map(path -> withoutName(path, submissions)).collect(Collectors.toSet());
-    return Folders.files(folder, Integer.MAX_VALUE, false).stream()
-        .filter(Files::isRegularFile)
-        .filter(
-            file ->
-                patterns.contains(
-                    withoutName(
-                        folder.relativize(file).toString().replace('\\', '/'), submissions)))
-        .toList();
-  }
-
-  private static String withoutName(String path, List<String> submissions) {
-    int begin = path.lastIndexOf('/') + 1;
-    int end = Math.max(begin, path.lastIndexOf('.'));
-    return submissions.contains(path.substring(begin, end))
-        ? path.substring(0, begin) + "*" + path.substring(end)
-        : path;
   }
 }

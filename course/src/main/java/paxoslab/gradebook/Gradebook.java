@@ -2,10 +2,10 @@ package paxoslab.gradebook;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +13,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.ZipFile;
-import paxoslab.course.CourseException;
 import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
@@ -52,29 +50,16 @@ public record Gradebook(
   }
 
   /**
-   * Checks that the export would overwrite only the grader's own files. In a folder without
-   * results, a file with the same name belongs to someone else.
-   */
-  public static void requireNoOthers(ResultFolder results, Set<ExportFormat> formats) {
-    if (results.exists()) {
-      return;
-    }
-    for (ExportFormat format : formats) {
-      Path target = results.root().resolve(format.target());
-      if (Files.exists(target)) {
-        throw new CourseException(
-            target + " would be replaced, and no grading wrote it; give another --out");
-      }
-    }
-  }
-
-  /**
    * The formats already exported to a folder. They would go stale unless they are exported again.
    */
-  public static Set<ExportFormat> written(ResultFolder results) {
-    return ExportFormat.all().stream()
-        .filter(format -> results.exists() && Files.exists(results.root().resolve(format.target())))
-        .collect(Collectors.toSet());
+  public static Set<ExportFormat> written(ResultFolder results) throws IOException {
+    Set<ExportFormat> written = EnumSet.noneOf(ExportFormat.class);
+    for (ExportFormat format : ExportFormat.all()) {
+      if (new ExportFiles(results).has(format.target())) {
+        written.add(format);
+      }
+    }
+    return written;
   }
 
   /**

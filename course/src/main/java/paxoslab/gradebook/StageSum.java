@@ -18,7 +18,6 @@ import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.WholeFile;
 
 /**
  * Adds up the scores of a course's stages, which were graded into separate folders. An instance
@@ -75,9 +74,7 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
       row.add(isOpen ? CourseTotal.OPEN : sum.toPlainString());
       sums.row(row);
     }
-    Path file = results.root().resolve("sum.csv");
-    WholeFile.writeSafely(file, sums.forExcel());
-    return file;
+    return new ExportFiles(results).file("sum.csv", sums.forExcel());
   }
 
   private static List<StageSum> read(List<Path> folders) throws IOException {

@@ -114,7 +114,7 @@ final class CourseGrading implements Closeable {
   }
 
   private static ResultFolder below(ResultFolder course, Assignment lab) {
-    return new ResultFolder(course.root().resolve(LABS).resolve(lab.name()));
+    return course.lab(lab.name());
   }
 
   /**

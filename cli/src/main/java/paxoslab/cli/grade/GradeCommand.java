@@ -162,22 +162,25 @@ public final class GradeCommand extends LabCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     LoweredGrades lowered = new LoweredGrades(surroundings());
+    ResultFolder results = new ResultFolder(file(out));
     try {
       return grade(
+          results,
           new LabGrading.Settings(
               surroundings(), lab().workers(), jobs, secret(), exportFormats(), publish, lowered));
     } finally {
       // Print even if a later lab fails or is interrupted, because the next command would see no
       // change.
       lowered.print();
+      results.userFiles().warnings(surroundings()::named).forEach(this::tell);
     }
   }
 
-  private int grade(LabGrading.Settings settings) throws IOException, InterruptedException {
+  private int grade(ResultFolder results, LabGrading.Settings settings)
+      throws IOException, InterruptedException {
     if (merge && (paths.isEmpty() || !in.isEmpty() || shard != null || !regrade.isEmpty())) {
       throw new CourseException("--merge only combines result folders; it grades nothing");
     }
-    ResultFolder results = new ResultFolder(file(out));
     boolean isNamed = options.hasRubric();
     if (!SavedGradingInputs.takeNamedRubric(results, options, out())) {
       options.takeCourseFile(submissionFolders());

@@ -96,7 +96,6 @@ final class LabGrading implements Closeable {
     this.options = options;
     this.results = results;
     this.compared = compared;
-    Gradebook.requireNoOthers(results, settings.formats());
     saved = new SavedGradingInputs(results, options.assignment().name());
     saved.chooseRubric(options, parts, settings.surroundings().out());
     List<SavedGradingInputs> allSaved = new ArrayList<>(List.of(saved));

@@ -71,12 +71,12 @@ final class SavedGradingInputs {
    */
   static boolean takeNamedRubric(ResultFolder results, CourseOptions options, PrintWriter out)
       throws IOException {
-    Path named = results.root().resolve(NAMED);
-    if (!Files.isRegularFile(named)) {
-      return false;
-    }
-    Path rubric = results.root().resolve(Files.readString(named).strip());
-    boolean isTaken = Files.isRegularFile(rubric) && options.defaultRubricTo(rubric);
+    boolean isTaken =
+        read(results, NAMED)
+            .map(name -> results.root().resolve(name.strip()))
+            .filter(Files::isRegularFile)
+            .filter(options::defaultRubricTo)
+            .isPresent();
     if (isTaken) {
       out.println(LAST_RUBRIC);
     }
@@ -94,8 +94,21 @@ final class SavedGradingInputs {
   }
 
   Optional<String> stage() throws IOException {
-    Path file = results.root().resolve(STAGE);
-    return Files.isRegularFile(file) ? Optional.of(Files.readString(file)) : Optional.empty();
+    return read(results, STAGE);
+  }
+
+  /** The text of a saved choice; empty if there is none, or it is damaged. */
+  private static Optional<String> read(ResultFolder results, String name) throws IOException {
+    Path file = results.root().resolve(name);
+    if (!Files.isRegularFile(file)) {
+      return Optional.empty();
+    }
+    String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+    if (text.isEmpty() || text.contains("\0") || text.contains("\uFFFD")) {
+      results.userFiles().addDamaged(file);
+      return Optional.empty();
+    }
+    return Optional.of(text);
   }
 
   /** Saves the stage's name; null keeps the old one. */
@@ -113,9 +126,8 @@ final class SavedGradingInputs {
    * @param isStated false if that is only the default
    */
   Optional<String> base(String courses, boolean isStated) throws IOException {
-    Path file = results.root().resolve(BASE);
-    if (Files.isRegularFile(file)) {
-      List<String> lines = Files.readAllLines(file);
+    List<String> lines = read(results, BASE).orElse("").lines().toList();
+    if (!lines.isEmpty()) {
       return lines.stream().findFirst().filter(chosen -> lines.equals(List.of(chosen, courses)));
     }
     // Earlier versions recorded the choice only in the results.

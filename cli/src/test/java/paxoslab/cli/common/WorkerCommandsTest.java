@@ -17,6 +17,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.Submission;
 import paxoslab.course.grading.WorkerHeaps;
+import paxoslab.os.JvmArguments;
 
 @EnabledOnOs(OS.LINUX)
 class WorkerCommandsTest {
@@ -69,6 +70,8 @@ class WorkerCommandsTest {
 
     List<String> arguments = command.subList(command.indexOf("grade-one"), command.size());
     assertThat(arguments).allMatch(argument -> argument.matches("[ -~&&[^\"*?]]+"));
-    // DECODE
+    assertThat(arguments.stream().map(JvmArguments::decode))
+        .containsSequence(options)
+        .endsWith(folder.resolve("ada?").toString());
   }
 }

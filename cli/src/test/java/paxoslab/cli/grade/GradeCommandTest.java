@@ -571,11 +571,6 @@ class GradeCommandTest {
     assertRefused("ada is named twice", "--out", "r", "in/ada");
     Files.writeString(root.resolve("afile"), "");
     assertRefused("afile is a file; --out names a directory", "--out", "afile");
-    Path mine = root.resolve("mine/grades.csv");
-    Files.createDirectories(mine.getParent());
-    Files.writeString(mine, "name,grade\n");
-    assertRefused("grades.csv would be replaced, and no grading wrote it", "--out", "mine");
-    assertThat(mine).hasContent("name,grade");
     assertRefused("no test ZZ; did you mean A01? There are A01–A", "--out", "r", "--only", "ZZ");
     assertThat(lab.err()).hasSizeLessThan(200);
     assertRefused("the secret seed is empty", "--out", "r", "--secret-seed", "");

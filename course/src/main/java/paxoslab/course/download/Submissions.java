@@ -29,12 +29,6 @@ public final class Submissions {
   /** The longest name in bytes. It leaves room for {@code .html} within the usual limit of 255. */
   private static final int LONGEST_NAME = 250;
 
-  /**
-   * The subfolder of the results into which a download from a learning platform such as Moodle is
-   * unpacked.
-   */
-  private static final String HANDED_IN = "handed-in";
-
   private Submissions() {}
 
   /**
@@ -109,7 +103,7 @@ public final class Submissions {
       throws IOException {
     List<String> notes = new ArrayList<>(List.of(contents.inWords()));
     notes.addAll(notGradedNote(contents.aside));
-    List<Path> unpacked = contents.unpack(results.root().resolve(HANDED_IN));
+    List<Path> unpacked = contents.unpack(results);
     notes.addAll(contents.resubmissionNotes);
     Stream.of(contents.zoneNotice(), contents.lateMarks())
         .filter(note -> !note.isEmpty())
@@ -158,7 +152,7 @@ public final class Submissions {
   public static void requireApart(Path path, Path results) throws IOException {
     Path submissions = real(path);
     Path out = real(results);
-    if (submissions.startsWith(out.resolve(HANDED_IN))) {
+    if (submissions.startsWith(out.resolve(HandedInFolder.NAME))) {
       return;
     }
     if (out.startsWith(submissions) || submissions.startsWith(out)) {

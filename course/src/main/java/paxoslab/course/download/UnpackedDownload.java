@@ -25,11 +25,10 @@ import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat.Part;
+import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
 import paxoslab.report.ScoredBug;
-import paxoslab.trace.files.Folders;
-import paxoslab.trace.files.WrittenFiles;
 
 /**
  * Splits a learning platform's download into one submission per student or group. Names and
@@ -37,9 +36,6 @@ import paxoslab.trace.files.WrittenFiles;
  * intake} to check.
  */
 final class UnpackedDownload {
-  /** A scratch subfolder in which submissions are written before they are moved into place. */
-  private static final String UNPACKING = ".unpacking";
-
   private final Path path;
   private final DownloadFormat format;
   private final CourseZone zone;
@@ -288,16 +284,13 @@ final class UnpackedDownload {
 
   /**
    * Writes each submission into a folder, as a new zip or as the archive that was submitted. The
-   * same download always gives the same bytes. A directory with the submission's name is a version
-   * that the staff repaired, and it is used until the student resubmits.
+   * same download always gives the same bytes.
    *
    * @return the paths of the submissions
    */
-  List<Path> unpack(Path folder) throws IOException {
-    Path unpacking = folder.resolve(UNPACKING);
-    // A killed run may have left files there.
-    Folders.delete(unpacking);
-    Files.createDirectories(unpacking);
+  List<Path> unpack(ResultFolder results) throws IOException {
+    HandedInFolder folder = new HandedInFolder(results);
+    Path unpacking = folder.scratch();
     List<Path> unpacked = new ArrayList<>();
     try (Download all = Download.open(path, true)) {
       Download download = all.in(root);
@@ -306,44 +299,19 @@ final class UnpackedDownload {
         SortedMap<String, Download.Content> files = files(submission.getValue(), download);
         boolean isText = pasted.containsAll(submission.getValue());
         Path fresh = unpack(name, files, isText, unpacking);
-        unpacked.add(settle(name, fresh, folder));
+        unpacked.add(folder.moveIn(name, fresh, resubmissionNotes::add));
       }
     }
     Files.delete(unpacking);
     for (String name : withoutFile) {
       // The staff have added a submission that the student sent them directly.
-      if (Files.isDirectory(folder.resolve(name))) {
-        unpacked.add(folder.resolve(name));
+      Optional<Path> added = folder.repaired(name);
+      if (added.isPresent()) {
+        unpacked.add(added.get());
         students.putIfAbsent(name, List.of(all.getOrDefault(name, Student.of(name))));
       }
     }
     return unpacked;
-  }
-
-  /** Moves a submission into place. Returns the staff's repaired copy if it is of this version. */
-  private Path settle(String name, Path fresh, Path folder) throws IOException {
-    Path place = folder.resolve(String.valueOf(fresh.getFileName()));
-    Path repaired = folder.resolve(name);
-    WrittenFiles archive = new WrittenFiles(folder, name);
-    if (!archive.hasManifest() && Files.isRegularFile(place)) {
-      // A version without manifests unpacked it.
-      archive.keepOnly(List.of(place));
-    }
-    if (Files.isDirectory(repaired)) {
-      if (!Files.exists(place) || Files.mismatch(place, fresh) < 0) {
-        archive.moveIn(Map.of(place, fresh));
-        return repaired;
-      }
-      Path aside = Files.createDirectories(folder.resolve(".mended")).resolve(name);
-      for (int i = 2; Files.exists(aside); i++) {
-        aside = aside.resolveSibling(name + "-" + i);
-      }
-      Files.move(repaired, aside);
-      resubmissionNotes.add(
-          "%s has handed in a new version; the repaired version is in %s".formatted(name, aside));
-    }
-    archive.moveIn(Map.of(place, fresh));
-    return place;
   }
 
   private SortedMap<String, Download.Content> files(List<String> names, Download download) {

@@ -1,7 +1,7 @@
 /**
  * Finds the submissions in folders and in the downloads of learning platforms.
  *
- * <p>Imports {@code bundle}, {@code course}, {@code course.results}, {@code intake}, {@code
- * report}, {@code trace}, {@code trace.files}.
+ * <p>Imports {@code bundle}, {@code course}, {@code course.results}, {@code intake}, {@code os},
+ * {@code report}, {@code trace}, {@code trace.files}.
  */
 package paxoslab.course.download;

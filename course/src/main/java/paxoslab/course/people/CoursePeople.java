@@ -3,6 +3,7 @@ package paxoslab.course.people;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ public final class CoursePeople {
     Saved saved;
     try {
       saved = new Gson().fromJson(Files.readString(file), Saved.class);
-    } catch (JsonParseException e) {
+    } catch (JsonParseException | CharacterCodingException e) {
       saved = null;
     }
     if (saved == null || !FORMAT.equals(saved.format)) {

@@ -26,6 +26,7 @@ import paxoslab.course.CourseException;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.report.ResultsFile;
 import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.UserFiles;
 import paxoslab.trace.files.WholeFile;
 
 /**
@@ -33,16 +34,33 @@ import paxoslab.trace.files.WholeFile;
  * graded once it has a {@code result.json}, which is written last and atomically.
  *
  * @param root the directory, which need not exist yet
+ * @param userFiles takes the files that are in the way; a course and its labs share it
  */
-public record ResultFolder(Path root) {
+public record ResultFolder(Path root, UserFiles userFiles) {
   /** The file with the staff's manual point changes. */
   public static final String CHANGES = "changes.csv";
+
+  /** The subfolder of a course's folder that holds each lab's results. */
+  public static final String LABS = "labs";
 
   private static final String FORMAT = "paxoslab-grade";
   private static final int VERSION = 1;
   private static final int MAX_NAMED = 3;
   private static final String LOCK = ".lock";
   private static final String EARLIER = "earlier";
+
+  public ResultFolder(Path root) {
+    this(root, new UserFiles(root));
+  }
+
+  /** True for the folder of a course, in which each lab has its own results folder. */
+  public boolean hasLabs() {
+    return Files.isDirectory(root.resolve(LABS));
+  }
+
+  public ResultFolder lab(String name) {
+    return new ResultFolder(root.resolve(LABS).resolve(name), userFiles);
+  }
 
   public boolean exists() {
     return Files.exists(root.resolve(LOCK)) || Files.isDirectory(root.resolve("submissions"));

@@ -1,6 +1,8 @@
 package paxoslab.course.scores;
 
+import com.google.gson.JsonParseException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -48,7 +50,7 @@ public record ScoreHistory(
       throws IOException {
     Path root = results.root();
     if (Files.isRegularFile(root.resolve(LAST))) {
-      List<WrittenScore> last = WrittenScore.read(Files.readString(root.resolve(LAST)));
+      List<WrittenScore> last = read(results);
       if (!last.isEmpty()) {
         return new ScoreHistory(results, last, replaced);
       }
@@ -56,10 +58,29 @@ public record ScoreHistory(
     Path history = root.resolve(FILE);
     return new ScoreHistory(
         results,
-        Files.isRegularFile(history)
+        isHistory(history)
             ? scores(history, "student")
             : scores(root.resolve("grades.csv"), "name"),
         replaced);
+  }
+
+  private static List<WrittenScore> read(ResultFolder results) throws IOException {
+    Path file = results.root().resolve(LAST);
+    try {
+      return WrittenScore.read(Files.readString(file));
+    } catch (JsonParseException | CharacterCodingException e) {
+      results.userFiles().addDamaged(file);
+      return List.of();
+    }
+  }
+
+  /** The staff may annotate the history, so its columns identify it, and not a checksum. */
+  private static boolean isHistory(Path file) throws IOException {
+    return Files.isRegularFile(file)
+        && Files.size(file) > 0
+        && RosterTable.read(file, COLUMNS::contains)
+            .header()
+            .containsAll(List.of("submission", "student", "score"));
   }
 
   /** The last score of each student in a table. */
@@ -68,7 +89,7 @@ public record ScoreHistory(
     if (Files.isRegularFile(file) && Files.size(file) > 0) {
       List<String> columns = List.of("submission", student, "score");
       RosterTable table = RosterTable.read(file, columns::contains);
-      for (Row row : table.rows()) {
+      for (Row row : table.header().containsAll(columns) ? table.rows() : List.<Row>of()) {
         List<String> cells = columns.stream().map(column -> table.cell(row, column)).toList();
         WrittenScore score = WrittenScore.of(cells.get(0), cells.get(1), cells.get(2));
         scores.removeIf(
@@ -89,8 +110,11 @@ public record ScoreHistory(
       throws IOException {
     Path file = results.root().resolve(FILE);
     CsvTable table = new CsvTable();
-    boolean begun = Files.isRegularFile(file);
+    boolean begun = isHistory(file);
     if (!begun) {
+      if (Files.exists(file)) {
+        results.userFiles().setAside(file);
+      }
       table.row(COLUMNS);
     }
     String time =

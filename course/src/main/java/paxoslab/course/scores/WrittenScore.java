@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
 import paxoslab.course.people.PersonName;
@@ -75,16 +76,14 @@ record WrittenScore(
     return earned == before.earned ? Cause.DATES : Cause.REGRADED;
   }
 
-  /** The scores in a file that {@link #json} wrote; none if it is damaged. */
+  /** The scores in a file that {@link #json} wrote. */
   static List<WrittenScore> read(String json) {
-    try {
-      WrittenScore[] all = ResultsFile.GSON.fromJson(json, WrittenScore[].class);
-      return all == null
-          ? List.of()
-          : List.of(all).stream().filter(s -> s.person != null && s.person.size() == 5).toList();
-    } catch (JsonParseException | NullPointerException e) {
-      return List.of();
+    WrittenScore[] all = ResultsFile.GSON.fromJson(json, WrittenScore[].class);
+    if (all == null
+        || Stream.of(all).anyMatch(s -> s == null || s.person == null || s.person.size() != 5)) {
+      throw new JsonParseException("not a list of scores");
     }
+    return List.of(all);
   }
 
   static byte[] json(List<WrittenScore> scores) {

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
+import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.Intake;
 import paxoslab.intake.SourceFile;
 
@@ -75,7 +76,7 @@ class UnpackedDownloadTest {
   /** The names of the sources that count, by submission. */
   private Map<String, List<String>> sources(UnpackedDownload delivery) throws IOException {
     Map<String, List<String>> sources = new LinkedHashMap<>();
-    for (Path path : delivery.unpack(dir.resolve("handed-in"))) {
+    for (Path path : delivery.unpack(new ResultFolder(dir))) {
       Intake intake = Intake.of(path, "paxoslab.student");
       sources.put(
           path.getFileName().toString().replaceFirst("\\.(zip|tar|tar\\.gz|tgz)$", ""),
@@ -507,12 +508,12 @@ class UnpackedDownloadTest {
     Path mended = Files.createDirectories(dir.resolve("handed-in/Jane Doe_102"));
     Files.writeString(mended.resolve("PaxosPeer.java"), PEER);
 
-    assertThat(moodle.unpack(dir.resolve("handed-in"))).containsExactly(mended);
-    assertThat(moodle.unpack(dir.resolve("handed-in"))).containsExactly(mended);
+    assertThat(moodle.unpack(new ResultFolder(dir))).containsExactly(mended);
+    assertThat(moodle.unpack(new ResultFolder(dir))).containsExactly(mended);
 
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", "class PaxosPeer {}");
     UnpackedDownload later = delivery();
-    assertThat(later.unpack(dir.resolve("handed-in")))
+    assertThat(later.unpack(new ResultFolder(dir)))
         .containsExactly(dir.resolve("handed-in/Jane Doe_102.zip"));
     assertThat(later.resubmissionNotes)
         .singleElement()
@@ -524,10 +525,10 @@ class UnpackedDownloadTest {
   @Test
   void fileThatAKilledRunBeganToWriteIsNotInTheWay() throws IOException {
     put("Jane Doe_17_assignsubmission_file/PaxosPeer.java", PEER);
-    Path begun = Files.createDirectories(dir.resolve("out/.unpacking")).resolve("gone.zip");
+    Path begun = Files.createDirectories(dir.resolve("handed-in/.unpacking")).resolve("gone.zip");
     Files.writeString(begun, "PK");
 
-    assertThat(delivery().unpack(dir.resolve("out"))).hasSize(1);
+    assertThat(delivery().unpack(new ResultFolder(dir))).hasSize(1);
     assertThat(begun).doesNotExist();
   }
 
@@ -547,9 +548,9 @@ class UnpackedDownloadTest {
         UnpackedDownload.of(Files.write(dir.resolve("all.zip"), zip(files)), UTC, List.of())
             .orElseThrow();
 
-    zip.unpack(dir.resolve("handed-in"));
+    zip.unpack(new ResultFolder(dir));
     byte[] first = Files.readAllBytes(dir.resolve("handed-in/a_b_2.zip"));
-    zip.unpack(dir.resolve("handed-in"));
+    zip.unpack(new ResultFolder(dir));
 
     try (Stream<Path> all = Files.list(dir.resolve("handed-in"))) {
       assertThat(all)

@@ -39,14 +39,17 @@ public final class WholeFile {
    * that already has this content is left alone.
    */
   public static void writeSafely(Path file, byte[] content) throws IOException {
-    boolean same =
-        Files.isRegularFile(file)
-            && Files.isReadable(file)
-            && Files.size(file) == content.length
-            && Arrays.equals(Files.readAllBytes(file), content);
-    if (!same) {
+    if (!has(file, content)) {
       write(file, out -> out.write(content), true);
     }
+  }
+
+  /** True if the file exists with this content. */
+  public static boolean has(Path file, byte[] content) throws IOException {
+    return Files.isRegularFile(file)
+        && Files.isReadable(file)
+        && Files.size(file) == content.length
+        && Arrays.equals(Files.readAllBytes(file), content);
   }
 
   private static void write(Path file, Content content, boolean safely) throws IOException {
@@ -73,7 +76,7 @@ public final class WholeFile {
     }
   }
 
-  private static void replace(Path target, Path partial) throws IOException {
+  static void replace(Path target, Path partial) throws IOException {
     try {
       HeldFiles.move(partial, target, StandardCopyOption.ATOMIC_MOVE);
     } catch (AtomicMoveNotSupportedException e) {

@@ -17,10 +17,10 @@ import org.junit.jupiter.api.io.TempDir;
 class WrittenFilesTest {
   @TempDir private Path folder;
 
-  private List<Path> write(String text, String... paths) throws IOException {
+  private void write(String text, String... paths) throws IOException {
     Map<String, byte[]> contents = new TreeMap<>();
     Stream.of(paths).forEach(path -> contents.put(path, text.getBytes(UTF_8)));
-    return new WrittenFiles(folder, "pages").replace(folder, contents);
+    new WrittenFiles(folder, "pages").replace(folder, contents);
   }
 
   @Test
@@ -28,7 +28,7 @@ class WrittenFilesTest {
     write("1", "a", "old/b c", "edited");
     Files.writeString(folder.resolve("edited"), "x");
 
-    assertThat(write("2", "a")).isEmpty();
+    write("2", "a");
 
     assertThat(folder.toFile().list()).containsExactlyInAnyOrder(".written", "a", "edited");
     assertThat(folder.resolve("a")).hasContent("2");
@@ -37,12 +37,12 @@ class WrittenFilesTest {
   @Test
   void everyVersionOfAUsersFileThatIsInTheWayIsKept() throws IOException {
     Files.writeString(folder.resolve("a"), "added");
-    Path added = write("1", "a").get(0);
+    write("1", "a");
     Files.writeString(folder.resolve("a"), "edited");
-    Path edited = write("2", "a").get(0);
+    write("2", "a");
 
-    assertThat(added).hasContent("added");
-    assertThat(edited).hasContent("edited");
+    assertThat(folder.resolve("set-aside/a")).hasContent("added");
+    assertThat(folder.resolve("a.kept")).hasContent("edited");
   }
 
   @Test

@@ -67,6 +67,7 @@ public final class ReleaseCommand extends LabCommand {
     try {
       return release(folder, work);
     } finally {
+      folder.userFiles().warnings(surroundings()::named).forEach(line -> tell("warning: " + line));
       Folders.delete(work);
     }
   }
@@ -102,21 +103,15 @@ public final class ReleaseCommand extends LabCommand {
       }
       // The bundle's own check has searched the zip.
       Files.copy(zip, site.resolve(students.name()));
-      List<Path> kept = new ArrayList<>();
       if (!siteOnly) {
         progress.now("packing the staff's package");
         StaffPackage staff = StaffPackage.of(root(), surroundings().classPath(), toolkit);
         staffZip = staff.folder() + ".zip";
-        kept.addAll(folder.replaceStaffZip(staffZip, staff.zip()));
+        folder.replaceStaffZip(staffZip, staff.zip());
       }
-      kept.addAll(folder.replaceSite(site));
+      folder.replaceSite(site);
       progress.clear();
       warnings.forEach(warning -> tell("warning: " + warning));
-      kept.forEach(
-          file ->
-              tell(
-                  "warning: the release needs the name of a file that you added or edited; yours is now "
-                      + file));
       printSummary(course, chapters, students.name(), staffZip);
     }
     return ExitStatus.PASSED;

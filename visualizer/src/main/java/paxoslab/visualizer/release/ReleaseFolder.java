@@ -3,16 +3,16 @@ package paxoslab.visualizer.release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import paxoslab.cli.common.UserError;
 import paxoslab.trace.files.Folders;
+import paxoslab.trace.files.UserFiles;
 import paxoslab.trace.files.WrittenFiles;
 
 /** The folder that receives a release. It may also hold the instructor's own files. */
-record ReleaseFolder(Path path) {
+record ReleaseFolder(Path path, UserFiles userFiles) {
   static final String SITE = "site";
 
   /**
@@ -32,28 +32,18 @@ record ReleaseFolder(Path path) {
         }
       }
     }
-    return new ReleaseFolder(path);
+    return new ReleaseFolder(path, new UserFiles(path));
   }
 
-  /** Installs a site, and returns the new names of the instructor's files that were in the way. */
-  List<Path> replaceSite(Path built) throws IOException {
+  void replaceSite(Path built) throws IOException {
     Map<String, byte[]> contents = new TreeMap<>();
     for (Path file : Folders.files(built, Integer.MAX_VALUE, false)) {
       contents.put(built.relativize(file).toString(), Files.readAllBytes(file));
     }
-    WrittenFiles site = new WrittenFiles(path, SITE);
-    if (!site.hasManifest()) {
-      site.keepOnly(UnlistedRelease.siteFiles(path.resolve(SITE)));
-    }
-    return site.replace(path.resolve(SITE), contents);
+    new WrittenFiles(path, SITE, userFiles).replace(path.resolve(SITE), contents);
   }
 
-  /** The same for the staff's package. */
-  List<Path> replaceStaffZip(String name, byte[] zip) throws IOException {
-    WrittenFiles staff = new WrittenFiles(path, "staff");
-    if (!staff.hasManifest()) {
-      staff.keepOnly(UnlistedRelease.staffZips(path));
-    }
-    return staff.replace(path, Map.of(name, zip));
+  void replaceStaffZip(String name, byte[] zip) throws IOException {
+    new WrittenFiles(path, "staff", userFiles).replace(path, Map.of(name, zip));
   }
 }

@@ -48,20 +48,17 @@ class ForeignFilesTest {
     assertThat(planted).isNotEmpty().allSatisfy(file -> assertThat(file).hasContent(MINE));
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void release(boolean withManifest) throws IOException {
+  @Test
+  void release() throws IOException {
     ReleaseFolder folder = ReleaseFolder.writable(root.resolve("out"), false);
     folder.replaceSite(site("old"));
     folder.replaceStaffZip("paxos-lab-staff-1.zip", zip("paxos-lab-staff-1/lab"));
-    if (!withManifest) {
-      Folders.delete(root.resolve("out/.written"));
-    }
     plant("out", ".DS_Store", "paxos-lab-staff-notes.zip");
     plant("out/site", "CNAME", ".htaccess", "syllabus.html", "LICENSE", "lectures/old/mine.html");
     Path staff = root.resolve("out/paxos-lab-staff-1.zip");
 
-    assertThat(ReleaseFolder.writable(folder.path(), true).replaceSite(site("new"))).isEmpty();
+    folder.replaceSite(site("new"));
+    assertThat(folder.userFiles().warnings(Path::toString)).isEmpty();
 
     assertThat(Stream.of("old.zip", "labs/old", "lectures/old/run.html"))
         .noneMatch(path -> Files.exists(root.resolve("out/site").resolve(path)));
@@ -71,15 +68,30 @@ class ForeignFilesTest {
     assertThat(staff).doesNotExist();
   }
 
-  /** A site with one lab, whose first page also links to the instructor's syllabus. */
+  @Test
+  void releaseWithoutARecord() throws IOException {
+    ReleaseFolder folder = ReleaseFolder.writable(root.resolve("out"), false);
+    folder.replaceSite(site("old"));
+    Folders.delete(root.resolve("out/.written"));
+    plant("out/site", "labs/old/handout.html");
+    write("out/site/index.html", MINE);
+    planted.add(root.resolve("out/set-aside/site/index.html"));
+
+    folder.replaceSite(site("new"));
+
+    assertThat(folder.userFiles().warnings(Path::toString))
+        .singleElement()
+        .asString()
+        .contains("index.html", "set-aside");
+  }
+
+  /** A site with one lab. */
   private Path site(String lab) throws IOException {
     byte[] zip = zip(lab + "/labs/" + lab + "/handout.md", lab + "/run.jsonl", lab + "/LICENSE");
-    String index = ZipFile.sha256(zip) + Html.link("syllabus.html", "");
-    for (String page : List.of("labs/" + lab + "/handout.html", "lectures/" + lab + "/run.html")) {
+    for (String page :
+        List.of(Site.INDEX, "labs/" + lab + "/handout.html", "lectures/" + lab + "/run.html")) {
       write(lab + "/" + page, lab);
-      index += Html.link(page, "");
     }
-    write(lab + "/" + Site.INDEX, index);
     Files.write(root.resolve(lab).resolve(lab + ".zip"), zip);
     return root.resolve(lab);
   }
