@@ -83,9 +83,13 @@ public record Sources(
    * True if a run that tells this digest was played with these sources, perhaps on staff's peers.
    */
   public boolean wereIn(String sha256) {
+    return digests().contains(sha256);
+  }
+
+  /** The digest of these files alone and, if they have peers, the digest of both. */
+  public List<String> digests() {
     String own = Digest.ofTexts(files);
-    return sha256.equals(own)
-        || (peers != null && sha256.equals(withPeers(own, Digest.ofTexts(peers.files))));
+    return peers == null ? List.of(own) : List.of(own, withPeers(own, Digest.ofTexts(peers.files)));
   }
 
   static String withPeers(String servers, String peers) {

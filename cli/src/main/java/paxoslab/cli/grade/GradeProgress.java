@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.common.Interruption;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Submission;
@@ -25,7 +27,10 @@ final class GradeProgress implements RoundListener {
 
   private static final int SHORTEST_REASON = 20;
 
+  private static final int PATIENCE_SECONDS = 5;
+
   private final PrintWriter out;
+  private final PrintWriter err;
   private final boolean terminal;
   private final Progress line;
   private final int jobs;
@@ -34,6 +39,7 @@ final class GradeProgress implements RoundListener {
   private int ended;
   private int begun;
   private int all;
+  private @Nullable Interruption ctrlC;
 
   private record Work(long began, int done, int of) {
     TimeLeft.Running now() {
@@ -42,15 +48,32 @@ final class GradeProgress implements RoundListener {
     }
   }
 
-  GradeProgress(Surroundings surroundings, Progress line, int jobs) {
+  GradeProgress(Surroundings surroundings, int jobs) {
     this.out = surroundings.out();
     this.terminal = surroundings.outTerminal();
-    this.line = line;
+    this.err = surroundings.err();
+    this.line = new Progress(surroundings);
     this.jobs = jobs;
   }
 
-  void expect(int submissions) {
+  @Override
+  public void roundBegins(int submissions, Runnable stop) {
     all = submissions;
+    ctrlC = new Interruption(stop, PATIENCE_SECONDS);
+  }
+
+  @Override
+  public void stopped() {
+    line.clear();
+    err.println("lab grade: stopped; the same command continues from here");
+  }
+
+  @Override
+  public void roundEnds() {
+    line.close();
+    if (ctrlC != null) {
+      ctrlC.close();
+    }
   }
 
   @Override

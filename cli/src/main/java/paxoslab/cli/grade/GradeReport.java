@@ -3,7 +3,6 @@ package paxoslab.cli.grade;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -20,102 +19,38 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
-import paxoslab.course.Student;
-import paxoslab.course.Submission;
-import paxoslab.course.grading.GradingSettings;
-import paxoslab.course.people.Roster;
 import paxoslab.course.people.Worksheet;
+import paxoslab.course.pipeline.LabGrades;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.ResultInputs;
-import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.scores.PointChange;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
-import paxoslab.course.scores.ScoreHistory;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 
 /**
- * Finishes a grading run by exporting the grades in every format and printing a summary.
+ * Prints a summary of one lab's grades.
  *
  * @param inCourse true for one lab of a course; the course's report then lists the files
+ * @param isPartial true if other shards may have the results that the folder lacks
  */
-record GradeReport(
-    Surroundings surroundings,
-    ResultFolder results,
-    CourseRubric rubric,
-    Set<ExportFormat> formats,
-    Instant now,
-    boolean publish,
-    List<Worksheet> worksheets,
-    boolean inCourse) {
-
-  /** Prints why submissions that already have a result are being regraded. */
-  void printRegradeReasons(ResultFolder folder, List<Submission> open, GradingSettings job)
-      throws IOException {
-    Map<String, Integer> reasons = new TreeMap<>();
-    for (Submission submission : open) {
-      GradeResult old = folder.read(submission.name()).orElse(null);
-      if (old != null && old.status() != Status.CRASHED) {
-        ResultInputs now = job.basis(submission);
-        List<String> why = old.basis().differencesTo(now);
-        if (!old.basis().submission().equals(now.submission())) {
-          why.add("a new version was submitted");
-        }
-        if (!why.isEmpty()) {
-          reasons.merge(String.join(", ", why), 1, Integer::sum);
-        }
-      }
-    }
-    reasons.forEach((why, n) -> surroundings.out().println(n + " to be graded again: " + why));
-  }
-
+record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, boolean isPartial) {
   /**
-   * The outcome of the export.
+   * Prints the summary; returns the exit status.
    *
-   * @param status the exit status
-   * @param grades one per student with a result in the folder
-   * @param later the grades that have parts still hidden from students
-   * @param changed the scores that differ from the previous export
+   * @param submissions the names of this run's results
+   * @param old the scores to compare with, or null
    */
-  record Written(int status, List<Grade> grades, List<Grade> later, List<ScoreChange> changed) {}
-
-  /** Exports every result in the folder, not only this run's, and prints the summary. */
-  Written write(
-      List<String> submissions,
-      Roster roster,
-      Map<Student, List<PointChange>> changes,
-      ScoreComparison.@Nullable Before old,
-      Optional<ResultFolder> replaced)
-      throws IOException {
-    List<GradeResult> all = results.all();
-    List<Grade> students =
-        all.stream()
-            .flatMap(
-                result ->
-                    roster.students(result.submission()).stream()
-                        .map(
-                            student ->
-                                Grade.of(
-                                    result,
-                                    student,
-                                    rubric,
-                                    changes.getOrDefault(student, List.of()))))
-            .toList();
-    Instant closes =
-        rubric.closes(
-            Stream.concat(roster.students().stream(), students.stream().map(Grade::student))
-                .toList());
-    ScoreHistory history = ScoreHistory.of(results, replaced.orElse(null));
-    Gradebook book = new Gradebook(results, rubric, now, publish, closes, worksheets);
-    List<Path> written = book.write(formats, students);
-    List<ScoreChange> changed =
-        history.add(students, rubric.zone().at(now), System.getProperty("user.name"));
+  int print(List<String> submissions, ScoreComparison.@Nullable Before old) throws IOException {
+    Gradebook book = lab.book();
+    ResultFolder results = book.results();
+    List<GradeResult> all = lab.results();
+    List<Grade> students = lab.grades();
     if (old == null) {
-      printRaisedByDates(changed);
+      printRaised(lab.changed());
     } else {
       compare(ScoreComparison.between(old, students));
     }
@@ -123,7 +58,7 @@ record GradeReport(
     List<Grade> every = Grade.bySubmission(students);
     List<Grade> grades = every.stream().filter(grade -> asked.contains(grade.name())).toList();
     List<GradeResult> graded = grades.stream().map(Grade::result).toList();
-    if (inCourse && grades.isEmpty()) {
+    if (grades.isEmpty() && (inCourse || !all.isEmpty())) {
       note("nothing new; " + Numbers.counted(all.size(), "earlier result"));
     } else {
       surroundings.out().println("\n" + summary(grades));
@@ -133,23 +68,26 @@ record GradeReport(
       note("Does it hold several submissions? Name it with --in to grade each.");
     }
     List<String> damaged = results.damaged();
-    GradeWarnings warnings = new GradeWarnings(surroundings, rubric, formats, now, publish);
+    GradeWarnings warnings =
+        new GradeWarnings(surroundings, book.rubric(), lab.formats(), book.now(), book.published());
     if (!inCourse) {
       sandboxes(grades).forEach(this::note);
-      warnings.warnAboutMissing(roster, every, damaged);
+    }
+    if (!inCourse && !isPartial) {
+      warnings.warnAboutMissing(lab.roster(), every, damaged);
     }
     // In a course, don't repeat a lab's warnings when only other labs were graded.
     if (!inCourse || !grades.isEmpty()) {
-      warnings.print(students, worksheets, closes);
+      warnings.print(students, book.worksheets(), book.closes());
     }
-    for (Path path : inCourse ? List.<Path>of() : written) {
+    for (Path path : inCourse ? List.<Path>of() : lab.files()) {
       note(surroundings.named(path));
       upload(path).ifPresent(menu -> note("  " + menu));
-      for (Worksheet sheet : worksheets) {
+      for (Worksheet sheet : book.worksheets()) {
         checks(sheet, path, false).forEach(line -> note("  " + line));
       }
       if (path.endsWith("grades.csv")
-          && !formats.contains(ExportFormat.EXCEL)
+          && !lab.formats().contains(ExportFormat.EXCEL)
           && hasMoreThanAscii(students)) {
         note("  Excel garbles names such as Zo\u00eb in it; --format excel writes a table for it");
       }
@@ -157,9 +95,9 @@ record GradeReport(
         note("  with your changes; to change points permanently, write rows into changes.csv");
       }
     }
-    replaced
+    lab.replaced().stream()
         .map(folder -> surroundings.named(folder.root()))
-        .ifPresent(folder -> note(folder + "  the replaced results; --compare " + folder));
+        .forEach(folder -> note(folder + "  the replaced results; --compare " + folder));
     List<Grade> look = grades.stream().filter(g -> g.result().status().needsStaff()).toList();
     for (Grade grade : look) {
       printReviewNote(grade.name(), GradeProgress.line(grade.remark()));
@@ -171,13 +109,9 @@ record GradeReport(
               .formatted(surroundings.named(results.file(name)), GradeProgress.shown(name)));
     }
     boolean hasOpenDates = warnings.warnAboutUnreadableDates(students);
-    return new Written(
-        look.isEmpty() && damaged.isEmpty() && !hasOpenDates
-            ? ExitStatus.PASSED
-            : ExitStatus.FAILED,
-        students,
-        students.stream().filter(grade -> !book.isWhole(grade)).toList(),
-        changed);
+    return look.isEmpty() && damaged.isEmpty() && !hasOpenDates
+        ? ExitStatus.PASSED
+        : ExitStatus.FAILED;
   }
 
   /** Describes the sandboxes that the submissions ran in, or why there was none. */
@@ -294,24 +228,28 @@ record GradeReport(
   }
 
   /**
-   * Lists the grades that rose because dates changed. {@link LoweredGrades} lists those that fell.
+   * Lists the grades that rose without a new result. {@link LoweredGrades} lists those that fell.
    */
-  private void printRaisedByDates(List<ScoreChange> changes) {
-    List<ScoreComparison> late =
+  private void printRaised(List<ScoreChange> changes) {
+    List<ScoreComparison> raised =
         changes.stream()
-            .filter(one -> one.cause() == ScoreChange.Cause.DATES && !one.isLoss())
+            .filter(one -> !one.isLoss())
+            .filter(
+                one ->
+                    one.cause() == ScoreChange.Cause.DATES
+                        || one.cause() == ScoreChange.Cause.BY_HAND)
             .map(
                 one ->
                     new ScoreComparison(
                         one.student(), one.before(), one.after(), List.of(one.why())))
             .toList();
-    if (!late.isEmpty()) {
+    if (!raised.isEmpty()) {
       surroundings
           .out()
           .printf(
-              "%n%s changed because of new submission times or due dates:%n",
-              Numbers.counted(late.size(), "earlier grade"));
-      list(late);
+              "%n%s changed because of new dates or changes by hand:%n",
+              Numbers.counted(raised.size(), "earlier grade"));
+      list(raised);
     }
   }
 

@@ -1,42 +1,55 @@
 package paxoslab.cli.grade;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Surroundings;
+import paxoslab.course.pipeline.CourseLab;
+import paxoslab.course.pipeline.GradeExport;
+import paxoslab.course.pipeline.LabGrades;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreChange.Cause;
+import paxoslab.report.Shell;
 
 /** Collects the grades that a command lowered or removed, and prints them at the end. */
 final class LoweredGrades {
   private final Surroundings surroundings;
   private final List<String> lines = new ArrayList<>();
 
-  LoweredGrades(Surroundings surroundings) {
+  /** The options that make another command write the same files as this one. */
+  private final StringBuilder options = new StringBuilder();
+
+  LoweredGrades(Surroundings surroundings, ResultFolder results, GradeExport export) {
     this.surroundings = surroundings;
+    options.append("--out ").append(argument(results.root()));
+    export.stages().forEach(stage -> options.append(" --after ").append(argument(stage)));
+    options.append(export.publish() ? " --publish" : "");
   }
 
-  /**
-   * Records the score changes that are losses.
-   *
-   * @param lab the lab's name in a course; empty for a single-lab results folder
-   * @param replaced the folder with the replaced results, or null
-   */
-  void add(
-      String lab, ResultFolder results, @Nullable ResultFolder replaced, List<ScoreChange> all) {
-    Map<Cause, List<ScoreChange>> losses = new EnumMap<>(Cause.class);
-    all.stream()
-        .filter(ScoreChange::isLoss)
-        .forEach(one -> losses.computeIfAbsent(one.cause(), c -> new ArrayList<>()).add(one));
+  private String argument(Path folder) {
+    return Shell.ofProcess().path(surroundings.named(folder));
+  }
+
+  /** Records the score changes that are losses, grouped by their remedy. */
+  void add(LabGrades grades) {
+    Map<String, List<String>> losses = new LinkedHashMap<>();
+    for (ScoreChange change : grades.changed()) {
+      if (change.isLoss()) {
+        losses
+            .computeIfAbsent(remedy(change, grades), remedy -> new ArrayList<>())
+            .add(line(grades.lab().key(), change));
+      }
+    }
     losses.forEach(
-        (cause, some) -> {
-          some.forEach(one -> lines.add(line(lab, one)));
-          lines.add("    To undo: " + undo(cause, lab, results, replaced));
+        (remedy, some) -> {
+          lines.addAll(some);
+          lines.add("    " + remedy);
         });
   }
 
@@ -57,23 +70,27 @@ final class LoweredGrades {
                 change.why()));
   }
 
-  private String undo(
-      Cause cause, String lab, ResultFolder results, @Nullable ResultFolder replaced) {
-    String kept =
-        replaced == null
-            ? ""
-            : "%n    The earlier results are in %s.".formatted(surroundings.named(replaced.root()));
-    return switch (cause) {
-      case VERSION ->
-          "grade the earlier submission again, with its roster%s.%s"
-              .formatted(lab.isEmpty() ? "" : " and --lab " + lab, kept);
-      case REGRADED -> "grade again with the earlier rubric, base, secret and lab." + kept;
-      case DATES -> "correct the dates in the roster or the rubric, and grade again.";
+  /** Says "To undo" only where one command restores the grade. */
+  private String remedy(ScoreChange change, LabGrades grades) {
+    boolean isReplaced =
+        grades.replaced().stream().anyMatch(old -> Files.exists(old.file(change.submission())));
+    if (isReplaced && (change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED)) {
+      List<String> folders = grades.replaced().stream().map(old -> argument(old.root())).toList();
+      return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + options;
+    }
+    String lab = grades.lab().key();
+    Path changes = grades.lab().results().root().resolve(ResultFolder.CHANGES);
+    return switch (change.cause()) {
+      case VERSION, REGRADED ->
+          "If that is wrong, grade the earlier files with their roster%s."
+              .formatted(lab.isEmpty() ? "" : " and --lab " + lab);
+      case DATES -> "If a date is wrong, correct the roster or the rubric, and grade again.";
       case BY_HAND ->
-          "correct %s, and grade again."
-              .formatted(surroundings.named(results.root().resolve(ResultFolder.CHANGES)));
-      case OPEN -> "resolve the problems above, and grade again.";
-      case REMOVED -> "grade the student's submission again, with a roster that names them.";
+          "If that is wrong, correct %s, and run%n    ./lab grade %s"
+              .formatted(surroundings.named(changes), options);
+      case OPEN -> "Resolve the problems above, and grade again.";
+      case REMOVED ->
+          "If that is wrong, grade the submission with a roster that names the student.";
     };
   }
 
@@ -82,20 +99,21 @@ final class LoweredGrades {
    *
    * @param before the last run's weight, if any, of each lab that has results
    */
-  void add(Map<String, Optional<Integer>> before, Map<String, Optional<Integer>> now) {
+  void add(Map<String, Optional<Integer>> before, List<CourseLab> now) {
     int listed = lines.size();
     before.forEach(
         (lab, had) -> {
-          Optional<Integer> has = now.getOrDefault(lab, Optional.empty());
-          if (!now.containsKey(lab)) {
+          Optional<Integer> has =
+              now.stream().filter(one -> one.name().equals(lab)).map(CourseLab::weight).findFirst();
+          if (has.isEmpty()) {
             lines.add("  all grades of %s (the course no longer has this lab)".formatted(lab));
-          } else if (had.isPresent() && has.isPresent() && has.get() < had.get()) {
+          } else if (had.isPresent() && has.get() < had.get()) {
             lines.add(
                 "  all grades of %s (weight %d \u2192 %d)".formatted(lab, had.get(), has.get()));
           }
         });
     if (lines.size() > listed) {
-      lines.add("    To undo: restore \"labs\" in the course's file, and grade again.");
+      lines.add("    If that is wrong, restore \"labs\" in the course's file, and grade again.");
     }
   }
 

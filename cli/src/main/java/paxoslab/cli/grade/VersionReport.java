@@ -17,7 +17,7 @@ final class VersionReport {
         out,
         plan.renewed,
         "%s changed since the last grading. The new version counts, because this lab%nhas no due date in course.json");
-    print(out, List.copyOf(plan.raising.keySet()), "%s raised a grade of this lab");
+    print(out, plan.raising, "%s raised a grade of this lab");
     print(out, plan.notBetter, "%s would raise no grade of this lab, so nothing changes");
     if (!plan.notBetter.isEmpty()) {
       out.println("  their results are in " + surroundings.named(trials.root()));

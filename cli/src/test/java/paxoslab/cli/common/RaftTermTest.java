@@ -233,7 +233,7 @@ class RaftTermTest {
     grade(one);
     grade(handIn("two", "02-28", raft(30), ""));
     assertThat(points()).isEqualTo("30,,");
-    assertThat(losses()).contains("Ada Lee, raft: 800 → 300", "--lab raft");
+    assertThat(losses()).contains("Ada Lee, raft: 800 → 300", "--merge");
     grade(one, "--lab", "raft");
     assertThat(points()).isEqualTo("80,,");
     assertThat(losses()).isEmpty();

@@ -253,8 +253,7 @@ class GradeCommandTest {
 
     assertThat(lab.run("grade", "--merge", "one", "two", "--out", "all")).isEqualTo(2);
     assertThat(lab.err()).contains("were graded with different labs, rubrics, secret seeds");
-    assertThat(lab.run("grade", "--merge", "one", "one", "--out", "all")).isEqualTo(2);
-    assertThat(lab.err()).contains("ada is graded in both");
+    assertThat(lab.run("grade", "--merge", "one", "one", "--out", "all")).isZero();
     assertThat(lab.run("grade", "--merge", "in", "--out", "all")).isEqualTo(2);
     assertThat(lab.err()).contains("there are no results in it");
   }

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,7 +42,6 @@ public final class GradingRound {
   private final RoundListener listener;
   private final Set<Worker> workers = new LinkedHashSet<>();
   private boolean stopped;
-  private @Nullable ResultFolder replaced;
 
   public GradingRound(
       GradingSettings job, ResultFolder results, WorkerLauncher launcher, RoundListener listener) {
@@ -90,6 +88,7 @@ public final class GradingRound {
     Replacement place =
         new Replacement(results, submissions.stream().map(Submission::name).toList());
     ExecutorService slots = Executors.newFixedThreadPool(jobs);
+    listener.roundBegins(submissions.size(), this::stop);
     try {
       List<Future<?>> running = new ArrayList<>();
       for (int slot = 0; slot < jobs; slot++) {
@@ -100,6 +99,9 @@ public final class GradingRound {
         each.get();
       }
       place.close();
+      if (isStopped()) {
+        listener.stopped();
+      }
     } catch (ExecutionException e) {
       stop();
       if (e.getCause() instanceof IOException cause) {
@@ -112,13 +114,9 @@ public final class GradingRound {
       slots.shutdownNow();
       // After a failure, another slot may still be writing into the results.
       var unused = slots.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
-      replaced = place.kept().orElse(null);
+      listener.roundEnds();
     }
     return !isStopped();
-  }
-
-  public Optional<ResultFolder> replaced() {
-    return Optional.ofNullable(replaced);
   }
 
   /** Kills all workers. The next round grades their submissions. */

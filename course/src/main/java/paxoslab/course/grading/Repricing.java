@@ -1,7 +1,5 @@
 package paxoslab.course.grading;
 
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,8 +7,6 @@ import java.util.Map;
 import java.util.Optional;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.PartResult;
-import paxoslab.course.results.Replacement;
-import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.ResultInputs;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.CourseRubric.PartPlan;
@@ -25,35 +21,15 @@ import paxoslab.runner.LessonMethod;
  *     tests or another secret must be repriced too
  */
 public record Repricing(GradingSettings job, CourseRubric before, boolean isForAll) {
-  /**
-   * Reprices all results in a folder. The old ones are kept like any replaced results.
-   *
-   * @return the folder with the old results; empty if nothing changed
-   */
-  public Optional<ResultFolder> in(ResultFolder results) throws IOException {
-    List<GradeResult> changed = new ArrayList<>();
-    if (!before.digest(job.lessons()).equals(job.rubric().digest(job.lessons()))
-        && before.verdictDigest(job.lessons()).equals(job.rubric().verdictDigest(job.lessons()))) {
-      for (GradeResult old : results.all()) {
-        of(old).ifPresent(changed::add);
-      }
-    }
-    if (changed.isEmpty()) {
-      return Optional.empty();
-    }
-    try (Replacement place =
-        new Replacement(results, changed.stream().map(GradeResult::submission).toList())) {
-      for (GradeResult result : changed) {
-        Path made = place.begin(result.submission(), results.of(result.submission()));
-        ResultFolder.write(ResultFolder.fileIn(made), result);
-        place.put(result.submission());
-      }
-      return place.kept();
-    }
+
+  /** True if the two rubrics differ, but would give the same verdicts. */
+  public boolean changesOnlyPoints() {
+    return !before.digest(job.lessons()).equals(job.rubric().digest(job.lessons()))
+        && before.verdictDigest(job.lessons()).equals(job.rubric().verdictDigest(job.lessons()));
   }
 
   /** The repriced result; empty if it is up to date or must be regraded. */
-  private Optional<GradeResult> of(GradeResult old) {
+  public Optional<GradeResult> of(GradeResult old) {
     ResultInputs basis = old.basis();
     ResultInputs now = job.basis(basis.submission());
     ResultInputs then = now.withRubric(before.digest(job.lessons()));
@@ -76,10 +52,10 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
     return Optional.of(old.with(basis.withRubric(now.rubric()), parts));
   }
 
-  /** Counts the results in a folder that still have another rubric's points. */
-  public long countOutdated(ResultFolder results) throws IOException {
+  /** Counts the results that still have another rubric's points. */
+  public long countOutdated(List<GradeResult> results) {
     ResultInputs now = job.basis("");
-    return results.all().stream()
+    return results.stream()
         .filter(
             one ->
                 one.basis().differencesTo(now).contains(ResultInputs.OTHER_RUBRIC)

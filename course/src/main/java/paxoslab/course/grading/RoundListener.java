@@ -6,6 +6,14 @@ import paxoslab.course.results.GradeResult;
 
 /** Receives the progress of a grading round, from one thread at a time. */
 public interface RoundListener {
+  /** The round can be ended early by running {@code stop}, from any thread. */
+  default void roundBegins(int submissions, Runnable stop) {}
+
+  default void stopped() {}
+
+  /** The round is over, whether it finished, was stopped or failed. */
+  default void roundEnds() {}
+
   default void begins(Submission submission) {}
 
   /** A worker has finished {@code done} of its {@code total} test parts. */

@@ -5,7 +5,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import paxoslab.course.CourseException;
-import paxoslab.course.Submission;
 
 /**
  * One machine's share of the submissions when several machines grade a course.
@@ -36,7 +35,7 @@ public record Shard(int index, int of) {
   }
 
   /** This shard's submissions: every N-th, so that all shards have about the same size. */
-  public List<Submission> of(List<Submission> sorted) {
+  public <T> List<T> of(List<T> sorted) {
     return IntStream.range(0, share(sorted.size()))
         .mapToObj(i -> sorted.get(index - 1 + i * of))
         .toList();

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
-import paxoslab.course.Submission;
 import paxoslab.course.people.SamePerson.Question;
 import paxoslab.course.people.SubmissionIndex.Work;
 import paxoslab.course.results.ResultFolder;
@@ -161,11 +160,15 @@ public final class CoursePeople {
     return known.people(last);
   }
 
-  /** Adds another folder's list, as when results of several machines are merged. */
-  public void add(CoursePeople other) {
+  /**
+   * Adds another folder's list.
+   *
+   * @param withResults true if its results were copied under their names
+   */
+  public void add(CoursePeople other, boolean withResults) {
     KnownPeople.Added added = known.add(other.known);
     last = last.isEmpty() ? other.last.stream().map(added.lines()::get).toList() : last;
-    works.add(other.works, added);
+    works.add(other.works, added, withResults);
     other.pending.entries.forEach(
         entry -> pending.entries.add(entry.at(added.lines().get(entry.line()))));
   }
@@ -217,8 +220,8 @@ public final class CoursePeople {
   /**
    * Records which of this run's submissions contain a lab. Call it for the labs in course order.
    */
-  public void hold(String lab, List<Submission> submissions) {
-    submissions.forEach(one -> works.lastLabs.put(one.name(), lab));
+  public void hold(String lab, Collection<String> submissions) {
+    submissions.forEach(one -> works.lastLabs.put(one, lab));
   }
 
   /** The people who have ever had this name, email, login or id. */
@@ -228,30 +231,6 @@ public final class CoursePeople {
 
   public SubmissionIndex works() {
     return works;
-  }
-
-  /**
-   * Gives each submission the name of its result. A new submission takes over the result name of an
-   * earlier one by the same people.
-   */
-  public List<Submission> placed(String lab, List<Submission> submissions) {
-    Map<Integer, Set<String>> earlier = works.results(lab);
-    Set<String> taken = new HashSet<>();
-    submissions.forEach(one -> taken.add(works.place(lab, one.name())));
-    List<Submission> placed = new ArrayList<>();
-    for (Submission one : submissions) {
-      Set<String> its = new TreeSet<>();
-      works.by(lab, one.name()).forEach(who -> its.addAll(earlier.getOrDefault(who, Set.of())));
-      String own = works.place(lab, one.name());
-      boolean isFree = its.size() == 1 && taken.add(its.iterator().next());
-      String result = own;
-      if (own.isEmpty()) {
-        result = isFree ? its.iterator().next() : one.name();
-      }
-      works.place(lab, one.name(), result);
-      placed.add(new Submission(result, one.path()));
-    }
-    return placed;
   }
 
   /** The name of a submission's result; empty if it has none. */

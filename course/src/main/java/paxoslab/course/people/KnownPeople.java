@@ -87,7 +87,10 @@ final class KnownPeople {
     other.tables.forEach(
         (name, rows) -> names.put(name, table(rows.stream().map(at::get).toList())));
     for (Question one : other.answers) {
-      answers.add(new Question(at.get(one.one()), at.get(one.other()), one.isSame()));
+      Question here = new Question(at.get(one.one()), at.get(one.other()), one.isSame());
+      if (here.isSame() != null && !answers.contains(here)) {
+        answers.add(here);
+      }
     }
     same = null;
     return new Added(at, names);

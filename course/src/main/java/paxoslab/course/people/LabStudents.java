@@ -41,6 +41,8 @@ public final class LabStudents {
   /** The names of this run's submissions. */
   private final Set<String> folders = new HashSet<>();
 
+  private final Set<Integer> postponed = new HashSet<>();
+
   /** The last run's roster, by person and then by result name. */
   private final Map<Integer, Map<String, Student>> before = new HashMap<>();
 
@@ -109,7 +111,7 @@ public final class LabStudents {
     if (isListed && isMoodles) {
       old = old.withDates(old.submitted(), old.due(), old.dateNotes().withoutUnread());
     }
-    Student delivered = about(result, download.get(person)).orElse(is);
+    Student delivered = about(person, result, download.get(person)).orElse(is);
     if (delivered.dateNotes().delivered().equals(old.dateNotes().delivered())
         && old.submitted() != null
         && !meant.contains(RosterColumn.SUBMITTED)) {
@@ -117,9 +119,9 @@ public final class LabStudents {
       // corrected.
       delivered = delivered.withDates(null, null, DateNotes.NONE);
     }
-    return is.dated(about(result, rows.get(person)).orElse(is), Set.of())
+    return is.dated(about(person, result, rows.get(person)).orElse(is), Set.of())
         .dated(delivered, Set.of())
-        .dated(about(result, pending(person)).orElse(is), meant)
+        .dated(about(person, result, pending(person)).orElse(is), meant)
         .dated(old, meant);
   }
 
@@ -129,11 +131,12 @@ public final class LabStudents {
   }
 
   /** Picks, from a person's entries for several submissions, the one that best matches a result. */
-  private Optional<Student> about(String result, @Nullable List<Student> entries) {
+  private Optional<Student> about(int person, String result, @Nullable List<Student> entries) {
     Comparator<Student> fit =
         Comparator.comparing((Student one) -> folders.contains(one.submission()))
             .thenComparing(one -> people.place(lab, one.submission()).equals(result))
-            .thenComparing(one -> one.submission().equals(result));
+            .thenComparing(one -> one.submission().equals(result))
+            .thenComparing(one -> people.person(one) == person);
     return Stream.ofNullable(entries).flatMap(List::stream).max(fit);
   }
 
@@ -152,9 +155,19 @@ public final class LabStudents {
     return download.getOrDefault(person, List.of()).stream().anyMatch(Student::isFromMoodle);
   }
 
+  /** Treats these submissions as not yet delivered, so that their dates keep waiting for them. */
+  public void postpone(Set<String> submissions) {
+    submissions.forEach(name -> postponed.addAll(people.works().by(lab, name)));
+    download.keySet().removeAll(postponed);
+  }
+
+  public boolean hasPostponed() {
+    return !postponed.isEmpty();
+  }
+
   /** The students with this run's dates. */
   public Roster now() {
-    return now(who -> true);
+    return now(who -> !postponed.contains(who));
   }
 
   /**

@@ -59,7 +59,7 @@ final class MixedUpResults {
             .filter(work -> work.lab().equals(lab) && !work.place().isEmpty())
             .collect(Collectors.groupingBy(Work::place, TreeMap::new, Collectors.toList()));
     places.values().removeIf(this::areOfOneTeam);
-    ResultFolder earlier = results.earlier(places.keySet());
+    ResultFolder earlier = results.earlier().next(places.keySet());
     for (Map.Entry<String, List<Work>> place : places.entrySet()) {
       if (Files.exists(results.of(place.getKey()))) {
         Path target = earlier.of(place.getKey());

@@ -48,7 +48,7 @@ record PeopleMigration(CoursePeople people, Set<String> inDownloads) {
   }
 
   private static Roster roster(ResultFolder results) throws IOException {
-    Path file = results.root().resolve(".roster.csv");
+    Path file = results.roster();
     return Files.isRegularFile(file) ? Roster.written(file) : Roster.EMPTY;
   }
 

@@ -29,6 +29,9 @@ public record SavedWorksheets(ResultFolder results) {
   /** Stores a worksheet, replacing earlier exports of the same assignments. */
   public void keep(Worksheet sheet) throws IOException {
     List<Worksheet> earlier = all();
+    if (!earlier.isEmpty() && Files.mismatch(file(earlier.get(0)), file(sheet)) < 0) {
+      return;
+    }
     int number = files().stream().mapToInt(SavedWorksheets::number).max().orElse(0) + 1;
     String name = ".%s-%d.csv".formatted(sheet.platform().name().toLowerCase(Locale.ROOT), number);
     WholeFile.writeSafely(results.root().resolve(name), Files.readAllBytes(file(sheet)));

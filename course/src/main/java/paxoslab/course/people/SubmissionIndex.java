@@ -65,8 +65,15 @@ public final class SubmissionIndex {
   /** The last lab, in course order, that each of this run's submissions contains. */
   final Map<String, String> lastLabs = new HashMap<>();
 
+  private boolean keepsOrder;
+
   SubmissionIndex(KnownPeople known) {
     this.known = known;
+  }
+
+  /** Declares that this run's submissions are no new download, so each stays in its own. */
+  public void keepOrder() {
+    keepsOrder = true;
   }
 
   public List<Work> all() {
@@ -80,12 +87,20 @@ public final class SubmissionIndex {
   }
 
   /** Merges another index whose lines have already been added to this one's list of people. */
-  void add(SubmissionIndex other, KnownPeople.Added added) {
+  void add(SubmissionIndex other, KnownPeople.Added added, boolean withResults) {
     for (Work work : other.all()) {
-      // Each machine sees the whole download but grades only a part, so keep a known result name.
-      String place = work.place.isEmpty() ? place(work.lab, work.folder) : work.place;
+      if (!place(work.lab, work.folder).isEmpty()) {
+        continue;
+      }
       List<Integer> by = work.by.stream().map(added.lines()::get).toList();
-      put(work.at(place).by(by, added.tables().get(work.sheet)));
+      boolean isListed = by.stream().anyMatch(line -> known.lines.get(line).isRow());
+      Work here = work.by(by, added.tables().get(work.sheet));
+      if (withResults) {
+        put(here);
+      } else if (isListed || team(work.folder).isEmpty()) {
+        // Only the authors apply here, because the other folder numbers its own downloads.
+        put(here.at("").in(0, false));
+      }
     }
   }
 
@@ -127,7 +142,7 @@ public final class SubmissionIndex {
             by = students.stream().map(one -> known.add(alone(one, groups))).toList();
           }
           by.stream().filter(line -> !known.lines.get(line).isRow()).forEach(download::add);
-          put(old.in(run, old.isChosen).by(by, isSheet ? table : old.sheet));
+          put(old.in(keepsOrder ? old.run : run, old.isChosen).by(by, isSheet ? table : old.sheet));
         });
     known.table(List.copyOf(download));
     // Treat the download and its own worksheet as one table: a different number there means a
@@ -182,7 +197,7 @@ public final class SubmissionIndex {
    * Updates the index from a lab's results folder, where the staff may have added or deleted
    * results.
    */
-  void found(String lab, List<String> results) {
+  public void found(String lab, List<String> results) {
     Set<String> there = new HashSet<>(results);
     Set<String> others = new LinkedHashSet<>(results);
     for (Work work : works(lab)) {
@@ -363,6 +378,13 @@ public final class SubmissionIndex {
     Map<Integer, Set<String>> results = new HashMap<>();
     counted(lab, before).forEach((who, its) -> results.put(who, its.keySet()));
     return results;
+  }
+
+  /** The names of the submissions that count in a lab, by the names of their results. */
+  public Map<String, String> counting(String lab) {
+    Map<String, String> all = new TreeMap<>();
+    counted(lab, Integer.MAX_VALUE).values().forEach(all::putAll);
+    return all;
   }
 
   /** The submissions of each person who has several results in a lab. */

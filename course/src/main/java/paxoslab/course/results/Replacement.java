@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Optional;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.Folders;
@@ -21,13 +20,12 @@ public final class Replacement implements AutoCloseable {
   private final ResultFolder results;
   private final Path work;
   private final ResultFolder earlier;
-  private boolean kept;
 
   /** Prepares to replace the results of these submissions. */
   public Replacement(ResultFolder results, Collection<String> submissions) {
     this.results = results;
     this.work = results.root().resolve(".work");
-    this.earlier = results.earlier(submissions);
+    this.earlier = results.earlier().next(submissions);
   }
 
   public Path begin(String submission) throws IOException {
@@ -61,9 +59,7 @@ public final class Replacement implements AutoCloseable {
       return;
     }
     if (results.read(submission).filter(old -> old.status() != Status.CRASHED).isPresent()) {
-      Files.createDirectories(earlier.of(submission).getParent());
-      HeldFiles.move(place, earlier.of(submission));
-      kept = true;
+      results.earlier().keep(submission, earlier);
     } else if (Files.isDirectory(place)) {
       clearUnfinished(submission);
     }
@@ -92,11 +88,6 @@ public final class Replacement implements AutoCloseable {
         && Arrays.equals(
             Files.readAllBytes(old),
             Files.readAllBytes(ResultFolder.fileIn(work.resolve(submission))));
-  }
-
-  /** The folder with the replaced results, which is an ordinary results folder. */
-  public Optional<ResultFolder> kept() {
-    return kept ? Optional.of(earlier) : Optional.empty();
   }
 
   /** Deletes the results that were started but not moved into place. */

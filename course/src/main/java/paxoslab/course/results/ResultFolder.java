@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.child.Jail;
 import paxoslab.course.CourseException;
 import paxoslab.course.results.GradeResult.Status;
@@ -47,7 +48,6 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   private static final int VERSION = 1;
   private static final int MAX_NAMED = 3;
   private static final String LOCK = ".lock";
-  private static final String EARLIER = "earlier";
 
   public ResultFolder(Path root) {
     this(root, new UserFiles(root));
@@ -104,9 +104,14 @@ public record ResultFolder(Path root, UserFiles userFiles) {
         root + ": another run writes results there; wait for it, or give another --out");
   }
 
-  /** The results of trials, the versions that count only if they raise a grade. */
+  /** The results of trials, the versions that are graded before it is settled which count. */
   public ResultFolder trials() {
     return new ResultFolder(root.resolve("other-versions"));
+  }
+
+  /** The students with their dates, as the last run saved them. */
+  public Path roster() {
+    return root.resolve(".roster.csv");
   }
 
   public Path of(String submission) {
@@ -192,11 +197,31 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   /**
+   * Checks that results of this lab and with these inputs can replace the ones here without a loss.
+   *
+   * @param graded null for results of a version that didn't record it
+   * @param known the ids of all existing tests; others are ignored because they can't be regraded
+   */
+  public void requireReplaceable(
+      @Nullable GradedPart graded, ResultInputs inputs, Collection<String> known)
+      throws IOException {
+    List<GradeResult> all = all();
+    if (graded != null) {
+      requireOnly(all, graded);
+    }
+    all.removeIf(result -> result.status() == Status.CRASHED);
+    requireNoFewer(all, inputs.lessonIds(), known);
+    if (inputs.secret().isEmpty()) {
+      requireNoSecret(all);
+    }
+  }
+
+  /**
    * Checks that the folder has no result of another lab or part, which this run would replace or
    * treat as its own.
    */
-  public void requireOnly(GradedPart graded) throws IOException {
-    for (GradeResult result : all()) {
+  private void requireOnly(List<GradeResult> all, GradedPart graded) {
+    for (GradeResult result : all) {
       GradedPart other = result.graded();
       if (other != null && !other.part().equals(graded.part())) {
         String part = "part-" + graded.part().toLowerCase(Locale.ROOT);
@@ -210,15 +235,11 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   /**
    * Checks that no result here has a test that this run leaves out, so that a partial grading can't
    * replace a full one.
-   *
-   * @param played the ids of the tests being graded
-   * @param known the ids of all existing tests; others are ignored because they can't be regraded
    */
-  public void requireNoFewer(Collection<String> played, Collection<String> known)
-      throws IOException {
+  private void requireNoFewer(
+      List<GradeResult> all, Collection<String> played, Collection<String> known) {
     List<String> missing =
-        all().stream()
-            .filter(result -> result.status() != Status.CRASHED)
+        all.stream()
             .flatMap(result -> result.basis().lessonIds().stream())
             .filter(lesson -> known.contains(lesson) && !played.contains(lesson))
             .distinct()
@@ -241,9 +262,9 @@ public record ResultFolder(Path root, UserFiles userFiles) {
    * Checks that no result here used secret seeds. Called for a run without a secret, because the
    * user may have forgotten to set it.
    */
-  public void requireNoSecret() throws IOException {
-    for (GradeResult result : all()) {
-      if (result.status() != Status.CRASHED && !result.basis().secret().isEmpty()) {
+  private void requireNoSecret(List<GradeResult> all) {
+    for (GradeResult result : all) {
+      if (!result.basis().secret().isEmpty()) {
         throw new CourseException(
             ("%s holds results with secret seeds, which this grading leaves out; set"
                     + " LAB_SECRET_SEED to the same secret as before, or give another --out, such as"
@@ -274,27 +295,7 @@ public record ResultFolder(Path root, UserFiles userFiles) {
     return free;
   }
 
-  /** True if the other folder holds results that were replaced here; see {@link #earlier}. */
-  public boolean hasReplaced(ResultFolder other) throws IOException {
-    Path all = root.resolve(EARLIER);
-    return Files.isDirectory(all)
-        && Files.isDirectory(other.root)
-        && all.toRealPath().equals(other.root.toRealPath().getParent());
-  }
-
-  /**
-   * The folder for replaced results. It reuses the last folder under {@code earlier} if that has
-   * none of these submissions, so that a resumed run fills a single folder.
-   */
-  public ResultFolder earlier(Collection<String> submissions) {
-    Path all = root.resolve(EARLIER);
-    int last = 1;
-    while (Files.exists(all.resolve(String.valueOf(last + 1)))) {
-      last++;
-    }
-    ResultFolder folder = new ResultFolder(all.resolve(String.valueOf(last)));
-    return submissions.stream().noneMatch(name -> Files.exists(folder.of(name)))
-        ? folder
-        : new ResultFolder(all.resolve(String.valueOf(last + 1)));
+  public EarlierResults earlier() {
+    return new EarlierResults(this);
   }
 }

@@ -9,7 +9,8 @@ import java.math.BigDecimal;
  * @param after the new score; empty if it is on hold or gone
  * @param why the reasons, as shown to the staff
  */
-public record ScoreChange(String student, String before, String after, Cause cause, String why) {
+public record ScoreChange(
+    String submission, String student, String before, String after, Cause cause, String why) {
   /** The main reason, which decides how the staff can undo the change. */
   public enum Cause {
     /** A different submission counts. */

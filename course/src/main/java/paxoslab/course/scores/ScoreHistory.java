@@ -136,7 +136,8 @@ public record ScoreHistory(
         String name = grade.student().name();
         table.row(List.of(time, by, grade.name(), name, before, score.score(), why));
         if (old != null && !before.isEmpty()) {
-          changes.add(new ScoreChange(name, before, score.score(), score.cause(old), why));
+          changes.add(
+              new ScoreChange(grade.name(), name, before, score.score(), score.cause(old), why));
         }
       }
     }
@@ -153,7 +154,9 @@ public record ScoreHistory(
                 ? "the result is no longer this student's"
                 : "the result is missing";
         table.row(List.of(time, by, old.submission(), name, old.score(), "", why));
-        changes.add(new ScoreChange(name, old.score(), "", ScoreChange.Cause.REMOVED, why));
+        changes.add(
+            new ScoreChange(
+                old.submission(), name, old.score(), "", ScoreChange.Cause.REMOVED, why));
       }
     }
     Files.write(

@@ -8,8 +8,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.StubCheck;
 import paxoslab.course.Submission;
-import paxoslab.course.results.GradeResult;
-import paxoslab.course.rubric.Base;
 import paxoslab.intake.Digest;
 import paxoslab.intake.Intake;
 import paxoslab.intake.SourceSpec;
@@ -52,7 +50,7 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
     return texts;
   }
 
-  private Intake intake(Submission submission) {
+  Intake intake(Submission submission) {
     return lab == null
         ? Intake.of(submission.path(), SolutionCompiler.STUDENT_PACKAGE)
         : Intake.of(
@@ -60,29 +58,18 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
             new SourceSpec(lab.studentPackage(), lab.kit().files(), lab.kit().apiPackage()));
   }
 
-  /** True if a result was made from the same sources, so that grading them would change nothing. */
-  boolean wasGraded(Submission submission, GradeResult result) {
-    String digest = result.solutionSha256();
+  /** The digests by which a result may identify this lab's sources in a submission. */
+  List<String> digests(Submission submission, Intake intake) {
+    List<String> own = List.of(Digest.ofTexts(sources(intake)));
     if (lab == null || !lab.kit().needsPeers()) {
-      return Digest.ofTexts(sources(intake(submission))).equals(digest);
+      return own;
     }
     try {
-      // If the better base counts, the student's own base may have improved since.
-      boolean mayImprove =
-          Base.BETTER.toString().equals(result.basis().base()) && result.earned() < result.points();
-      Path path = submission.path();
-      return digest != null && !mayImprove && lab.sources(path.toString(), path).wereIn(digest);
+      return lab.sources(submission.path().toString(), submission.path()).digests();
     } catch (SolutionException e) {
       // The submission lacks the base lab, so only this lab's classes can have been graded.
-      return Digest.ofTexts(sources(intake(submission))).equals(digest);
+      return own;
     }
-  }
-
-  /** Why this lab's part of a submission is unreadable; empty if it is readable or absent. */
-  public String whyUnclear(Submission submission) {
-    return intake(submission) instanceof Intake.Refused refused && !refused.isMissing()
-        ? refused.reason()
-        : "";
   }
 
   /** True for a directory or archive with more than the lab's stubs. */
@@ -91,7 +78,10 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
   }
 
   public Content in(Submission submission) {
-    Intake intake = intake(submission);
+    return content(intake(submission));
+  }
+
+  Content content(Intake intake) {
     if (intake instanceof Intake.Refused refused) {
       return refused.isMissing() ? Content.NOTHING : Content.UNCLEAR;
     }

@@ -10,8 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.Digests;
-import paxoslab.course.Submission;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
@@ -28,10 +26,7 @@ public final class IntendedLabs {
    * @param held the submissions of this run that contain the lab
    */
   public record Lab(
-      AttemptDetector sources, CourseRubric rubric, ResultFolder results, List<Submission> held) {
-    String name() {
-      return sources.name();
-    }
+      String name, CourseRubric rubric, ResultFolder results, List<InspectedSubmission> held) {
 
     @Nullable Instant due() {
       return rubric.due();
@@ -39,7 +34,7 @@ public final class IntendedLabs {
   }
 
   private final List<Lab> labs;
-  private final Map<String, Set<Submission>> held = new HashMap<>();
+  private final Map<String, Set<InspectedSubmission>> held = new HashMap<>();
   private final Map<String, Map<Integer, Set<String>>> results = new HashMap<>();
 
   /** Takes the course's labs in order, and records their results from before this run. */
@@ -51,7 +46,7 @@ public final class IntendedLabs {
     }
   }
 
-  private boolean holds(Lab lab, Submission submission) {
+  private boolean holds(Lab lab, InspectedSubmission submission) {
     return held.getOrDefault(lab.name(), Set.of()).contains(submission);
   }
 
@@ -63,38 +58,38 @@ public final class IntendedLabs {
     return labs.stream().map(Lab::name).toList().indexOf(lab.name());
   }
 
-  private List<Lab> heldBefore(Lab lab, Submission submission) {
+  private List<Lab> heldBefore(Lab lab, InspectedSubmission submission) {
     return before(lab).stream().filter(other -> holds(other, submission)).toList();
   }
 
-  private List<Lab> heldAfter(Lab lab, Submission submission) {
+  private List<Lab> heldAfter(Lab lab, InspectedSubmission submission) {
     return labs.stream().skip(position(lab) + 1L).filter(one -> holds(one, submission)).toList();
   }
 
   /** True if the submission contains no later lab. */
-  boolean isLast(Lab lab, Submission submission) {
+  boolean isLast(Lab lab, InspectedSubmission submission) {
     return heldAfter(lab, submission).isEmpty();
   }
 
   /** True if it was submitted nearer to the due date of an earlier lab that it contains. */
-  boolean isDraft(Lab lab, Submission submission, Instant time) {
+  boolean isDraft(Lab lab, InspectedSubmission submission, Instant time) {
     return heldBefore(lab, submission).stream()
         .anyMatch(other -> isNearer(other.due(), lab.due(), time));
   }
 
   /** True if each later lab that it contains is due with this one or further from its time. */
-  boolean mayBeFor(Lab lab, Submission submission, Instant time) {
+  boolean mayBeFor(Lab lab, InspectedSubmission submission, Instant time) {
     return heldAfter(lab, submission).stream()
         .allMatch(later -> isNearer(lab.due(), later.due(), time) || isDueWith(lab, later));
   }
 
   /** True if nothing suggests that these people submitted it for another lab. */
-  boolean isOnlyFor(Lab lab, Submission submission, Set<Integer> who, Instant time)
+  boolean isOnlyFor(Lab lab, InspectedSubmission submission, Set<Integer> who, Instant time)
       throws IOException {
     if (!isLast(lab, submission) || isDraft(lab, submission, time)) {
       return false;
     }
-    String file = Digests.ofSubmission(submission.path());
+    String file = submission.digest();
     for (Lab earlier : heldBefore(lab, submission)) {
       List<GradeResult> its = results(earlier, who);
       if (its.isEmpty() || isOfFile(its, file)) {
@@ -127,7 +122,8 @@ public final class IntendedLabs {
    *
    * @param isReplacing true if the student has a result for this lab from another submission
    */
-  boolean extendsAnother(Lab lab, Submission submission, Instant own, boolean isReplacing) {
+  boolean extendsAnother(
+      Lab lab, InspectedSubmission submission, Instant own, boolean isReplacing) {
     Instant due = lab.due();
     if (due == null) {
       return false;

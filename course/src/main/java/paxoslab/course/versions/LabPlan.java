@@ -1,7 +1,6 @@
 package paxoslab.course.versions;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Student;
-import paxoslab.course.Submission;
 import paxoslab.course.people.LabStudents;
 import paxoslab.course.people.Roster;
 import paxoslab.course.people.SubmissionIndex;
@@ -26,14 +24,14 @@ import paxoslab.course.versions.SubmittedVersion.Decision;
  * new submission is called.
  */
 public final class LabPlan {
-  /** The submissions to grade, renamed to their results' names. */
-  public final List<Submission> submissions = new ArrayList<>();
+  /** The submissions that count and were no trials, by the names of their results. */
+  public final Map<String, InspectedSubmission> submissions = new LinkedHashMap<>();
 
-  /**
-   * The results of {@linkplain #trials trials} that raise a grade, by the names that they will be
-   * stored under.
-   */
-  public final Map<String, GradeResult> raising = new LinkedHashMap<>();
+  /** The names of the {@linkplain #trials trials} that count, by the names of their results. */
+  public final Map<String, String> adopted = new LinkedHashMap<>();
+
+  /** The names of results that a trial raises. */
+  public final List<String> raising = new ArrayList<>();
 
   /** The names of trials that raise no grade. */
   public final List<String> notBetter = new ArrayList<>();
@@ -76,21 +74,31 @@ public final class LabPlan {
     this.intendedLabs = intendedLabs;
     this.students = students;
     Map<Integer, Set<String>> earlier = students.people.works().before(lab.name());
-    for (Submission submission : lab.held()) {
+    for (InspectedSubmission submission : lab.held()) {
       versions.add(
           new SubmittedVersion(lab, submission, intendedLabs, students, earlier, forcedNames));
     }
   }
 
   /**
-   * The trials: submissions that count only if they raise a grade, so they are graded separately
-   * first.
+   * The submissions to grade into {@link ResultFolder#trials} before the plan is settled, by name.
+   *
+   * @param withUnneeded true to add those that can't count in this folder
    */
-  public List<Submission> trials() {
-    return versions.stream()
-        .filter(version -> version.decision == Decision.IF_BETTER)
-        .map(version -> version.submission)
-        .toList();
+  public Map<String, InspectedSubmission> trials(boolean withUnneeded) {
+    Map<String, InspectedSubmission> trials = new LinkedHashMap<>();
+    for (SubmittedVersion version : versions) {
+      if (version.isTrial() || (withUnneeded && !version.mayCount())) {
+        trials.put(version.submission.name(), version.submission);
+      }
+    }
+    return trials;
+  }
+
+  /** Leaves out submissions whose results haven't arrived. Their students keep grades and dates. */
+  public void postpone(Set<String> names) {
+    versions.removeIf(version -> names.contains(version.submission.name()));
+    students.postpone(names);
   }
 
   /**
@@ -111,13 +119,15 @@ public final class LabPlan {
         String place = place(version, taken);
         works.place(lab.name(), name, place);
         dated.putAll(version.newDates());
-        if (raises) {
-          raising.put(place, trial.orElseThrow());
+        if (version.isTrial()) {
+          adopted.put(place, name);
         } else {
-          submissions.add(new Submission(place, version.submission.path()));
-          if (version.old != null && !version.isSameFile && version.isUndated()) {
-            renewed.add(place);
-          }
+          submissions.put(place, version.submission);
+        }
+        if (raises) {
+          raising.add(place);
+        } else if (version.old != null && !version.isSameFile && version.isUndated()) {
+          renewed.add(place);
         }
         continue;
       } else if (version.decision == Decision.IF_BETTER) {
@@ -145,17 +155,14 @@ public final class LabPlan {
 
   /** The names of the results that this run produces or confirms. */
   public List<String> names() {
-    List<String> names = new ArrayList<>(raising.keySet());
-    submissions.forEach(submission -> names.add(submission.name()));
+    List<String> names = new ArrayList<>(adopted.keySet());
+    names.addAll(submissions.keySet());
     return names;
   }
 
-  /** The submitted files, including trials, except those that are too late or unchanged. */
-  public List<Path> counted() {
-    return versions.stream()
-        .filter(one -> one.decision != Decision.TOO_LATE && one.decision != Decision.UNCHANGED)
-        .map(one -> one.submission.path())
-        .toList();
+  /** The submissions that need a result: all except those that are too late or unchanged. */
+  public List<InspectedSubmission> candidates() {
+    return versions.stream().filter(SubmittedVersion::mayCount).map(one -> one.submission).toList();
   }
 
   /** All students, each with the name of their result in this lab, if they have one. */

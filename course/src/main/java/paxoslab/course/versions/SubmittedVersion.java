@@ -3,7 +3,6 @@ package paxoslab.course.versions;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
-import java.nio.file.Files;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -13,9 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
-import paxoslab.course.Digests;
 import paxoslab.course.Student;
-import paxoslab.course.Submission;
 import paxoslab.course.people.LabStudents;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
@@ -37,7 +34,7 @@ final class SubmittedVersion {
     UNCHANGED
   }
 
-  final Submission submission;
+  final InspectedSubmission submission;
   final Set<Integer> who;
 
   /** The name of this submission's result; empty if it has none. */
@@ -72,7 +69,7 @@ final class SubmittedVersion {
    */
   SubmittedVersion(
       IntendedLabs.Lab lab,
-      Submission submission,
+      InspectedSubmission submission,
       IntendedLabs intendedLabs,
       LabStudents students,
       Map<Integer, Set<String>> earlier,
@@ -90,7 +87,7 @@ final class SubmittedVersion {
     }
     place = places.contains(own) ? own : places.stream().findFirst().orElse(submission.name());
     old = lab.results().read(place).orElse(null);
-    isSameFile = old != null && isOfThisFile(old);
+    isSameFile = old != null && submission.isFileOf(old);
     isMoodles = who.stream().anyMatch(students::isFromMoodle);
     isNamed = forcedNames == null;
     isAsked =
@@ -137,7 +134,7 @@ final class SubmittedVersion {
       return old.status().needsStaff() ? Decision.TOO_LATE : Decision.IF_BETTER;
     } else if (isAsked && isOnlyFor) {
       return Decision.COUNTS;
-    } else if (lab.sources().wasGraded(submission, old)) {
+    } else if (submission.wasGraded(lab.name(), old)) {
       return lateDaysMore() < 0 ? Decision.IF_BETTER : Decision.UNCHANGED;
     } else if (isAsked || isOlder()) {
       return Decision.IF_BETTER;
@@ -151,6 +148,20 @@ final class SubmittedVersion {
     return isOnlyFor && places.size() == 1 ? Decision.COUNTS : Decision.IF_BETTER;
   }
 
+  boolean mayCount() {
+    return decision == Decision.COUNTS || decision == Decision.IF_BETTER;
+  }
+
+  /**
+   * True if it is graded beside the results first. That includes any version that the grader chose
+   * over another, because after an interruption it could no longer compare the two, or tell whose
+   * dates it has saved.
+   */
+  boolean isTrial() {
+    return decision == Decision.IF_BETTER
+        || (decision == Decision.COUNTS && old != null && !isSameFile && !isNamed);
+  }
+
   boolean mayBeForThisLab() {
     return intendedLabs.mayBeFor(lab, submission, time());
   }
@@ -160,11 +171,7 @@ final class SubmittedVersion {
    */
   private boolean isDraft() throws IOException {
     return intendedLabs.isDraft(lab, submission, time())
-        || lab.results().trials().read(submission.name()).filter(this::isOfThisFile).isPresent();
-  }
-
-  private boolean isOfThisFile(GradeResult result) {
-    return result.basis().submission().equals(Digests.ofSubmission(submission.path()));
+        || lab.results().trials().read(submission.name()).filter(submission::isFileOf).isPresent();
   }
 
   /** The submission time. A version without one counts as submitted now. */
@@ -174,7 +181,7 @@ final class SubmittedVersion {
 
   private Instant time(int person) {
     // A version that the staff repaired keeps its time, but a new upload has a new one.
-    boolean keepsTime = !own.isEmpty() && (!isMoodles || Files.isDirectory(submission.path()));
+    boolean keepsTime = !own.isEmpty() && (!isMoodles || submission.isFolder());
     Instant known = keepsTime || students.hasTime(person) ? now(person).submitted() : null;
     return known == null ? Instant.now() : known;
   }

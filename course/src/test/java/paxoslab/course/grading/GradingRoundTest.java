@@ -148,7 +148,7 @@ class GradingRoundTest {
     GradingRound same = round(job, diligent(job));
     same.grade(submissions, 1);
     assertThat(note).as("it is on a run that is the same").exists();
-    assertThat(same.replaced()).isEmpty();
+    assertThat(results.earlier().recent()).isEmpty();
 
     GradingSettings other =
         new GradingSettings("lab 2", job.rubric(), job.lessons(), null, 600, null);
@@ -157,7 +157,7 @@ class GradingRoundTest {
     GradingRound rest = round(other, diligent(other));
     rest.grade(submissions.subList(1, 3), 1);
 
-    ResultFolder earlier = rest.replaced().orElseThrow();
+    ResultFolder earlier = results.earlier().recent().get(0);
     assertThat(earlier.all()).as("of both rounds").hasSize(3);
     assertThat(earlier.of("ada").resolve(note.getFileName())).hasContent("ask!");
     assertThat(results.root()).isDirectoryNotContaining("glob:**.work");

@@ -1,4 +1,4 @@
-package paxoslab.cli.grade;
+package paxoslab.course.pipeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import paxoslab.cli.common.UserError;
 import paxoslab.config.Nearest;
+import paxoslab.course.CourseException;
 import paxoslab.intake.Intake;
 
 /** Finds the submissions that {@code --regrade} names, in any letter case. */
@@ -27,7 +27,7 @@ final class RegradeNames {
       }
       if (to == from) {
         String name = parts.get(from);
-        throw new UserError(
+        throw new CourseException(
             "no submission %s; did you mean %s?".formatted(name, Nearest.of(name, names)));
       }
       found.add(Objects.requireNonNull(known.get(String.join(",", parts.subList(from, to)))));

@@ -1,0 +1,198 @@
+package paxoslab.cli.grade;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import paxoslab.cli.common.ExitStatus;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.common.UserError;
+import paxoslab.course.Student;
+import paxoslab.course.grading.RoundListener;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.RosterFile;
+import paxoslab.course.people.SavedWorksheets;
+import paxoslab.course.people.Worksheet;
+import paxoslab.course.pipeline.Course;
+import paxoslab.course.pipeline.CourseLab;
+import paxoslab.course.pipeline.LabGrades;
+import paxoslab.course.pipeline.MissingResults;
+import paxoslab.course.pipeline.PipelineListener;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.ScoreComparison;
+import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.LabPlan;
+import paxoslab.gradebook.CourseBook;
+
+/**
+ * Prints a grading as it proceeds, and derives the exit status from what needs the staff's review.
+ */
+final class GradeConsole implements PipelineListener {
+  /** A table with at least this many unrecognized columns may be an edited Moodle worksheet. */
+  private static final int UNUSED_IN_A_WORKSHEET = 4;
+
+  private final Surroundings surroundings;
+  private final Course course;
+  private final int jobs;
+  private final boolean isShard;
+  private final LoweredGrades lowered;
+  private final Map<String, ScoreComparison.Before> compared = new HashMap<>();
+  private final Set<String> sandboxes = new LinkedHashSet<>();
+  private int status = ExitStatus.PASSED;
+
+  GradeConsole(
+      Surroundings surroundings, Course course, int jobs, boolean isShard, LoweredGrades lowered) {
+    this.surroundings = surroundings;
+    this.course = course;
+    this.jobs = jobs;
+    this.isShard = isShard;
+    this.lowered = lowered;
+  }
+
+  /** Reads the scores to compare with. Call it before grading, which may replace them. */
+  void compareWith(ResultFolder old) throws IOException {
+    if (course.hasTotal() && !old.hasLabs()) {
+      throw new UserError(old.root() + ": there are no results of a course to compare with");
+    }
+    for (CourseLab lab : course.labs()) {
+      if (!course.hasTotal() || !lab.in(old).names().isEmpty()) {
+        compared.put(lab.key(), ScoreComparison.Before.in(lab.in(old).root()));
+      }
+    }
+  }
+
+  int status() {
+    return status;
+  }
+
+  @Override
+  public void note(String line) {
+    surroundings.out().println(GradeProgress.line(line));
+  }
+
+  @Override
+  public void warn(String line) {
+    surroundings.tell("lab grade: " + GradeProgress.line(line));
+  }
+
+  @Override
+  public void rosterRead(Path file, RosterFile roster, List<Student> handedIn) throws IOException {
+    String name = surroundings.named(file);
+    if (!roster.unused().isEmpty()) {
+      note(name + ": not used: " + String.join(", ", roster.unused()));
+    }
+    String zone = course.rubric().zone().notice();
+    if (!zone.isEmpty() && Worksheet.read(file).filter(Worksheet::isMoodles).isPresent()) {
+      surroundings.out().println(zone);
+    } else if (roster.unused().size() >= UNUSED_IN_A_WORKSHEET
+        && handedIn.stream().anyMatch(Student::isFromMoodle)) {
+      warn(name + " isn't filled in; if it is Moodle's worksheet, give it as it was exported");
+    }
+    String encoding = RosterFile.encodingNote(file);
+    if (!encoding.isEmpty()) {
+      warn(name + ": " + encoding + " if names are wrong");
+    }
+  }
+
+  @Override
+  public void weightsReplaced(Map<String, Optional<Integer>> before) {
+    lowered.add(before, course.labs());
+  }
+
+  @Override
+  public void trialsBegin(CourseLab lab) {
+    surroundings.out().printf("%n%s: drafts and resubmissions%n", lab.title());
+  }
+
+  @Override
+  public void labBegins(CourseLab lab) {
+    if (course.hasTotal()) {
+      surroundings.out().println("\n" + lab.title());
+    }
+  }
+
+  @Override
+  public RoundListener round() {
+    return new GradeProgress(surroundings, jobs);
+  }
+
+  @Override
+  public void labWritten(LabGrades grades, LabPlan plan) throws IOException {
+    lowered.add(grades);
+    sandboxes.addAll(GradeReport.sandboxes(grades.grades()));
+    if (course.hasTotal()) {
+      VersionReport.print(surroundings, plan, grades.lab().results().trials());
+    }
+    GradeReport report =
+        new GradeReport(
+            surroundings, grades, course.hasTotal(), isShard || plan.students.hasPostponed());
+    status = Math.max(status, report.print(plan.names(), compared.get(grades.lab().key())));
+  }
+
+  @Override
+  public void notGraded(List<InspectedSubmission> submissions) {
+    List<String> stubs = new ArrayList<>();
+    for (InspectedSubmission one : submissions) {
+      if (!one.whyUnclear().isEmpty()) {
+        note("look at %s: %s".formatted(one.name(), one.whyUnclear()));
+        status = ExitStatus.FAILED;
+      } else if (!one.hasSolution()) {
+        stubs.add(one.name());
+      }
+    }
+    if (!stubs.isEmpty()) {
+      surroundings
+          .out()
+          .printf("%nnot graded, because they contain only stubs: %s%n", GradeProgress.some(stubs));
+    }
+  }
+
+  @Override
+  public void totalWritten(CourseBook book, List<Path> files) throws IOException {
+    new CourseReport(surroundings, book.total()).print(List.copyOf(sandboxes), files);
+    new UploadReport(surroundings, course.results(), book.total(), book.uses())
+        .print(new SavedWorksheets(course.results()).all());
+  }
+
+  @Override
+  public void stageSumWritten(Path file) {
+    note("  " + surroundings.named(file));
+  }
+
+  @Override
+  public void finished(CoursePeople people) {
+    status = PeopleReport.print(surroundings, course.results(), people, status);
+    if (isShard) {
+      note("These grades are provisional; --merge decides which versions count.");
+    }
+  }
+
+  @Override
+  public void missing(MissingResults missing) {
+    String why = "is not among the parts";
+    if (missing.part() != null) {
+      String state = missing.isFinished() ? "graded other files" : "didn't finish";
+      why = "(%s) %s".formatted(surroundings.named(missing.part().root()), state);
+    }
+    surroundings
+        .out()
+        .printf(
+            "%nIncomplete: shard %d/%d %s, so the grades lack:%n  %s%n  Run that shard, and merge again.%n",
+            missing.shard().index(),
+            missing.shard().of(),
+            why,
+            GradeProgress.some(missing.submissions()));
+    status = ExitStatus.FAILED;
+  }
+
+  @Override
+  public void notAPart(ResultFolder folder) {
+    warn(surroundings.named(folder.root()) + " has no results; check its name, or run its shard");
+    status = ExitStatus.FAILED;
+  }
+}

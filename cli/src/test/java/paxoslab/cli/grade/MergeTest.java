@@ -1,0 +1,169 @@
+package paxoslab.cli.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.cli.common.Lab;
+import paxoslab.course.grading.EndedProcess;
+import paxoslab.course.grading.HandedIn;
+
+/** Merges of parts that are incomplete, overlap, or come from a released version. */
+@Tag("slow")
+class MergeTest {
+  @TempDir private Path root;
+  private GradingFolder folder;
+
+  @BeforeEach
+  void open() throws IOException {
+    folder = new GradingFolder(root);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --lab A"})
+  void forgottenShardIsNamedAndCanBeMergedLater(String lab) throws IOException {
+    folder.handIn("in", "ada", "bob");
+    folder.grade(0, "--in in --out direct" + lab);
+    folder.grade(0, "--in in --out p1 --shard 1/2" + lab);
+
+    assertThat(folder.grade(1, "--merge p1 --out r")).contains("bob", "2/2");
+    assertThat(folder.grade(1, "--merge p1 p2 --out r")).contains("bob", "p2");
+    folder.grade(0, "--in in --out p2 --shard 2/2" + lab);
+    folder.grade(0, "--merge p2 --out r");
+
+    assertThat(folder.read("r/grades.csv")).isEqualTo(folder.read("direct/grades.csv"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --lab A"})
+  void stoppedShardIsNamed(String lab) throws IOException {
+    folder.handIn("in", "ada");
+    Lab stopping =
+        new Lab(root, (here, memory, options) -> (one, out, slot) -> EndedProcess.stopped());
+    assertThat(stopping.run(("grade --in in --out p1 --shard 1/1" + lab).split(" ")))
+        .isEqualTo(130);
+
+    assertThat(folder.grade(1, "--merge p1 --out r")).contains("ada", "p1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --lab A"})
+  void emptyShardAndRepeatedTaskAreMerged(String lab) throws IOException {
+    folder.handIn("in", "ada");
+    folder.grade(0, "--in in --out p1 --shard 1/2" + lab);
+    folder.grade(0, "--in in --out p2 --shard 2/2" + lab);
+    folder.grade(0, "--in in --out again --shard 1/2" + lab);
+
+    folder.grade(0, "--merge p2 p1 again p1 --out r");
+
+    assertThat(folder.read("r/grades.csv")).hasLineCount(2).contains("ada,");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --lab A"})
+  void filesThatArriveOrChangeBetweenTasksAreMissingUntilGraded(String lab) throws IOException {
+    folder.handIn("in", "cyd");
+    Path broken = HandedIn.promiseBreaker(root.resolve("in"), "bob");
+    folder.grade(0, "--in in --out p1 --shard 1/2" + lab);
+    Files.delete(broken);
+    folder.handIn("in", "ada", "bob");
+    folder.grade(0, "--in in --out p2 --shard 2/2" + lab);
+
+    assertThat(folder.grade(1, "--merge p2 p1 --out r")).contains("ada; cyd", "1/2");
+    folder.grade(0, "--in in --out p1 --shard 1/2" + lab);
+    folder.grade(0, "--merge p1 p2 --out r");
+
+    folder.grade(0, "--in in --out direct" + lab);
+    assertThat(folder.read("r/grades.csv")).isEqualTo(folder.read("direct/grades.csv"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", " --lab A"})
+  void missingResubmissionLeavesTheEarlierGradeAndItsTime(String lab) throws IOException {
+    folder.handIn("in", "ada");
+    Path first = HandedIn.promiseBreaker(root.resolve("in"), "bob");
+    folder.write("one.csv", "submission,submitted\nada,\nbob,2020-10-20T10:00Z\n");
+    folder.write("two.csv", "submission,submitted\nada,\nbob,2020-10-28T10:00Z\n");
+    folder.grade(0, "--in in --roster one.csv --out r" + lab);
+    String table = lab.isEmpty() ? "r/labs/A/grades.csv" : "r/grades.csv";
+    String before = folder.read(table);
+    Files.delete(first);
+    folder.handIn("in", "bob");
+    folder.grade(0, "--in in --out p1 --shard 1/2" + lab);
+
+    folder.grade(1, "--merge p1 --roster two.csv --out r");
+
+    assertThat(folder.read(table)).isEqualTo(before);
+  }
+
+  @Test
+  void sectionsKeepTheRostersThatTheirShardsWereGiven() throws IOException {
+    for (String name : List.of("ada", "bob")) {
+      folder.handIn(name, name);
+      folder.write(
+          "roster.csv", "submission,email,submitted\n%s,%<s@x,2020-10-30T10:00Z\n".formatted(name));
+      folder.grade(0, "--in %s --roster roster.csv --out part-%<s --shard 1/1".formatted(name));
+    }
+
+    folder.grade(0, "--merge part-ada part-bob --out r");
+
+    assertThat(folder.read("r/grades.csv")).contains("ada@x,54,", "bob@x,54,");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"r", "p1 --shard 1/2"})
+  void repairedSubmissionSurvivesTheNextMerge(String out) throws IOException {
+    folder.write("in/Ada_17_assignsubmission_file/report.pdf", "%PDF");
+    folder.grade(1, "--in in --out p1 --shard 1/2");
+    folder.grade(1, "--merge p1 --out r");
+    assertThat(root.resolve("r/handed-in/Ada_17.zip")).exists();
+    folder.handIn(out.split(" ")[0] + "/handed-in", "Ada_17");
+    folder.grade(0, "--in in --out " + out);
+    folder.grade(0, "--in in --out p2 --shard 2/2");
+
+    folder.grade(0, "--merge p1 p2 --out r");
+
+    assertThat(folder.read("r/grades.csv")).contains("Ada,,60,");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "{}", "[1]", "{\"version\": 1, \"listed\": \"then\"}"})
+  void damagedRecordOfAPartIsNamed(String record) throws IOException {
+    folder.handIn("in", "ada");
+    folder.grade(0, "--in in --out p1 --shard 1/1");
+    folder.write("p1/.part.json", record);
+
+    assertThat(folder.grade(0, "--merge p1 --out r")).contains(".part.json");
+    assertThat(folder.read("r/grades.csv")).contains("ada,,60,");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"part1 part2 --roster november.csv", "dated"})
+  void releasedPartsOfALaterLabLowerNoEarlierOne(String parts) throws IOException {
+    folder.unpackReleased("b73435f96");
+
+    for (int time = 0; time < 2; time++) {
+      folder.grade(0, "--out results --merge " + parts);
+      assertThat(folder.read("results/grades.csv"))
+          .contains("ada@example.edu,60,36,96", "bob@example.edu,60,,60");
+    }
+  }
+
+  @Test
+  void releasedCourseKeepsItsGradesInANewFolder() throws IOException {
+    folder.unpackReleased("751631b69");
+
+    for (int time = 0; time < 2; time++) {
+      folder.grade(0, "--merge results --rubric rubric.json --out r");
+      assertThat(folder.read("r/grades.csv")).isEqualTo(folder.read("results/grades.csv"));
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package paxoslab.course.pipeline;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import paxoslab.course.people.Roster;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.ScoreChange;
+import paxoslab.gradebook.ExportFormat;
+import paxoslab.gradebook.Gradebook;
+
+/**
+ * One lab's grades as they were written.
+ *
+ * @param results all in its folder, not only this run's
+ * @param grades one per student with a result
+ * @param files the exported files and folders
+ * @param changed the scores that differ from the previous export
+ * @param replaced the folders with the results that this run replaced, oldest first
+ */
+public record LabGrades(
+    CourseLab lab,
+    Roster roster,
+    List<GradeResult> results,
+    List<Grade> grades,
+    Gradebook book,
+    Set<ExportFormat> formats,
+    List<Path> files,
+    List<ScoreChange> changed,
+    List<ResultFolder> replaced) {}

@@ -1,0 +1,131 @@
+package paxoslab.course.pipeline;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.CourseException;
+import paxoslab.course.Submission;
+import paxoslab.course.download.HandedInFolder;
+import paxoslab.course.grading.Shard;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.versions.InspectedSubmission;
+
+/**
+ * The parts that graded one download. Files may arrive or change between tasks, so the newest
+ * part's list of submissions counts.
+ *
+ * @param parts newest first
+ */
+record ShardedDownload(List<Part> parts) {
+  record Part(ResultFolder folder, PartRecord record) {}
+
+  /** Groups the parts that have a submission's name in common; the oldest download comes first. */
+  static List<ShardedDownload> of(List<Part> parts) {
+    List<Part> left = new ArrayList<>(parts);
+    left.sort(
+        Comparator.comparing((Part part) -> part.record.listed())
+            .reversed()
+            .thenComparing(part -> part.folder.root()));
+    List<ShardedDownload> downloads = new ArrayList<>();
+    while (!left.isEmpty()) {
+      List<Part> its = new ArrayList<>(List.of(left.remove(0)));
+      Set<String> names = Set.copyOf(its.get(0).record.names());
+      left.stream()
+          .filter(part -> !Collections.disjoint(names, part.record.names()))
+          .forEach(its::add);
+      left.removeAll(its);
+      downloads.add(0, new ShardedDownload(its));
+    }
+    return downloads;
+  }
+
+  List<ResultFolder> folders() {
+    return parts.stream().map(Part::folder).toList();
+  }
+
+  /** Delivers the download as if it were given here, which includes unpacking it. */
+  Delivery deliver(Course course, @Nullable Path roster, PipelineListener listener)
+      throws IOException {
+    Part newest = parts.get(0);
+    Path table = roster == null ? roster() : roster;
+    List<InspectedSubmission> submissions = new ArrayList<>();
+    for (InspectedSubmission listed : newest.record.submissions()) {
+      Optional<Path> repaired = unpack(course, listed.name(), listener);
+      submissions.addAll(
+          repaired.isEmpty()
+              ? List.of(listed)
+              : course.inspect(List.of(new Submission(listed.name(), repaired.get()))));
+    }
+    for (Part part : parts) {
+      List<String> gone = new ArrayList<>(part.record.shard().of(part.record.names()));
+      gone.removeAll(newest.record.names());
+      if (!gone.isEmpty()) {
+        listener.warn(
+            "not merged from %s, because %s no longer found them among the submissions: %s"
+                .formatted(part.folder.root(), newest.folder.root(), String.join("; ", gone)));
+      }
+    }
+    return new Delivery(
+        Delivery.Kind.DOWNLOAD, submissions, lab -> newest.record.students(), table, Set.of());
+  }
+
+  /**
+   * Copies a submission's archive. Returns the staff's repair of it, from the results or any part.
+   */
+  private Optional<Path> unpack(Course course, String name, PipelineListener listener)
+      throws IOException {
+    Optional<Path> archive = new HandedInFolder(parts.get(0).folder).archive(name);
+    if (archive.isEmpty()) {
+      return Optional.empty();
+    }
+    Path current = new HandedInFolder(course.results()).copyIn(name, archive.get(), listener::note);
+    if (Files.isDirectory(current)) {
+      return Optional.of(current);
+    }
+    for (Part part : parts) {
+      HandedInFolder its = new HandedInFolder(part.folder);
+      if (its.repaired(name).isPresent()
+          && Files.mismatch(its.archive(name).orElse(current), current) < 0) {
+        return its.repaired(name);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private @Nullable Path roster() throws IOException {
+    List<Path> rosters =
+        parts.stream().flatMap(part -> part.record.rosterIn(part.folder).stream()).toList();
+    for (Path other : rosters) {
+      if (Files.mismatch(rosters.get(0), other) >= 0) {
+        throw new CourseException(
+            "%s and %s differ; name the roster that counts with --roster"
+                .formatted(rosters.get(0), other));
+      }
+    }
+    return rosters.isEmpty() ? null : rosters.get(0);
+  }
+
+  /** Sorts submissions without a result by the shard that would grade them now. */
+  List<MissingResults> explain(Set<String> missing) {
+    PartRecord newest = parts.get(0).record;
+    List<MissingResults> all = new ArrayList<>();
+    for (int index = 1; index <= newest.shard().of(); index++) {
+      Shard shard = new Shard(index, newest.shard().of());
+      List<String> names = shard.of(newest.names()).stream().filter(missing::contains).toList();
+      Optional<Part> part =
+          parts.stream().filter(one -> one.record.shard().equals(shard)).findFirst();
+      if (!names.isEmpty()) {
+        boolean isFinished = part.isPresent() && part.get().record.isFinished();
+        all.add(new MissingResults(shard, part.map(Part::folder).orElse(null), isFinished, names));
+      }
+    }
+    return all;
+  }
+}

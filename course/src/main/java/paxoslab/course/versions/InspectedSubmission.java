@@ -1,0 +1,109 @@
+package paxoslab.course.versions;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import paxoslab.course.Digests;
+import paxoslab.course.Submission;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.rubric.Base;
+import paxoslab.course.versions.AttemptDetector.Content;
+import paxoslab.intake.Intake;
+
+/**
+ * The facts about a submission's files that decide whether it counts. A shard saves them, so that a
+ * merge can decide without the files.
+ *
+ * @param digest from {@link Digests#ofSubmission}
+ * @param labs the labs to grade it for, each with the digests of its sources
+ * @param hasSolution true if it has more than the stubs of some lab
+ * @param whyUnclear why some lab's sources are unreadable; empty if none are
+ */
+public record InspectedSubmission(
+    String name,
+    String digest,
+    boolean isFolder,
+    Map<String, List<String>> labs,
+    boolean hasSolution,
+    String whyUnclear) {
+
+  /** A submission that is graded for one lab, whatever it contains. */
+  public static InspectedSubmission forLab(String lab, Submission submission) {
+    return of(submission, Map.of(lab, List.of()), true, "");
+  }
+
+  private static InspectedSubmission of(
+      Submission submission,
+      Map<String, List<String>> labs,
+      boolean hasSolution,
+      String whyUnclear) {
+    Path path = submission.path();
+    return new InspectedSubmission(
+        submission.name(),
+        Digests.ofSubmission(path),
+        Files.isDirectory(path),
+        labs,
+        hasSolution,
+        whyUnclear);
+  }
+
+  /**
+   * Finds the labs that each submission contains. An unreadable one is assigned to every lab that
+   * the others contain, because it could be meant for any of them.
+   */
+  public static List<InspectedSubmission> all(
+      List<AttemptDetector> labs, List<Submission> submissions) {
+    List<InspectedSubmission> all = new ArrayList<>();
+    Set<String> solved = new HashSet<>();
+    for (Submission submission : submissions) {
+      Map<String, Content> contents = new HashMap<>();
+      Map<String, List<String>> sources = new TreeMap<>();
+      String whyUnclear = "";
+      for (AttemptDetector lab : labs) {
+        Intake intake = lab.intake(submission);
+        Content content = lab.content(intake);
+        contents.put(lab.name(), content);
+        if (content == Content.SOLUTION) {
+          sources.put(lab.name(), lab.digests(submission, intake));
+          solved.add(lab.name());
+        } else if (intake instanceof Intake.Refused refused && !refused.isMissing()) {
+          sources.put(lab.name(), List.of());
+          whyUnclear = refused.reason();
+        }
+      }
+      boolean hasSolution = contents.containsValue(Content.SOLUTION);
+      if (!hasSolution && !contents.containsValue(Content.STUBS)) {
+        labs.forEach(lab -> sources.put(lab.name(), List.of()));
+      }
+      all.add(of(submission, sources, hasSolution, whyUnclear));
+    }
+    Set<String> meant = solved.isEmpty() ? Set.of(labs.get(0).name()) : solved;
+    all.forEach(one -> one.labs.keySet().retainAll(meant));
+    return all;
+  }
+
+  /** True if a result was made from these very files. */
+  public boolean isFileOf(GradeResult result) {
+    return result.basis().submission().equals(digest);
+  }
+
+  /** True if a result was made from the same sources, so that grading them would change nothing. */
+  boolean wasGraded(String lab, GradeResult result) {
+    List<String> digests = labs.getOrDefault(lab, List.of());
+    boolean hasOwnBase = digests.size() > 1;
+    // If the better base counts, the student's own base may have improved since.
+    boolean mayImprove =
+        hasOwnBase
+            && Base.BETTER.toString().equals(result.basis().base())
+            && result.earned() < result.points();
+    return !mayImprove
+        && result.solutionSha256() != null
+        && digests.contains(result.solutionSha256());
+  }
+}
