@@ -463,4 +463,19 @@ class CourseGradingTest {
     assertThat(lab.out()).contains("no test is run again", "2 of 2 are already graded");
     assertThat(text("r/grades.csv")).contains("bob,,45,,45\n");
   }
+
+  @Test
+  void lateVersionOfAChangedTeamChangesNobodysGrade() throws IOException {
+    HandedIn.promiseBreaker(root.resolve("one"), "ann");
+    HandedIn.correct(root.resolve("one"), "bob");
+    roster("ann,Ann Lee,ann@x,2026-10-01T10:00Z\nbob,Bob Roe,bob@x,2026-10-01T10:00Z\n");
+    lab.run("grade", "--in", "one", "--roster", "roster.csv", "--out", "r");
+    HandedIn.lockHolder(root.resolve("two"), "ann");
+    HandedIn.correct(root.resolve("two"), "cy");
+    roster("ann,Ann Lee,ann@x,2026-10-03T10:00Z\nann,Bob Roe,bob@x,2026-10-03T10:00Z\n");
+
+    lab.run("grade", "--in", "two", "--roster", "roster.csv", "--out", "r");
+
+    assertThat(text("r/grades.csv")).contains("ann@x,20,", "bob@x,60,");
+  }
 }

@@ -65,6 +65,9 @@ public final class SubmissionIndex {
   /** The last lab, in course order, that each of this run's submissions contains. */
   final Map<String, String> lastLabs = new HashMap<>();
 
+  /** The entries that this run's submissions have replaced. */
+  private final Map<List<String>, Work> replaced = new HashMap<>();
+
   private boolean keepsOrder;
 
   SubmissionIndex(KnownPeople known) {
@@ -142,6 +145,7 @@ public final class SubmissionIndex {
             by = students.stream().map(one -> known.add(alone(one, groups))).toList();
           }
           by.stream().filter(line -> !known.lines.get(line).isRow()).forEach(download::add);
+          replaced.put(List.of(lab, folder), old);
           put(old.in(keepsOrder ? old.run : run, old.isChosen).by(by, isSheet ? table : old.sheet));
         });
     known.table(List.copyOf(download));
@@ -207,6 +211,11 @@ public final class SubmissionIndex {
     }
     handedIn(lab, others.stream().map(Student::of).toList(), null);
     others.forEach(name -> place(lab, name, name));
+  }
+
+  /** Leaves a name's result with its earlier authors, because the new submission doesn't count. */
+  public void revert(String lab, String folder) {
+    works.computeIfPresent(List.of(lab, folder), replaced::getOrDefault);
   }
 
   /** Prefers a submission to the others that its students have in the same download. */

@@ -137,7 +137,11 @@ public final class LabPlan {
       }
       version.keptDates().forEach(kept::putIfAbsent);
       if (!version.places.contains(version.own)) {
-        works.place(lab.name(), name, "");
+        if (version.reusesAName()) {
+          works.revert(lab.name(), name);
+        } else {
+          works.place(lab.name(), name, "");
+        }
       }
     }
   }

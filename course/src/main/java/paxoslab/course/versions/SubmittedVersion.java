@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -148,6 +149,12 @@ final class SubmittedVersion {
     return isOnlyFor && places.size() == 1 ? Decision.COUNTS : Decision.IF_BETTER;
   }
 
+  /** True if an earlier submission with this name has a result that these files didn't produce. */
+  boolean reusesAName() throws IOException {
+    return !own.isEmpty()
+        && lab.results().read(own).filter(result -> !submission.isFileOf(result)).isPresent();
+  }
+
   boolean mayCount() {
     return decision == Decision.COUNTS || decision == Decision.IF_BETTER;
   }
@@ -191,7 +198,16 @@ final class SubmittedVersion {
   }
 
   private boolean isLate() {
-    return who.stream().allMatch(one -> daysLate(time(one), now(one)) > 0);
+    // A member whom this run's roster lacks still has the time of the graded version.
+    Optional<Instant> teams =
+        who.stream().filter(students::hasTime).map(this::time).min(Instant::compareTo);
+    for (int one : who) {
+      Instant time = students.hasTime(one) ? time(one) : teams.orElse(time(one));
+      if (daysLate(time, now(one)) <= 0) {
+        return false;
+      }
+    }
+    return true;
   }
 
   private int daysLate(@Nullable Instant time, Student student) {
