@@ -1,7 +1,11 @@
 package paxoslab.endtoend;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A course of parts A and B. The student has written both, so part B is the one to grade. */
 @Tag("ci")
@@ -23,5 +27,35 @@ class TwoPartsCourseIT extends CourseScenario {
   @Override
   int pointsOfFirstLab() {
     return 70;
+  }
+
+  /** Zoe submits part A on time, and a month later part B, whose zip has part A again. */
+  @Test
+  @Order(5)
+  void aTermInShardsKeepsTheEarlierPartAndTakesAnAppeal() throws Exception {
+    home.write(
+        "term.json",
+        """
+        {"late": {"percentPerDay": 10}, "solo": {"peers": 0}, "labs": [
+          {"lab": "A", "weight": 60, "due": "2020-10-29T23:59:00Z", "leaveOut": "%s B0"},
+          {"lab": "B", "weight": 40, "due": "2020-11-30T23:59:00Z", "leaveOut": "K02 K03 K04 K05 L M N O S"}]}
+        """
+            .formatted(MOST_OF_A));
+    home.write("october.csv", "submission,submitted\nzoe,2020-10-28T10:00Z\n");
+    home.write("november.csv", "submission,submitted\nzoe,2020-11-29T10:00Z\n");
+    home.succeed("unzip -q submissions/zoe.zip -x '*Kv*' -d zoe");
+    String grade = "./lab grade --rubric ../term.json ";
+    staff.succeed(grade + "../zoe --roster ../october.csv --out ../term");
+    staff.succeed(grade + "../submissions/zoe.zip --shard 1/2 --out ../part1");
+    staff.succeed(grade + "../submissions/zoe.zip --shard 2/2 --out ../part2");
+
+    String merge = "./lab grade --roster ../november.csv --out ../term --merge ../part2";
+    assertThat(staff.run(merge).exitsWith(1).text()).contains("1/2");
+    staff.succeed(merge + " ../part1");
+    assertThat(home.read("term/grades.csv")).contains("zoe,,60,40,100");
+
+    home.write("term/labs/A/changes.csv", "student,points,reason\nzoe,+1,Appeal\n");
+    staff.succeed("./lab grade --out ../term");
+    assertThat(home.read("term/grades.csv")).contains("zoe,,72,40,112");
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.CourseFile;
@@ -114,21 +115,25 @@ record CourseResolver(
       }
     }
     for (ResultFolder folder : parts.isEmpty() ? List.of(results) : parts) {
-      PartRecord.read(folder)
-          .map(PartRecord::lab)
-          .filter(lab -> !lab.isEmpty())
-          .ifPresent(options::takeLab);
-      for (String name : folder.names()) {
-        if (!options.isNamed()) {
-          folder
-              .read(name)
-              .map(GradeResult::graded)
-              .map(GradedPart::part)
-              .ifPresent(options::takeLab);
-        }
+      Optional<String> lab = labOf(folder);
+      lab.ifPresent(options::takeLab);
+      if (lab.isPresent() && !lab.get().equals(options.assignment().name())) {
+        throw new UserError(
+            "%s holds results of lab %s, not of %s; check --lab and the folders"
+                .formatted(folder.root(), lab.get(), options.assignment().name()));
       }
     }
     return false;
+  }
+
+  private static Optional<String> labOf(ResultFolder folder) throws IOException {
+    for (String name : folder.names()) {
+      Optional<String> lab = folder.read(name).map(GradeResult::graded).map(GradedPart::part);
+      if (lab.isPresent()) {
+        return lab;
+      }
+    }
+    return PartRecord.read(folder).map(PartRecord::lab).filter(lab -> !lab.isEmpty());
   }
 
   private void takeRubric(CourseOptions its, List<SavedGradingInputs> saved) {

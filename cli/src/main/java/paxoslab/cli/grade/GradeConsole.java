@@ -28,6 +28,7 @@ import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabPlan;
 import paxoslab.gradebook.CourseBook;
+import paxoslab.gradebook.CourseTotal;
 
 /**
  * Prints a grading as it proceeds, and derives the exit status from what needs the staff's review.
@@ -43,6 +44,7 @@ final class GradeConsole implements PipelineListener {
   private final LoweredGrades lowered;
   private final Map<String, ScoreComparison.Before> compared = new HashMap<>();
   private final Set<String> sandboxes = new LinkedHashSet<>();
+  private boolean mayLackShards;
   private int status = ExitStatus.PASSED;
 
   GradeConsole(
@@ -157,6 +159,24 @@ final class GradeConsole implements PipelineListener {
     new CourseReport(surroundings, book.total()).print(List.copyOf(sandboxes), files);
     new UploadReport(surroundings, course.results(), book.total(), book.uses())
         .print(new SavedWorksheets(course.results()).all());
+    List<String> without =
+        book.total().rows().stream()
+            .filter(CourseTotal.Row::isEmpty)
+            .map(row -> row.student().name())
+            .toList();
+    if (mayLackShards && !without.isEmpty()) {
+      warn("in the roster, but without a result: " + GradeProgress.some(without));
+    }
+  }
+
+  @Override
+  public void unrecorded(List<ResultFolder> parts) {
+    mayLackShards = true;
+    List<String> names = parts.stream().map(part -> surroundings.named(part.root())).toList();
+    warn(
+        "no record of a shard in "
+            + GradeProgress.some(names)
+            + ", so check that nobody is missing");
   }
 
   @Override

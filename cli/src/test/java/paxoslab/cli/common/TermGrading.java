@@ -170,6 +170,12 @@ public final class TermGrading implements WorkerCommands.Maker {
       left.set(command.stopAfter());
       lab.run(words.toArray(String[]::new));
       left.set(-1);
+    } else if (commands % 3 == 0) {
+      // Each platform's names, teams and times must also survive the way through a part.
+      String part = download + "-part";
+      lab.run("grade", "--in", download.toString(), "--out", part, "--shard", "1/1");
+      words.set(1, "--merge");
+      words.set(2, part);
     }
     return lab.run(words.toArray(String[]::new));
   }

@@ -52,6 +52,7 @@ class AppealTest {
     String before = folder.read("r/grades.csv");
     folder.write("r/changes.csv", "student,points,reason\nada,-1,Copied\n");
 
+    folder.grade(2, "--out r --lab A");
     String output = folder.grade(0, "--out r");
     assertThat(folder.read("r/grades.csv")).isNotEqualTo(before);
     folder.write("r/changes.csv", "student,points,reason\n");

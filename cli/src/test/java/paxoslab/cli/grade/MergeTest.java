@@ -166,4 +166,25 @@ class MergeTest {
       assertThat(folder.read("r/grades.csv")).isEqualTo(folder.read("results/grades.csv"));
     }
   }
+
+  @Test
+  void releasedPartCannotTellWhoIsMissingButTheRosterCan() throws IOException {
+    folder.unpackReleased("b73435f96");
+
+    assertThat(folder.grade(0, "--merge part1 --roster november.csv --rubric rubric.json --out r"))
+        .contains("part1", "Bob Roe");
+  }
+
+  @Test
+  void taskThatSkippedADownloadSuppliesNothingOfTheEarlierOne() throws IOException {
+    folder.handIn("one", "ada", "bob");
+    HandedIn.store(root.resolve("two"), "ada");
+    HandedIn.store(root.resolve("two"), "bob");
+    folder.grade(0, "--in one --out p1 --shard 1/2");
+    folder.grade(0, "--in one --out p2 --shard 2/2");
+    folder.grade(0, "--in two --out p1 --shard 1/2");
+
+    assertThat(folder.grade(1, "--merge p1 p2 --out r")).contains("bob", "p2", "p1");
+    assertThat(folder.read("r/grades.csv")).contains("ada").doesNotContain("bob");
+  }
 }

@@ -120,10 +120,8 @@ public final class PartMerge {
         UnrecordedParts parts = new UnrecordedParts(course, unrecorded);
         PartResults results = checkedResults(unrecorded, parts.submissions());
         parts.adopt();
+        listener.unrecorded(unrecorded);
         pipeline.run(parts.deliver(roster), results);
-        listener.warn(
-            "%s doesn't say which shard it is, so check that no student is missing"
-                .formatted(unrecorded.get(0).root()));
       } else if (shards.isEmpty()) {
         // A roster's dates apply to the saved results only if it is clear which lab they are for.
         boolean hasNewDates = roster != null && course.isLabNamed();

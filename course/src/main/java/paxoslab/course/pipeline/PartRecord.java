@@ -32,6 +32,7 @@ import paxoslab.trace.files.WholeFile;
  * What a shard's folder says about itself, in {@value #FILE}.
  *
  * @param lab the lab of a folder for one lab; empty for a course
+ * @param isReused true if the folder had the results of another grading before
  * @param listed when the shard first saw these submissions, so that a merge knows the newest list
  * @param submissions those of all shards
  * @param students their authors, as the download names them
@@ -43,6 +44,7 @@ public record PartRecord(
     String lab,
     Shard shard,
     boolean isFinished,
+    boolean isReused,
     Instant listed,
     List<InspectedSubmission> submissions,
     List<Student> students,
@@ -74,11 +76,13 @@ public record PartRecord(
     shard.of(submissions).forEach(one -> share.add(one.name()));
     Instant listed = Instant.now();
     String copy = "";
+    boolean isReused = course.hasResults(course.results());
     PartRecord old = read(course.results()).orElse(null);
     if (old != null && old.shard.equals(shard) && old.isResumedBy(submissions)) {
       // A late file shifts all shares, but the shards that have finished rely on the old ones.
       share.addAll(old.share);
       copy = old.roster;
+      isReused = old.isReused;
       if (old.submissions.equals(submissions) && old.students.equals(students)) {
         listed = old.listed;
       }
@@ -90,7 +94,8 @@ public record PartRecord(
     }
     String lab = course.hasTotal() ? "" : course.labs().get(0).name();
     PartRecord begun =
-        new PartRecord(VERSION, lab, shard, false, listed, submissions, students, share, copy);
+        new PartRecord(
+            VERSION, lab, shard, false, isReused, listed, submissions, students, share, copy);
     begun.write(course.results());
     return begun;
   }
@@ -101,7 +106,8 @@ public record PartRecord(
   }
 
   void finish(ResultFolder folder) throws IOException {
-    new PartRecord(version, lab, shard, true, listed, submissions, students, share, roster)
+    new PartRecord(
+            version, lab, shard, true, isReused, listed, submissions, students, share, roster)
         .write(folder);
   }
 

@@ -47,6 +47,9 @@ public interface PipelineListener {
   /** All files are written; the list has the questions that the staff must still answer. */
   default void finished(CoursePeople people) {}
 
+  /** These parts don't say which shard they are, so only a roster can show who is missing. */
+  default void unrecorded(List<ResultFolder> parts) {}
+
   default void missing(MissingResults results) {}
 
   /** A folder that the user named beside other parts has no results, and no record of a shard. */

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.Digests;
 import paxoslab.course.Submission;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.grading.Shard;
@@ -57,32 +58,47 @@ record ShardedDownload(List<Part> parts) {
     Path table = roster == null ? roster() : roster;
     List<InspectedSubmission> submissions = new ArrayList<>();
     for (InspectedSubmission listed : newest.record.submissions()) {
-      Optional<Path> repaired = unpack(course, listed.name(), listener);
+      Optional<Path> repaired = unpack(course, listed, listener);
       submissions.addAll(
           repaired.isEmpty()
               ? List.of(listed)
               : course.inspect(List.of(new Submission(listed.name(), repaired.get()))));
     }
     for (Part part : parts) {
-      List<String> gone = new ArrayList<>(part.record.shard().of(part.record.names()));
-      gone.removeAll(newest.record.names());
-      if (!gone.isEmpty()) {
-        listener.warn(
-            "not merged from %s, because %s no longer found them among the submissions: %s"
-                .formatted(part.folder.root(), newest.folder.root(), String.join("; ", gone)));
-      }
+      warnAboutLeftOut(course, part, listener);
     }
     return new Delivery(
         Delivery.Kind.DOWNLOAD, submissions, lab -> newest.record.students(), table, Set.of());
   }
 
+  private void warnAboutLeftOut(Course course, Part part, PipelineListener listener)
+      throws IOException {
+    List<String> gone = new ArrayList<>(part.record.shard().of(part.record.names()));
+    gone.removeAll(parts.get(0).record.names());
+    if (!gone.isEmpty()) {
+      listener.warn(
+          "not merged from %s, because a later shard didn't find their files: %s"
+              .formatted(part.folder.root(), String.join("; ", gone)));
+    }
+    if (part.record.isReused() && !course.hasResults(course.results())) {
+      listener.warn(
+          part.folder.root()
+              + " supplies only its last download; merge it into the folder that has the earlier ones");
+    }
+  }
+
   /**
    * Copies a submission's archive. Returns the staff's repair of it, from the results or any part.
    */
-  private Optional<Path> unpack(Course course, String name, PipelineListener listener)
-      throws IOException {
-    Optional<Path> archive = new HandedInFolder(parts.get(0).folder).archive(name);
-    if (archive.isEmpty()) {
+  private Optional<Path> unpack(
+      Course course, InspectedSubmission listed, PipelineListener listener) throws IOException {
+    String name = listed.name();
+    HandedInFolder newest = new HandedInFolder(parts.get(0).folder);
+    Optional<Path> archive = newest.archive(name);
+    // A reused folder may still have an earlier download's archive of this name.
+    if (archive.isEmpty()
+        || !Digests.ofSubmission(newest.repaired(name).orElse(archive.get()))
+            .equals(listed.digest())) {
       return Optional.empty();
     }
     Path current = new HandedInFolder(course.results()).copyIn(name, archive.get(), listener::note);
