@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.ZipFile;
 import paxoslab.course.Student;
@@ -133,6 +134,7 @@ public record Gradebook(
   private Map<String, byte[]> texts(ExportFormat format, List<Grade> grades) throws IOException {
     PlatformResults formats = new PlatformResults(rubric);
     Map<String, String> texts = new LinkedHashMap<>();
+    Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
     for (Grade grade : Grade.bySubmission(grades)) {
       String name = grade.name();
       switch (format) {
@@ -148,7 +150,7 @@ public record Gradebook(
         }
         default -> {
           Audience staff = new Audience(true, now, true, null);
-          List<Grade> members = grades.stream().filter(one -> one.name().equals(name)).toList();
+          List<Grade> members = teams.getOrDefault(name, List.of());
           texts.put("students/" + name + ".html", page(students(), members));
           texts.put("staff/" + name + ".html", page(staff, members));
         }

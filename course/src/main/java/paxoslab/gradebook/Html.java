@@ -14,6 +14,7 @@ import paxoslab.trace.Markup;
  */
 final class Html {
   private static final String STYLE = "pages.css";
+  private static final String CSS = style();
   private static final Pattern UNSEEN =
       Pattern.compile("[\\p{Cc}\\p{Cs}\\u202a-\\u202e\\u2066-\\u2069&&[^\\n\\t]]");
 
@@ -47,7 +48,7 @@ final class Html {
     </body>
     </html>
     """
-        .formatted(text(title), style(), text(over), text(heading), below, main);
+        .formatted(text(title), CSS, text(over), text(heading), below, main);
   }
 
   private static String style() {

@@ -67,7 +67,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     if (graded.size() == 1 && graded.get(0).status() == Status.NEEDS_A_LOOK) {
       note("Does it hold several submissions? Name it with --in to grade each.");
     }
-    List<String> damaged = results.damaged();
+    List<String> damaged = all.size() == results.names().size() ? List.of() : results.damaged();
     GradeWarnings warnings =
         new GradeWarnings(surroundings, book.rubric(), lab.formats(), book.now(), book.published());
     if (!inCourse) {

@@ -89,8 +89,7 @@ final class LoweredGrades {
           "If that is wrong, correct %s, and run%n    ./lab grade %s"
               .formatted(surroundings.named(changes), options);
       case OPEN -> "Resolve the problems above, and grade again.";
-      case REMOVED ->
-          "If that is wrong, grade the submission with a roster that names the student.";
+      case REMOVED -> "If that is wrong, grade their files with a roster that names them.";
     };
   }
 

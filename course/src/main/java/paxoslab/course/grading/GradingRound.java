@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -55,23 +56,26 @@ public final class GradingRound {
    * The submissions that have no valid result yet. Crashed ones are retried, because the machine
    * may have caused the crash.
    *
+   * @param submissions each with the digest of its files
    * @param again names of submissions to regrade in any case
    */
-  public List<Submission> open(List<Submission> submissions, Set<String> again) throws IOException {
+  public List<Submission> open(Map<Submission, String> submissions, Set<String> again)
+      throws IOException {
     List<Submission> open = new ArrayList<>();
-    for (Submission submission : submissions) {
-      if (again.contains(submission.name()) || !isDone(submission)) {
+    for (Map.Entry<Submission, String> each : submissions.entrySet()) {
+      Submission submission = each.getKey();
+      if (again.contains(submission.name()) || !isDone(submission, each.getValue())) {
         open.add(submission);
       }
     }
     return open;
   }
 
-  private boolean isDone(Submission submission) throws IOException {
+  private boolean isDone(Submission submission, String digest) throws IOException {
     return results
         .read(submission.name())
         .filter(result -> result.status() != Status.CRASHED)
-        .filter(result -> result.basis().equals(job.basis(submission)))
+        .filter(result -> result.basis().equals(job.basis(digest)))
         .isPresent();
   }
 

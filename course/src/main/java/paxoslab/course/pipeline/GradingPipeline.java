@@ -264,8 +264,8 @@ public record GradingPipeline(Course course, GradeExport export, PipelineListene
         new Repricing(lab.options().job(), lab.rubric(), true).countOutdated(grades.results());
     if (count > 0) {
       listener.warn(
-          "%s the points of another rubric; to change them, grade again with this one"
-              .formatted(count == 1 ? "1 result has" : count + " results have"));
+          "%s: %s the points of another rubric; to change them, grade again with this one"
+              .formatted(lab.title(), count == 1 ? "1 result has" : count + " results have"));
     }
   }
 }

@@ -2,8 +2,8 @@ package paxoslab.course.pipeline;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,11 +47,12 @@ record WorkerResults(
   public boolean supply(CourseLab lab, ResultFolder into, Map<String, InspectedSubmission> wanted)
       throws IOException, InterruptedException {
     GradingSettings job = lab.options().job();
-    List<Submission> all = new ArrayList<>();
+    Map<Submission, String> all = new LinkedHashMap<>();
     Set<String> forced = new HashSet<>();
     wanted.forEach(
         (place, one) -> {
-          all.add(new Submission(place, Objects.requireNonNull(paths.get(one.name()))));
+          all.put(
+              new Submission(place, Objects.requireNonNull(paths.get(one.name()))), one.digest());
           if (again.contains(one.name())) {
             forced.add(place);
           }

@@ -12,7 +12,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.child.Jail;
 import paxoslab.course.CourseException;
+import paxoslab.course.Digests;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.results.GradeResult;
@@ -66,7 +69,7 @@ class GradingRoundTest {
       throws IOException, InterruptedException {
     started.clear();
     GradingRound round = round(what, launcher);
-    return round.grade(round.open(submissions, Set.of()), 2);
+    return round.grade(round.open(withDigests(submissions), Set.of()), 2);
   }
 
   /** A worker that writes a result and ends well. */
@@ -132,7 +135,7 @@ class GradingRoundTest {
   void thoseThatAreNamedAreGradedAgain() throws Exception {
     grade(job, diligent(job));
 
-    assertThat(round(job, diligent(job)).open(submissions, Set.of("carl")))
+    assertThat(round(job, diligent(job)).open(withDigests(submissions), Set.of("carl")))
         .extracting(Submission::name)
         .containsExactly("carl");
   }
@@ -334,5 +337,11 @@ class GradingRoundTest {
     assertThatThrownBy(() -> new ResultFolder(file).lock())
         .isInstanceOf(CourseException.class)
         .hasMessage(file + " is a file; --out names a directory for results");
+  }
+
+  private static Map<Submission, String> withDigests(List<Submission> submissions) {
+    Map<Submission, String> digests = new LinkedHashMap<>();
+    submissions.forEach(one -> digests.put(one, Digests.ofSubmission(one.path())));
+    return digests;
   }
 }
