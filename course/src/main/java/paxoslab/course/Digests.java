@@ -36,7 +36,7 @@ public final class Digests {
 
   /** Packages that can't affect a test's outcome, so changing them doesn't force a regrade. */
   private static final Set<String> WITHOUT_EFFECT =
-      Set.of("bench", "bundle", "cli", "gradebook", "net");
+      Set.of("bench", "bundle", "cli", "gradebook", "net", "pipeline");
 
   private static final Pattern DOCUMENT =
       Pattern.compile("(?i)(\\.(md|html|pdf|tex|docx|pptx|png|jpe?g|gif|svg|webp)|~)$");

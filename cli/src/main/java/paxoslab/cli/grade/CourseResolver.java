@@ -13,14 +13,14 @@ import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.UserError;
 import paxoslab.course.grading.GradingSettings;
 import paxoslab.course.grading.WorkerLauncher;
-import paxoslab.course.pipeline.Course;
-import paxoslab.course.pipeline.CourseLab;
-import paxoslab.course.pipeline.PartRecord;
-import paxoslab.course.pipeline.SavedGradingInputs;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
+import paxoslab.pipeline.Course;
+import paxoslab.pipeline.CourseLab;
+import paxoslab.pipeline.PartRecord;
+import paxoslab.pipeline.SavedGradingInputs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
 

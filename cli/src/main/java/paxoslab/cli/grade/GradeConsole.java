@@ -18,17 +18,17 @@ import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
-import paxoslab.course.pipeline.Course;
-import paxoslab.course.pipeline.CourseLab;
-import paxoslab.course.pipeline.LabGrades;
-import paxoslab.course.pipeline.MissingResults;
-import paxoslab.course.pipeline.PipelineListener;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabPlan;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
+import paxoslab.pipeline.Course;
+import paxoslab.pipeline.CourseLab;
+import paxoslab.pipeline.LabGrades;
+import paxoslab.pipeline.MissingResults;
+import paxoslab.pipeline.PipelineListener;
 
 /**
  * Prints a grading as it proceeds, and derives the exit status from what needs the staff's review.

@@ -20,7 +20,6 @@ import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.Worksheet;
-import paxoslab.course.pipeline.LabGrades;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.results.ResultFolder;
@@ -30,6 +29,7 @@ import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
+import paxoslab.pipeline.LabGrades;
 
 /**
  * Prints a summary of one lab's grades.

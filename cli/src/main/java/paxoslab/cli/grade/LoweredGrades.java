@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import paxoslab.cli.common.Surroundings;
-import paxoslab.course.pipeline.CourseLab;
-import paxoslab.course.pipeline.GradeExport;
-import paxoslab.course.pipeline.LabGrades;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreChange.Cause;
+import paxoslab.pipeline.CourseLab;
+import paxoslab.pipeline.GradeExport;
+import paxoslab.pipeline.LabGrades;
 import paxoslab.report.Shell;
 
 /** Collects the grades that a command lowered or removed, and prints them at the end. */

@@ -2,9 +2,8 @@
  * The command {@code grade}, which parses the options of a grading and prints its reports.
  *
  * <p>Imports {@code child}, {@code cli.common}, {@code course}, {@code course.download}, {@code
- * course.grading}, {@code course.people}, {@code course.pipeline}, {@code course.results}, {@code
- * course.rubric}, {@code course.scores}, {@code course.versions}, {@code gradebook}, {@code lab},
- * {@code report}, {@code runner}, {@code solution}, {@code store}, {@code trace.files}, {@code
- * wire}.
+ * course.grading}, {@code course.people}, {@code course.results}, {@code course.rubric}, {@code
+ * course.scores}, {@code course.versions}, {@code gradebook}, {@code lab}, {@code pipeline}, {@code
+ * report}, {@code runner}, {@code solution}, {@code store}, {@code trace.files}, {@code wire}.
  */
 package paxoslab.cli.grade;

@@ -142,8 +142,9 @@ class ForeignFilesTest {
     plant(folder);
     for (String source : List.of("/Acceptor.java", "/Mine.java")) {
       write(folder + source, MINE);
-      planted.add(root.resolve(folder + source + ".kept"));
     }
+    planted.add(root.resolve("target/lab/faults/set-aside/" + bug + "/Acceptor.java"));
+    planted.add(root.resolve(folder + "/Mine.java.kept"));
 
     lab("test --only A01 --seed 1 --fault " + bug);
 

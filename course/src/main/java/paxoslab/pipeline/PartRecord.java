@@ -1,4 +1,4 @@
-package paxoslab.course.pipeline;
+package paxoslab.pipeline;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;

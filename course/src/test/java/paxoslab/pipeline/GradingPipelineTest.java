@@ -1,4 +1,4 @@
-package paxoslab.course.pipeline;
+package paxoslab.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package paxoslab.course.pipeline;
+package paxoslab.pipeline;
 
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 /**
  * The way from submissions to grades, for one lab or several, on one machine or many. Start at
- * {@link paxoslab.course.pipeline.GradingPipeline}.
+ * {@link paxoslab.pipeline.GradingPipeline}.
  *
  * <p>Imports {@code config}, {@code course}, {@code course.download}, {@code course.grading},
  * {@code course.people}, {@code course.results}, {@code course.rubric}, {@code course.scores},
- * {@code course.versions}, {@code gradebook}, {@code intake}, {@code os}, {@code store}, {@code
- * trace.files}.
+ * {@code course.versions}, {@code gradebook}, {@code intake}, {@code lab}, {@code os}, {@code
+ * solution}, {@code store}, {@code trace.files}.
  */
-package paxoslab.course.pipeline;
+package paxoslab.pipeline;

@@ -1,4 +1,4 @@
-package paxoslab.course.pipeline;
+package paxoslab.pipeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;

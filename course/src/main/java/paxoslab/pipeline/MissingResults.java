@@ -1,4 +1,4 @@
-package paxoslab.course.pipeline;
+package paxoslab.pipeline;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
