@@ -2,10 +2,10 @@ package paxoslab.gradebook;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.ZipFile;
-import paxoslab.course.CourseException;
 import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
@@ -52,29 +51,16 @@ public record Gradebook(
   }
 
   /**
-   * Checks that the export would overwrite only the grader's own files. In a folder without
-   * results, a file with the same name belongs to someone else.
-   */
-  public static void requireNoOthers(ResultFolder results, Set<ExportFormat> formats) {
-    if (results.exists()) {
-      return;
-    }
-    for (ExportFormat format : formats) {
-      Path target = results.root().resolve(format.target());
-      if (Files.exists(target)) {
-        throw new CourseException(
-            target + " would be replaced, and no grading wrote it; give another --out");
-      }
-    }
-  }
-
-  /**
    * The formats already exported to a folder. They would go stale unless they are exported again.
    */
-  public static Set<ExportFormat> written(ResultFolder results) {
-    return ExportFormat.all().stream()
-        .filter(format -> results.exists() && Files.exists(results.root().resolve(format.target())))
-        .collect(Collectors.toSet());
+  public static Set<ExportFormat> written(ResultFolder results) throws IOException {
+    Set<ExportFormat> written = EnumSet.noneOf(ExportFormat.class);
+    for (ExportFormat format : ExportFormat.all()) {
+      if (new ExportFiles(results).has(format.target())) {
+        written.add(format);
+      }
+    }
+    return written;
   }
 
   /**
@@ -148,6 +134,7 @@ public record Gradebook(
   private Map<String, byte[]> texts(ExportFormat format, List<Grade> grades) throws IOException {
     PlatformResults formats = new PlatformResults(rubric);
     Map<String, String> texts = new LinkedHashMap<>();
+    Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
     for (Grade grade : Grade.bySubmission(grades)) {
       String name = grade.name();
       switch (format) {
@@ -163,7 +150,7 @@ public record Gradebook(
         }
         default -> {
           Audience staff = new Audience(true, now, true, null);
-          List<Grade> members = grades.stream().filter(one -> one.name().equals(name)).toList();
+          List<Grade> members = teams.getOrDefault(name, List.of());
           texts.put("students/" + name + ".html", page(students(), members));
           texts.put("staff/" + name + ".html", page(staff, members));
         }

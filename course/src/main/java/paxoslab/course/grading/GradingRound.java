@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -43,7 +43,6 @@ public final class GradingRound {
   private final RoundListener listener;
   private final Set<Worker> workers = new LinkedHashSet<>();
   private boolean stopped;
-  private @Nullable ResultFolder replaced;
 
   public GradingRound(
       GradingSettings job, ResultFolder results, WorkerLauncher launcher, RoundListener listener) {
@@ -57,23 +56,26 @@ public final class GradingRound {
    * The submissions that have no valid result yet. Crashed ones are retried, because the machine
    * may have caused the crash.
    *
+   * @param submissions each with the digest of its files
    * @param again names of submissions to regrade in any case
    */
-  public List<Submission> open(List<Submission> submissions, Set<String> again) throws IOException {
+  public List<Submission> open(Map<Submission, String> submissions, Set<String> again)
+      throws IOException {
     List<Submission> open = new ArrayList<>();
-    for (Submission submission : submissions) {
-      if (again.contains(submission.name()) || !isDone(submission)) {
+    for (Map.Entry<Submission, String> each : submissions.entrySet()) {
+      Submission submission = each.getKey();
+      if (again.contains(submission.name()) || !isDone(submission, each.getValue())) {
         open.add(submission);
       }
     }
     return open;
   }
 
-  private boolean isDone(Submission submission) throws IOException {
+  private boolean isDone(Submission submission, String digest) throws IOException {
     return results
         .read(submission.name())
         .filter(result -> result.status() != Status.CRASHED)
-        .filter(result -> result.basis().equals(job.basis(submission)))
+        .filter(result -> result.basis().equals(job.basis(digest)))
         .isPresent();
   }
 
@@ -90,6 +92,7 @@ public final class GradingRound {
     Replacement place =
         new Replacement(results, submissions.stream().map(Submission::name).toList());
     ExecutorService slots = Executors.newFixedThreadPool(jobs);
+    listener.roundBegins(submissions.size(), this::stop);
     try {
       List<Future<?>> running = new ArrayList<>();
       for (int slot = 0; slot < jobs; slot++) {
@@ -100,6 +103,9 @@ public final class GradingRound {
         each.get();
       }
       place.close();
+      if (isStopped()) {
+        listener.stopped();
+      }
     } catch (ExecutionException e) {
       stop();
       if (e.getCause() instanceof IOException cause) {
@@ -112,13 +118,9 @@ public final class GradingRound {
       slots.shutdownNow();
       // After a failure, another slot may still be writing into the results.
       var unused = slots.awaitTermination(GRACE_SECONDS, TimeUnit.SECONDS);
-      replaced = place.kept().orElse(null);
+      listener.roundEnds();
     }
     return !isStopped();
-  }
-
-  public Optional<ResultFolder> replaced() {
-    return Optional.ofNullable(replaced);
   }
 
   /** Kills all workers. The next round grades their submissions. */

@@ -12,7 +12,9 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.child.Jail;
 import paxoslab.course.CourseException;
+import paxoslab.course.Digests;
 import paxoslab.course.Submission;
 import paxoslab.course.download.Submissions;
 import paxoslab.course.results.GradeResult;
@@ -66,7 +69,7 @@ class GradingRoundTest {
       throws IOException, InterruptedException {
     started.clear();
     GradingRound round = round(what, launcher);
-    return round.grade(round.open(submissions, Set.of()), 2);
+    return round.grade(round.open(withDigests(submissions), Set.of()), 2);
   }
 
   /** A worker that writes a result and ends well. */
@@ -132,7 +135,7 @@ class GradingRoundTest {
   void thoseThatAreNamedAreGradedAgain() throws Exception {
     grade(job, diligent(job));
 
-    assertThat(round(job, diligent(job)).open(submissions, Set.of("carl")))
+    assertThat(round(job, diligent(job)).open(withDigests(submissions), Set.of("carl")))
         .extracting(Submission::name)
         .containsExactly("carl");
   }
@@ -148,7 +151,7 @@ class GradingRoundTest {
     GradingRound same = round(job, diligent(job));
     same.grade(submissions, 1);
     assertThat(note).as("it is on a run that is the same").exists();
-    assertThat(same.replaced()).isEmpty();
+    assertThat(results.earlier().recent()).isEmpty();
 
     GradingSettings other =
         new GradingSettings("lab 2", job.rubric(), job.lessons(), null, 600, null);
@@ -157,7 +160,7 @@ class GradingRoundTest {
     GradingRound rest = round(other, diligent(other));
     rest.grade(submissions.subList(1, 3), 1);
 
-    ResultFolder earlier = rest.replaced().orElseThrow();
+    ResultFolder earlier = results.earlier().recent().get(0);
     assertThat(earlier.all()).as("of both rounds").hasSize(3);
     assertThat(earlier.of("ada").resolve(note.getFileName())).hasContent("ask!");
     assertThat(results.root()).isDirectoryNotContaining("glob:**.work");
@@ -334,5 +337,11 @@ class GradingRoundTest {
     assertThatThrownBy(() -> new ResultFolder(file).lock())
         .isInstanceOf(CourseException.class)
         .hasMessage(file + " is a file; --out names a directory for results");
+  }
+
+  private static Map<Submission, String> withDigests(List<Submission> submissions) {
+    Map<Submission, String> digests = new LinkedHashMap<>();
+    submissions.forEach(one -> digests.put(one, Digests.ofSubmission(one.path())));
+    return digests;
   }
 }
