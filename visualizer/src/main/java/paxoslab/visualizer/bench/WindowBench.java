@@ -119,7 +119,7 @@ public final class WindowBench implements Workload {
         Step step = steps.get(steps.size() * i / PLACES);
         int at = step.index();
         Drawing lanes =
-            diagram.drawLanes(frame, at, frame.equals(NEAR) ? step.diagram() : Content.WHOLE_RUN);
+            diagram.drawLanes(frame, at, frame.equals(NEAR) ? step.diagram() : Content.Run.WHOLE);
         List.of(lanes, overview.draw(STRIP, at, Set.of())).forEach(ImagePainter::paint);
       }
     }

@@ -133,7 +133,7 @@ public final class Diagram {
   public Drawing drawCode(DrawingOptions frame, int present, Snippet code, Slide slide) {
     Sketch sketch = new Sketch(frame, measure);
     Box below = lanes(sketch, Headline.height(sketch, List.of(slide)), 0);
-    new Headline(plan(sketch, below, present, Content.PROOF, null)).draw(slide);
+    new Headline(plan(sketch, below, present, Content.Run.PROOF, null)).draw(slide);
     CodeDrawing.draw(code, sketch, below.y());
     return sketch.finish();
   }
@@ -276,7 +276,7 @@ public final class Diagram {
   /** For a narrow page: time runs down, each peer is a column, and their state stands above. */
   public Drawing drawColumns(DrawingOptions size, int present, Content wanted) {
     DrawingOptions frame = wanted instanceof Content.Lecture ? size.scaled(PHONE_SLIDE) : size;
-    Set<Integer> proof = wanted.equals(Content.PROOF) ? framing.proof(present) : Set.of();
+    Set<Integer> proof = wanted.equals(Content.Run.PROOF) ? framing.proof(present) : Set.of();
     Content content =
         proof.isEmpty() ? wanted : new Content.Excerpt(Selection.of(timeline).only(proof));
     Sketch page = new Sketch(frame, measure);
@@ -343,8 +343,8 @@ public final class Diagram {
    * @param by so many times twice as wide, half as wide if negative; 0 for as they can be read
    */
   public double zoom(DrawingOptions frame, int by) {
-    Box lanes = lanesAlone(new Sketch(frame, measure), Content.WHOLE_RUN);
-    double least = framing.view(frame, lanes, 0, Content.WHOLE_RUN).leastZoom();
+    Box lanes = lanesAlone(new Sketch(frame, measure), Content.Run.WHOLE);
+    double least = framing.view(frame, lanes, 0, Content.Run.WHOLE).leastZoom();
     return by == 0 ? 1 : Math.max(least, Math.min(WIDEST_ZOOM, frame.zoom() * Math.pow(2, by)));
   }
 

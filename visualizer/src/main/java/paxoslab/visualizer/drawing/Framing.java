@@ -219,7 +219,7 @@ final class Framing {
   /** At a violation whose proof is too far away to be visible, filters out the unrelated events. */
   Content near(DrawingOptions frame, Box lanes, int present, Content content) {
     Set<Integer> proof =
-        content.equals(Content.PROOF) && frame.zoom() == 1 ? proof(present) : Set.of();
+        content.equals(Content.Run.PROOF) && frame.zoom() == 1 ? proof(present) : Set.of();
     if (proof.isEmpty() || ShardHistory.of(timeline).isPresent()) {
       return content;
     }

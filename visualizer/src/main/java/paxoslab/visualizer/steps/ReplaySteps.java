@@ -56,7 +56,7 @@ final class ReplaySteps implements Steps {
     int index = run.indexOf(violation);
     List<Integer> evidence = List.copyOf(Evidence.of(violation, run).steps().values());
     Slide verdict = Slide.of(run, index, Optional.of(violation));
-    return new Step(index, index, evidence, verdict, Content.PROOF, null);
+    return new Step(index, index, evidence, verdict, Content.Run.PROOF, null);
   }
 
   private void addEnding(Finding violation, RunSources code) {
@@ -82,7 +82,7 @@ final class ReplaySteps implements Steps {
               verdict.index(),
               verdict.events(),
               text,
-              Content.PROOF,
+              Content.Run.PROOF,
               Snippet.around(code, blame)));
     }
   }
@@ -121,7 +121,7 @@ final class ReplaySteps implements Steps {
 
   private Step first() {
     if (run.size() == 0) {
-      return new Step(0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.WHOLE_RUN, null);
+      return new Step(0, 0, List.of(), Slide.of(new Captions(run).at(0)), Content.Run.WHOLE, null);
     }
     int instance =
         groups.stream()

@@ -35,7 +35,7 @@ class CrowdedDrawingTest {
     Timeline timeline = new Timeline(trace);
     DrawingOptions frame = new DrawingOptions(900, 500, Theme.DARK, 1);
     List<String> times =
-        texts(new Diagram(timeline, MEASURE).drawLanes(frame, 600, Content.PROOF)).stream()
+        texts(new Diagram(timeline, MEASURE).drawLanes(frame, 600, Content.Run.PROOF)).stream()
             .filter(text -> text.endsWith(" ms"))
             .toList();
     assertThat(times).hasSizeGreaterThan(3).doesNotHaveDuplicates();

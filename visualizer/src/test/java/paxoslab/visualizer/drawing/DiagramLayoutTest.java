@@ -22,7 +22,7 @@ class DiagramLayoutTest {
 
   @Test
   void aPointOnAMessageLeadsToItsArrival() {
-    DiagramLayout layout = diagram.layOut(FRAME, run.size() - 1, Content.PROOF);
+    DiagramLayout layout = diagram.layOut(FRAME, run.size() - 1, Content.Run.PROOF);
     Arrow arrow = run.arrows().stream().filter(a -> a.to() == 2).findFirst().orElseThrow();
     Point from = new Point(layout.x(arrow.start()), layout.y(arrow.from()).orElseThrow());
     Point on = from.toward(new Point(layout.x(arrow.end()), layout.y(2).orElseThrow()), 0.85);
@@ -34,13 +34,13 @@ class DiagramLayoutTest {
   @Test
   void panningMovesAllEventsAndStopsAtTheEndsOfTheRun() {
     DrawingOptions zoomed = FRAME.zoomed(4);
-    DiagramLayout still = diagram.layOut(zoomed, 0, Content.PROOF);
-    DiagramLayout moved = diagram.layOut(zoomed.panned(200), 0, Content.PROOF);
-    DiagramLayout end = diagram.layOut(zoomed.panned(1e6), 0, Content.PROOF);
+    DiagramLayout still = diagram.layOut(zoomed, 0, Content.Run.PROOF);
+    DiagramLayout moved = diagram.layOut(zoomed.panned(200), 0, Content.Run.PROOF);
+    DiagramLayout end = diagram.layOut(zoomed.panned(1e6), 0, Content.Run.PROOF);
 
     assertThat(moved.x(5)).isCloseTo(still.x(5) - 200, within(0.01));
     assertThat(end.x(run.size() - 1)).isBetween(end.left(), end.right());
     assertThat(end.pan()).isCloseTo(still.x(5) - end.x(5), within(0.01));
-    assertThat(diagram.layOut(zoomed.panned(-200), 0, Content.PROOF).pan()).isZero();
+    assertThat(diagram.layOut(zoomed.panned(-200), 0, Content.Run.PROOF).pan()).isZero();
   }
 }

@@ -39,11 +39,11 @@ class DiagramReuseTest {
   @Test
   void movingTheMouseLaysOutNothing() {
     Diagram diagram = new Diagram(new Timeline(StoreSample.staleRead()), measure);
-    diagram.drawLanes(FRAME, 5, Content.PROOF);
+    diagram.drawLanes(FRAME, 5, Content.Run.PROOF);
     measured.set(0);
 
     for (int x = 0; x < FRAME.width(); x += 40) {
-      diagram.eventAt(FRAME, 5, Content.PROOF, x, 200);
+      diagram.eventAt(FRAME, 5, Content.Run.PROOF, x, 200);
     }
 
     assertThat(measured).hasValue(0);
@@ -57,8 +57,8 @@ class DiagramReuseTest {
     for (int i = 0; i < run.size(); i += 2) {
       DrawingOptions frame =
           new DrawingOptions(1280, 720, i % 3 == 0 ? Theme.LIGHT : Theme.DARK, 1);
-      assertThat(used.drawLanes(frame, i, Content.PROOF))
-          .isEqualTo(new Diagram(run, measure).drawLanes(frame, i, Content.PROOF));
+      assertThat(used.drawLanes(frame, i, Content.Run.PROOF))
+          .isEqualTo(new Diagram(run, measure).drawLanes(frame, i, Content.Run.PROOF));
     }
   }
 

@@ -77,7 +77,7 @@ class DiagramTest {
     Timeline timeline = new Timeline(gallery("04-why-the-highest"));
     int broken = timeline.indexOf(timeline.trace().failure().orElseThrow());
     DrawingOptions frame = new DrawingOptions(530, 380, Theme.DARK, 1);
-    assertThat(texts(new Diagram(timeline, MEASURE).drawLanes(frame, broken, Content.PROOF)))
+    assertThat(texts(new Diagram(timeline, MEASURE).drawLanes(frame, broken, Content.Run.PROOF)))
         .contains("1", "2", "p0")
         .doesNotContain("promised");
   }
@@ -146,7 +146,7 @@ class DiagramTest {
     BitSet only = new BitSet();
     only.set(FINDING);
     Drawing all = diagram.draw(frame, FINDING);
-    Drawing dimmed = diagram.layOut(frame, FINDING, Content.PROOF, only).drawing();
+    Drawing dimmed = diagram.layOut(frame, FINDING, Content.Run.PROOF, only).drawing();
     int full = Theme.DARK.phase(Phase.PREPARE);
     assertThat(all.marks(Mark.Path.class)).anyMatch(path -> path.ink() == full);
     assertThat(dimmed.marks(Mark.Path.class)).noneMatch(path -> path.ink() == full);
@@ -160,7 +160,10 @@ class DiagramTest {
     DrawingOptions frame = new DrawingOptions(1000, 500, Theme.DARK, 1);
     for (double zoom : new double[] {1, 0.5, 0.3}) {
       List<Mark.Area> heads =
-          diagram.drawLanes(frame.zoomed(zoom), 300, Content.PROOF).marks(Mark.Area.class).stream()
+          diagram
+              .drawLanes(frame.zoomed(zoom), 300, Content.Run.PROOF)
+              .marks(Mark.Area.class)
+              .stream()
               .filter(area -> area.points().size() == 3 && area.ink() != Theme.DARK.violation())
               .toList();
       assertThat(heads)
@@ -217,14 +220,14 @@ class DiagramTest {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     DrawingOptions frame = new DrawingOptions(1920, 1080, Theme.DARK, 1);
     Mark.Ring playhead =
-        diagram.drawLanes(frame, FINDING, Content.PROOF).marks(Mark.Ring.class).stream()
+        diagram.drawLanes(frame, FINDING, Content.Run.PROOF).marks(Mark.Ring.class).stream()
             .filter(ring -> ring.ink() == Theme.DARK.text())
             .findFirst()
             .orElseThrow();
     double x = playhead.centre().x();
     double y = playhead.centre().y();
-    assertThat(diagram.eventAt(frame, FINDING, Content.PROOF, x + 3, y - 4)).hasValue(FINDING);
-    assertThat(diagram.eventAt(frame, FINDING, Content.PROOF, 5, 5)).isEmpty();
+    assertThat(diagram.eventAt(frame, FINDING, Content.Run.PROOF, x + 3, y - 4)).hasValue(FINDING);
+    assertThat(diagram.eventAt(frame, FINDING, Content.Run.PROOF, 5, 5)).isEmpty();
   }
 
   @Test
@@ -431,7 +434,8 @@ class DiagramTest {
   void onANarrowPageTimeRunsDownAndEachPeersStateStandsAtItsFoot() {
     Diagram diagram = new Diagram(new Timeline(Samples.brokenPromise()), MEASURE);
     Drawing drawing =
-        diagram.drawColumns(new DrawingOptions(358, 560, Theme.DARK, 1), FINDING, Content.PROOF);
+        diagram.drawColumns(
+            new DrawingOptions(358, 560, Theme.DARK, 1), FINDING, Content.Run.PROOF);
     assertThat(texts(drawing))
         .contains("p0", "p2", "promised", "5", "accepted", "\"a\" at 3", "1", "2");
     List<Mark.Disc> marks =
@@ -449,7 +453,7 @@ class DiagramTest {
     List<String> narrow =
         texts(
             diagram.drawColumns(
-                new DrawingOptions(240, 560, Theme.DARK, 1), FINDING, Content.PROOF));
+                new DrawingOptions(240, 560, Theme.DARK, 1), FINDING, Content.Run.PROOF));
     assertThat(narrow).contains("promised", "accepted", "5").doesNotContain("promised 5");
   }
 

@@ -154,12 +154,12 @@ class DiagramsMatchTracesTest {
         .ifPresent(
             finding ->
                 views.check(
-                    "proof", run.indexOf(finding), Content.PROOF, ProofPoint.of(finding, run)));
+                    "proof", run.indexOf(finding), Content.Run.PROOF, ProofPoint.of(finding, run)));
     int end = Findings.main(run.trace()).map(run::indexOf).orElse(run.size() - 1);
     for (int present : new int[] {end / 2, end}) {
-      views.check("whole run", present, Content.WHOLE_RUN, List.of());
+      views.check("whole run", present, Content.Run.WHOLE, List.of());
     }
-    views.check("export", end, Content.PROOF, List.of());
+    views.check("export", end, Content.Run.PROOF, List.of());
     // A report's command opens the violating event, which may lie long before a missed deadline.
     Findings.main(run.trace())
         .filter(finding -> run.indexOf(finding.at()) >= 0)
@@ -168,7 +168,7 @@ class DiagramsMatchTracesTest {
                 views.check(
                     "large export",
                     run.indexOf(finding.at()),
-                    Content.PROOF,
+                    Content.Run.PROOF,
                     ProofPoint.of(finding, run),
                     LARGE));
     views.checkState(end);

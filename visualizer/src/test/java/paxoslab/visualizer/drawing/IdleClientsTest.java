@@ -52,7 +52,7 @@ class IdleClientsTest {
   }
 
   private static Drawing draw(Timeline run, int present) {
-    return new Diagram(run, MEASURE).drawLanes(FRAME, present, Content.PROOF);
+    return new Diagram(run, MEASURE).drawLanes(FRAME, present, Content.Run.PROOF);
   }
 
   private static List<String> texts(Drawing drawing) {
@@ -100,7 +100,7 @@ class IdleClientsTest {
               .orElseThrow();
       int found =
           diagram
-              .eventAt(FRAME, i, Content.PROOF, here.centre().x(), here.centre().y())
+              .eventAt(FRAME, i, Content.Run.PROOF, here.centre().x(), here.centre().y())
               .orElseThrow();
       assertThat(run.lane(found)).as("at %d", i).isEqualTo(run.lane(i));
     }
@@ -111,7 +111,7 @@ class IdleClientsTest {
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions narrow = new DrawingOptions(300, 720, Theme.DARK, 1);
     DrawingOptions whole = narrow.zoomed(diagram.zoom(narrow, -40));
-    assertThat(texts(diagram.drawLanes(whole, 0, Content.PROOF)))
+    assertThat(texts(diagram.drawLanes(whole, 0, Content.Run.PROOF)))
         .contains("c0", "c19")
         .noneMatch(text -> text.contains("not shown"));
   }

@@ -103,7 +103,7 @@ class LabPictureTest {
   private static Drawing whole(Timeline run) {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     return diagram.drawLanes(
-        DrawingOptions.of(1280, 480, THEME), run.size() - 1, Content.WHOLE_RUN);
+        DrawingOptions.of(1280, 480, THEME), run.size() - 1, Content.Run.WHOLE);
   }
 
   @Test
@@ -128,12 +128,12 @@ class LabPictureTest {
   void thePictureOfAProofStaysWhereItIsWhileSomebodySteps() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
     int broken = Findings.main(run.trace()).map(run::indexOf).orElseThrow();
-    List<Point> atTheMistake = numbers(run, broken, Content.PROOF);
+    List<Point> atTheMistake = numbers(run, broken, Content.Run.PROOF);
     assertThat(atTheMistake).hasSize(4);
     for (int present = 0; present < broken; present++) {
-      assertThat(numbers(run, present, Content.PROOF)).isEqualTo(atTheMistake);
+      assertThat(numbers(run, present, Content.Run.PROOF)).isEqualTo(atTheMistake);
     }
-    assertThat(numbers(run, broken, Content.WHOLE_RUN)).isNotEqualTo(atTheMistake);
+    assertThat(numbers(run, broken, Content.Run.WHOLE)).isNotEqualTo(atTheMistake);
   }
 
   /** The places of the discs with the numbers of a proof's steps. */

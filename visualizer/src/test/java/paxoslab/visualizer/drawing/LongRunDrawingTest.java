@@ -62,8 +62,8 @@ class LongRunDrawingTest {
     Diagram diagram = new Diagram(run, MEASURE);
     Diagram more = new Diagram(longer, MEASURE);
 
-    assertThat(more.drawLanes(FRAME, PLACE, Content.PROOF).marks())
-        .isEqualTo(diagram.drawLanes(FRAME, PLACE, Content.PROOF).marks());
+    assertThat(more.drawLanes(FRAME, PLACE, Content.Run.PROOF).marks())
+        .isEqualTo(diagram.drawLanes(FRAME, PLACE, Content.Run.PROOF).marks());
   }
 
   @Test
@@ -80,7 +80,7 @@ class LongRunDrawingTest {
   void wholeRunIsDrawnAsBarsAndTakesNoMoreMarksIfItIsLonger() {
     Diagram diagram = new Diagram(longer, MEASURE);
     DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, -40));
-    Drawing drawing = diagram.drawLanes(whole, PLACE, Content.PROOF);
+    Drawing drawing = diagram.drawLanes(whole, PLACE, Content.Run.PROOF);
 
     // A bar of six kinds at most every four pixels for each lane, and what frames them.
     assertThat(drawing.marks(Mark.Box.class)).hasSizeBetween(1_000, 5 * 6 * 1280 / 4);
@@ -93,7 +93,7 @@ class LongRunDrawingTest {
 
     Diagram shorter = new Diagram(run, MEASURE);
     DrawingOptions all = FRAME.zoomed(shorter.zoom(FRAME, -40));
-    int marks = shorter.drawLanes(all, PLACE, Content.PROOF).marks().size();
+    int marks = shorter.drawLanes(all, PLACE, Content.Run.PROOF).marks().size();
     assertThat(drawing.marks()).hasSizeLessThan(marks + marks / 2);
   }
 
@@ -107,11 +107,11 @@ class LongRunDrawingTest {
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, -40));
     List<Double> lanes =
-        diagram.drawLanes(whole, run.size() - 1, Content.PROOF).marks(Mark.Line.class).stream()
+        diagram.drawLanes(whole, run.size() - 1, Content.Run.PROOF).marks(Mark.Line.class).stream()
             .filter(line -> line.ink() == Theme.DARK.lane())
             .map(line -> line.from().y() + 2)
             .toList();
-    assertThat(diagram.drawLanes(whole, run.size() - 1, Content.PROOF).marks(Mark.Box.class))
+    assertThat(diagram.drawLanes(whole, run.size() - 1, Content.Run.PROOF).marks(Mark.Box.class))
         .filteredOn(box -> box.ink() == Theme.DARK.text() && box.width() < 4)
         .isNotEmpty()
         .allSatisfy(box -> assertThat(lanes).contains(box.y()));
@@ -121,7 +121,7 @@ class LongRunDrawingTest {
   void everyZoomBetweenStaysWithinBounds() {
     Diagram diagram = new Diagram(longer, MEASURE);
     for (double zoom = 4; zoom > diagram.zoom(FRAME, -40); zoom /= 2) {
-      Drawing drawing = diagram.drawLanes(FRAME.zoomed(zoom), PLACE, Content.PROOF);
+      Drawing drawing = diagram.drawLanes(FRAME.zoomed(zoom), PLACE, Content.Run.PROOF);
       assertThat(drawing.marks()).as("zoom %s", zoom).hasSizeBetween(50, 8_000);
     }
   }
@@ -143,9 +143,9 @@ class LongRunDrawingTest {
   void aPlaceOnTheBarsIsAnEventThere() {
     Diagram diagram = new Diagram(longer, MEASURE);
     DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, -40));
-    assertThat(diagram.eventAt(whole, 0, Content.PROOF, 770, 300).getAsInt())
+    assertThat(diagram.eventAt(whole, 0, Content.Run.PROOF, 770, 300).getAsInt())
         .isBetween(45_000, 55_000);
-    assertThat(diagram.eventAt(whole, 0, Content.PROOF, 20, 300)).isEmpty();
+    assertThat(diagram.eventAt(whole, 0, Content.Run.PROOF, 20, 300)).isEmpty();
   }
 
   /** The picture of a run in which a rule breaks at an event, as some others prove. */

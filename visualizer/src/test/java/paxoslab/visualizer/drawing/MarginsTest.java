@@ -96,7 +96,7 @@ class MarginsTest {
     Path file = ROOT.resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
 
-    DiagramLayout layout = diagram(run).layOut(FRAME, run.size() - 1, Content.PROOF);
+    DiagramLayout layout = diagram(run).layOut(FRAME, run.size() - 1, Content.Run.PROOF);
 
     double firstSwap = layout.x(run.indexOf(179));
     double secondSwap = layout.x(run.indexOf(181));
@@ -193,7 +193,7 @@ class MarginsTest {
     Timeline run = new Timeline(b.build());
     Diagram wide = new Diagram(run, (text, font) -> text.length() * font.size() * 1.2);
 
-    assertThat(wide.drawLanes(FRAME, last, Content.PROOF).marks(Mark.Words.class))
+    assertThat(wide.drawLanes(FRAME, last, Content.Run.PROOF).marks(Mark.Words.class))
         .extracting(Mark.Words::text)
         .contains("1 ms");
   }
@@ -205,7 +205,7 @@ class MarginsTest {
     int start = b.start(0, 0, "x");
     int lost = b.drop(b.send(0, 1, new PrepareArgs(0, 2), start), TraceEvent.Why.PARTITION);
 
-    DiagramLayout layout = diagram(new Timeline(b.build())).layOut(FRAME, lost, Content.PROOF);
+    DiagramLayout layout = diagram(new Timeline(b.build())).layOut(FRAME, lost, Content.Run.PROOF);
 
     assertThat(layout.drawing().marks(Mark.Line.class))
         .filteredOn(line -> line.ink() == Theme.LIGHT.faint(Theme.LIGHT.text(), 0.3))
@@ -220,7 +220,7 @@ class MarginsTest {
     Path file = ROOT.resolve("visualizer/src/test/resources/first-ballot.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
 
-    DiagramLayout layout = diagram(run).layOut(FRAME, run.size() - 1, Content.PROOF);
+    DiagramLayout layout = diagram(run).layOut(FRAME, run.size() - 1, Content.Run.PROOF);
 
     assertThat(layout.routes()).noneMatch(r -> r.arrow().to() == 2 && r.arrow().isHeard());
     assertThat(ribbon(layout, 2).x()).isEqualTo(ribbon(layout, 0).x());

@@ -103,7 +103,7 @@ class OmissionsTest {
     var wide =
         new Diagram(new Timeline(b.build()), (text, font) -> text.length() * font.size() * 0.75);
 
-    assertThat(wide.layOut(FRAME, last, Content.PROOF).labels())
+    assertThat(wide.layOut(FRAME, last, Content.Run.PROOF).labels())
         .anyMatch(label -> label.text().startsWith("accept 4"));
   }
 

@@ -46,7 +46,7 @@ class ShardValuesTest {
     Timeline run = LabPictureTest.run("shards", "half-a-swap");
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = DrawingOptions.of(900, 600, Theme.DARK).zoomed(8);
-    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, Content.PROOF);
+    DiagramLayout layout = diagram.layOut(frame, run.size() - 1, Content.Run.PROOF);
     ShardHistory history = ShardHistory.of(run).orElseThrow();
 
     assertThat(history.effects()).allMatch(effect -> layout.x(effect.index()) < 0);
@@ -97,7 +97,7 @@ class ShardValuesTest {
     Timeline run = new Timeline(ShardRuns.readAndHandedOver("1", "1", folder));
     DiagramLayout layout =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)
-            .layOut(DrawingOptions.of(300, 600, Theme.DARK), run.size() - 1, Content.PROOF);
+            .layOut(DrawingOptions.of(300, 600, Theme.DARK), run.size() - 1, Content.Run.PROOF);
     int arrives = ShardHistory.of(run).orElseThrow().moves().get(0).arrives();
     var outline = layout.drawing().marks(Mark.Area.class).get(0).points();
     double lowest = outline.stream().mapToDouble(Point::y).max().orElseThrow();
@@ -190,7 +190,7 @@ class ShardValuesTest {
   private static Drawing draw(Timeline run) {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = DrawingOptions.of(1600, 900, Theme.DARK);
-    return diagram.layOut(frame, run.size() - 1, Content.PROOF).drawing();
+    return diagram.layOut(frame, run.size() - 1, Content.Run.PROOF).drawing();
   }
 
   /** The values in the strands; those in the clients' bars have smaller type. */

@@ -44,7 +44,7 @@ class StorePictureTest {
 
   private static Drawing draw(Timeline run, int present) {
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
-    return new Diagram(run, MEASURE).drawLanes(frame, present, Content.PROOF);
+    return new Diagram(run, MEASURE).drawLanes(frame, present, Content.Run.PROOF);
   }
 
   private static List<String> texts(Drawing drawing) {
@@ -72,7 +72,7 @@ class StorePictureTest {
     int written = ObjectHistory.of(run).values().get(1).from();
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions frame = new DrawingOptions(1400, 700, THEME, 1);
-    DiagramLayout layout = diagram.layOut(frame, written - 1, Content.PROOF);
+    DiagramLayout layout = diagram.layOut(frame, written - 1, Content.Run.PROOF);
 
     assertThat(layout.drawing().marks(Mark.Box.class))
         .filteredOn(box -> box.ink() == THEME.panel())
@@ -241,7 +241,7 @@ class StorePictureTest {
     }
     DrawingOptions frame = new DrawingOptions(2400, 372, Theme.DARK, 1);
     Drawing drawing =
-        new Diagram(new Timeline(b.build()), MEASURE).drawLanes(frame, 0, Content.PROOF);
+        new Diagram(new Timeline(b.build()), MEASURE).drawLanes(frame, 0, Content.Run.PROOF);
     List<Mark.Words> names =
         drawing.marks(Mark.Words.class).stream()
             .filter(words -> words.text().matches("[sc]\\d+"))

@@ -52,7 +52,7 @@ class KeyboardTest {
           Toolkit.show(pane, Samples.brokenPromise());
 
           Toolkit.press(pane.screen(), KeyCode.E);
-          assertThat(pane.screens.desk.lanes.content()).isEqualTo(Content.WHOLE_RUN);
+          assertThat(pane.screens.desk.lanes.content()).isEqualTo(Content.Run.WHOLE);
           Toolkit.press(pane.screen(), KeyCode.R);
           assertThat(pane.notice.explains()).isTrue();
         });

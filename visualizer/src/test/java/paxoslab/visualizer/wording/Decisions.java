@@ -157,7 +157,11 @@ public final class Decisions {
     // With a constant width, words of another length can't move anything.
     Diagram diagram = new Diagram(run, (text, font) -> 2 * font.size());
     for (boolean proof : new boolean[] {true, false}) {
-      List<Mark> marks = diagram.layOut(FRAME, end, new Content.Run(proof)).drawing().marks();
+      List<Mark> marks =
+          diagram
+              .layOut(FRAME, end, proof ? Content.Run.PROOF : Content.Run.WHOLE)
+              .drawing()
+              .marks();
       Stream<String> shapes =
           marks.stream()
               .map(

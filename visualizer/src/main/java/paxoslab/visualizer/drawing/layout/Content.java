@@ -16,18 +16,17 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** The part of a run that a diagram shows. Events are given by index. */
 public sealed interface Content {
-  Content WHOLE_RUN = new Run(false);
-  Content PROOF = new Run(true);
 
   /** The proof of a violation if the event is one of its steps, and otherwise the whole run. */
   static Content around(int index, Timeline run) {
     Finding found = Evidence.about(run, index).orElse(null);
     // A report's command opens the violating event, which may lie long before a missed deadline.
-    return new Run(
+    boolean proves =
         found != null
             && (run.indexOf(found) == index
                 || run.indexOf(found.at()) == index
-                || Evidence.of(found, run).numbers().getOrDefault(index, 0) > 0));
+                || Evidence.of(found, run).numbers().getOrDefault(index, 0) > 0);
+    return proves ? Run.PROOF : Run.WHOLE;
   }
 
   /** The events to draw; null if the diagram selects them. */
@@ -45,12 +44,12 @@ public sealed interface Content {
     return false;
   }
 
-  /**
-   * A run's events that have an effect. Those after the current one are faint.
-   *
-   * @param onlyProof true to reduce a failing run to as much of its proof as fits
-   */
-  record Run(boolean onlyProof) implements Content {}
+  /** A run's events that have an effect. Those after the current one are faint. */
+  enum Run implements Content {
+    WHOLE,
+    /** Of a failing run, only as much of its proof as fits. */
+    PROOF
+  }
 
   /** Some events, drawn as in a {@link Run}. */
   record Excerpt(BitSet events, @Nullable List<Integer> marks) implements Content {

@@ -67,7 +67,7 @@ public final class LanesView extends CanvasView {
   private static final double BUTTON = 32;
 
   private final Tooltip hint = new Tooltip();
-  private Content content = Content.PROOF;
+  private Content content = Content.Run.PROOF;
   private @Nullable BitSet lit;
   private @Nullable Snippet code;
   private double zoom = 1;
@@ -139,7 +139,7 @@ public final class LanesView extends CanvasView {
     }
     run = newRun;
     present = newRun::index;
-    content = Content.PROOF;
+    content = Content.Run.PROOF;
     zoom = 1;
     pan = 0;
     Optional<String> hidden = Protocol.of(newRun.timeline()).hiddenMessages();
@@ -250,7 +250,7 @@ public final class LanesView extends CanvasView {
    */
   public Content content() {
     boolean paged = content instanceof Content.Replay || content instanceof Content.Lecture;
-    return paged && (zoom != 1 || opened != null || frame().byTime()) ? Content.WHOLE_RUN : content;
+    return paged && (zoom != 1 || opened != null || frame().byTime()) ? Content.Run.WHOLE : content;
   }
 
   private boolean isBranch() {
@@ -275,12 +275,12 @@ public final class LanesView extends CanvasView {
   public void show(StepCursor cursor, boolean all) {
     Step step = cursor.current();
     boolean inProof =
-        content.equals(Content.PROOF) && !cursor.isOnStep() && isInProof(step.index());
+        content.equals(Content.Run.PROOF) && !cursor.isOnStep() && isInProof(step.index());
     present = step::shown;
     code = step.code();
 
     if (all) {
-      content = Content.WHOLE_RUN;
+      content = Content.Run.WHOLE;
     } else if (!inProof) {
       content = step.diagram();
     }

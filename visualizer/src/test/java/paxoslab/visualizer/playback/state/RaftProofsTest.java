@@ -236,7 +236,7 @@ class RaftProofsTest {
   private List<String> drawn() {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = new DrawingOptions(1024, 400, Theme.DARK, 1);
-    Drawing lanes = diagram.drawLanes(frame, run.indexOf(finding), Content.PROOF);
+    Drawing lanes = diagram.drawLanes(frame, run.indexOf(finding), Content.Run.PROOF);
     return lanes.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
   }
 

@@ -28,7 +28,8 @@ class WatchTest {
   @ValueSource(ints = {130, 200, 720})
   void valuesStayOnTheirOwnLaneAndAreWholeOrLeftOut(int height) {
     DrawingOptions frame = new DrawingOptions(1280, height, Theme.DARK, 1);
-    DiagramLayout layout = new Diagram(run, MEASURE).layOut(frame, run.size() - 1, Content.PROOF);
+    DiagramLayout layout =
+        new Diagram(run, MEASURE).layOut(frame, run.size() - 1, Content.Run.PROOF);
     List<Sample> values =
         IntStream.range(0, run.size())
             .mapToObj(i -> new Sample(run.event(i).id(), i % 2 == 0 ? "7" : "x".repeat(300)))
