@@ -225,11 +225,6 @@ public final class Diagram {
    *
    * @param timed true to leave room for the times below them
    */
-  public Drawing drawSlide(DrawingOptions frame, int present, Content content, boolean timed) {
-    return layOutSlide(frame, present, content, timed, null).drawing();
-  }
-
-  /** The same drawing with the places of its messages. */
   public DiagramLayout layOutSlide(
       DrawingOptions frame, int present, Content content, boolean timed, @Nullable BitSet lit) {
     Sketch sketch = new Sketch(frame, measure);

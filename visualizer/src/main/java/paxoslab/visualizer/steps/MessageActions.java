@@ -44,6 +44,9 @@ final class MessageActions {
   /** By that index, how often a broadcast is repeated. */
   private final Map<Integer, Integer> repetitions = new HashMap<>();
 
+  /** By a client's lane, the indexes of its calls. */
+  private final Map<Integer, BitSet> calls = new HashMap<>();
+
   /** What an observer notices of a request. An equal one is a repetition. */
   private record Exchange(int from, int to, Object request, @Nullable Object reply) {}
 
@@ -116,10 +119,13 @@ final class MessageActions {
 
         Object content =
             arrow.phase() == Phase.STORE ? MessageLabel.of(arrow, run).text() : message(arrow);
-        broadcasts
-            .computeIfAbsent(
-                new BroadcastKey(arrow.from(), run.time(start), content), any -> new ArrayList<>())
-            .add(arrow);
+        List<Arrow> same =
+            broadcasts.computeIfAbsent(
+                new BroadcastKey(arrow.from(), run.time(start), content), any -> new ArrayList<>());
+        // A buggy loop may send thousands, which no diagram can show.
+        if (same.size() < 2 * run.laneNames().size() || isEvidence(arrow)) {
+          same.add(arrow);
+        }
       }
     }
     return broadcasts.values();
@@ -197,7 +203,9 @@ final class MessageActions {
       asked = List.of(MessageLabel.Kind.HEARTBEAT, Roles.of(run).numberOf(start, run));
     } else if (request.phase() == Phase.STORE) {
       if (run.isClient(request.from())) {
-        asked = List.of(asked, run.last(start, request.from(), TraceEvent.Call.class::isInstance));
+        asked =
+            List.of(
+                asked, calls.computeIfAbsent(request.from(), this::callsOf).previousSetBit(start));
       } else if (trigger >= 0 && Origins.endsWait(run.event(trigger))) {
         // A poll may carry a counter that its label omits.
         asked = MessageLabel.of(request, run).brief();
@@ -217,6 +225,10 @@ final class MessageActions {
           representative(request.from()), representative(request.to()), asked, result);
     }
     return new Exchange(request.from(), request.to(), asked, result);
+  }
+
+  private BitSet callsOf(int client) {
+    return run.where(event -> event instanceof TraceEvent.Call && event.peer() == client);
   }
 
   /** To other nodes, the servers of a group are alike. */

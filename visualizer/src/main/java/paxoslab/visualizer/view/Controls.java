@@ -7,7 +7,6 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.HBox;
 import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.start.StartView;
@@ -63,11 +62,7 @@ record Controls(LabPane window, RunFiles files) {
     }
     if (window.watches() && !window.screens.wantsAll()) {
       window.screens.togglePresent();
-      // A failure opens at its violation, but a class needs the story from its start.
-      StepCursor cursor = window.player.cursor();
-      if (window.screen() == window.screens.slide
-          && !cursor.steps().isLecture()
-          && cursor.current().text().violation() != null) {
+      if (window.player.isAtStorysEnd()) {
         window.player.toEnd(false);
       }
     }

@@ -96,6 +96,9 @@ final class Lecture {
       notice.say("the note can't be kept in " + notes.file() + ": " + FileErrors.inWords(e));
     } finally {
       stops = LectureStops.of(notes, run);
+      if (player.cursor().steps().isLecture()) {
+        player.follow(stops);
+      }
     }
   }
 

@@ -104,6 +104,13 @@ final class PlaybackController {
     return byEvents.getAsBoolean() ? run.playhead().atEnd() : cursor().isAtEnd();
   }
 
+  /** True where a failure opens, so that Play and a presentation have to go back to its start. */
+  boolean isAtStorysEnd() {
+    return !byEvents.getAsBoolean()
+        && !cursor().steps().isLecture()
+        && cursor().current().text().violation() != null;
+  }
+
   /** Advances by one step, and stops at a question and at the end. */
   void tick() {
     advance(true);
@@ -117,7 +124,7 @@ final class PlaybackController {
     if (playing()) {
       clock.pause();
     } else {
-      if (isAtEnd()) {
+      if (isAtEnd() || isAtStorysEnd()) {
         toEnd(false);
       }
       clock.play();

@@ -104,7 +104,8 @@ class DiagramTest {
     Content answer = new Content.Excerpt(Origins.of(run, List.of(30, 42, 55, 62)), List.of(30, 42));
     Drawing slide =
         new Diagram(run, MEASURE)
-            .drawSlide(new DrawingOptions(1920, 800, Theme.DARK, 1), 62, answer, false);
+            .layOutSlide(new DrawingOptions(1920, 800, Theme.DARK, 1), 62, answer, false, null)
+            .drawing();
     assertThat(height(slide, "accept 3 \"v0\""))
         .as("p0 asks itself, above its lane; p2's lane is below")
         .isLessThan(height(slide, "p0"));
@@ -464,12 +465,16 @@ class DiagramTest {
     DrawingOptions frame = new DrawingOptions(1920, 680, Theme.DARK, 2.25);
     Content all = asking(Selection.of(run).all());
     Content few = asking(Origins.of(run, List.of(FINDING - 1)));
-    Drawing drawing = diagram.drawSlide(frame, FINDING - 1, few, false);
+    Drawing drawing = diagram.layOutSlide(frame, FINDING - 1, few, false, null).drawing();
     assertThat(texts(drawing)).contains("?");
     assertThat(drawing.marks(Mark.Path.class))
         .isNotEmpty()
         .hasSizeLessThan(
-            diagram.drawSlide(frame, FINDING - 1, all, false).marks(Mark.Path.class).size());
+            diagram
+                .layOutSlide(frame, FINDING - 1, all, false, null)
+                .drawing()
+                .marks(Mark.Path.class)
+                .size());
   }
 
   @Test

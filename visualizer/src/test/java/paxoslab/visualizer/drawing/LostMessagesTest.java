@@ -58,11 +58,13 @@ class LostMessagesTest {
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
     Drawing drawing =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .drawSlide(
+            .layOutSlide(
                 frame,
                 30,
                 new Content.Lecture(Selection.of(run).all(), Set.of(), null, true, false),
-                false);
+                false,
+                null)
+            .drawing();
     Mark.Words between =
         drawing.marks(Mark.Words.class).stream()
             .filter(words -> words.text().equals("p1"))
@@ -84,11 +86,14 @@ class LostMessagesTest {
     DrawingOptions frame = new DrawingOptions(1280, 500, Theme.LIGHT, 1.5);
     for (int present : new int[] {14, 18, 30, 62}) {
       Drawing drawing =
-          diagram.drawSlide(
-              frame,
-              present,
-              new Content.Lecture(Selection.of(run).all(), Set.of(), null, true, false),
-              false);
+          diagram
+              .layOutSlide(
+                  frame,
+                  present,
+                  new Content.Lecture(Selection.of(run).all(), Set.of(), null, true, false),
+                  false,
+                  null)
+              .drawing();
       List<Mark.Box> boxes =
           drawing.marks(Mark.Box.class).stream()
               .filter(box -> box.ink() == Theme.LIGHT.now())

@@ -114,7 +114,8 @@ class StorePictureTest {
     Timeline run = new Timeline(StoreSample.healthy());
     DrawingOptions frame = new DrawingOptions(1280, 500, THEME, 1.5);
     Content none = new Content.Lecture(new BitSet(), Set.of(), null, true, false);
-    assertThat(texts(new Diagram(run, MEASURE).drawSlide(frame, 0, none, true))).contains("k");
+    assertThat(texts(new Diagram(run, MEASURE).layOutSlide(frame, 0, none, true, null).drawing()))
+        .contains("k");
   }
 
   @Test

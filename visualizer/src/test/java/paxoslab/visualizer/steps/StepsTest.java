@@ -147,4 +147,15 @@ class StepsTest {
         .map(Action::repetitions)
         .containsExactly(4);
   }
+
+  @Test
+  void aFloodOfEqualRequestsIsOneStepWithFewArrows() {
+    TraceBuilder b = new TraceBuilder("T", "test", 3);
+    int start = b.start(0, 0, "x");
+    for (int i = 0; i < 1_000; i++) {
+      b.send(0, 1, new PrepareArgs(0, 3), start);
+    }
+
+    assertThat(messages(new Timeline(b.build()))).hasSize(2).allMatch(arrows -> arrows.size() < 10);
+  }
 }
