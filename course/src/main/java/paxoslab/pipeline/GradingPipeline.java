@@ -52,7 +52,7 @@ public record GradingPipeline(Course course, GradeExport export, PipelineListene
     Path changes = course.results().root().resolve(ResultFolder.CHANGES);
     if (course.hasTotal() && Files.exists(changes)) {
       throw new CourseException(
-          "%s is ignored, because each lab has its own file; move its rows into %s/LAB/%s"
+          "%s can't be applied, because each lab has its own file; move its rows into %s/LAB/%s"
               .formatted(changes, ResultFolder.LABS, ResultFolder.CHANGES));
     }
     RosterFile roster = readRoster(delivery);

@@ -24,6 +24,7 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.LabPlan;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
+import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.Course;
 import paxoslab.pipeline.CourseLab;
 import paxoslab.pipeline.LabGrades;
@@ -58,6 +59,12 @@ final class GradeConsole implements PipelineListener {
 
   /** Reads the scores to compare with. Call it before grading, which may replace them. */
   void compareWith(ResultFolder old) throws IOException {
+    for (CourseLab lab : course.labs()) {
+      if (lab.results().earlier().contains(old)) {
+        compared.put(lab.key(), ScoreComparison.Before.in(old.root()));
+        return;
+      }
+    }
     if (course.hasTotal() && !old.hasLabs()) {
       throw new UserError(old.root() + ": there are no results of a course to compare with");
     }
@@ -157,6 +164,11 @@ final class GradeConsole implements PipelineListener {
   @Override
   public void totalWritten(CourseBook book, List<Path> files) throws IOException {
     new CourseReport(surroundings, book.total()).print(List.copyOf(sandboxes), files);
+    for (Path file : files) {
+      if (file.toString().endsWith(Gradebook.CHANGED)) {
+        note("your edits are kept in " + surroundings.named(file));
+      }
+    }
     new UploadReport(surroundings, course.results(), book.total(), book.uses())
         .print(new SavedWorksheets(course.results()).all());
     List<String> without =

@@ -109,4 +109,19 @@ class AppealTest {
 
     assertThat(folder.read("r/grades.csv")).isEqualTo(before);
   }
+
+  @Test
+  void aCourseComparesWithTheReplacedResultsThatItNames() throws IOException {
+    folder.handIn("in", "ada");
+    folder.grade(0, "--in in --out r");
+    HandedIn.promiseBreaker(root.resolve("new"), "ada");
+    Matcher option =
+        Pattern.compile("--compare \\S+")
+            .matcher(folder.grade(0, "--in new --regrade ada --out r"));
+    assertThat(option.find()).isTrue();
+
+    assertThat(folder.grade(0, "--out r " + option.group()))
+        .contains("ada")
+        .isNotEqualTo(folder.grade(0, "--out r"));
+  }
 }
