@@ -12,10 +12,12 @@ import backup.api.ViewReply;
 import backup.api.ViewService;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Law;
 import paxoslab.lab.Role;
+import paxoslab.lab.SwarmExtra;
 
 /** Declares the primary-backup lab: a bank on a primary and a backup, with a view service. */
 public final class BackupLab implements Lab {
@@ -32,6 +34,11 @@ public final class BackupLab implements Lab {
   @Override
   public Record model() {
     return new Balances(Map.of());
+  }
+
+  @Override
+  public Set<SwarmExtra> swarmExtras() {
+    return Set.of(SwarmExtra.values());
   }
 
   @Override

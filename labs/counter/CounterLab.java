@@ -5,8 +5,10 @@ import counter.api.Adder;
 import counter.api.Counter;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Role;
+import paxoslab.lab.SwarmExtra;
 
 /** Declares the counter lab: exactly-once RPC over an unreliable network. */
 public final class CounterLab implements Lab {
@@ -23,6 +25,11 @@ public final class CounterLab implements Lab {
   @Override
   public Record model() {
     return new Sum(0);
+  }
+
+  @Override
+  public Set<SwarmExtra> swarmExtras() {
+    return Set.of(SwarmExtra.values());
   }
 
   @Override

@@ -4,9 +4,11 @@ import design.api.Replica;
 import design.api.Store;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Role;
+import paxoslab.lab.SwarmExtra;
 
 /** A key-value store with any protocol. It has no invariants, because it knows no message. */
 public final class DesignLab implements Lab {
@@ -23,6 +25,11 @@ public final class DesignLab implements Lab {
   @Override
   public Record model() {
     return new Values(Map.of());
+  }
+
+  @Override
+  public Set<SwarmExtra> swarmExtras() {
+    return Set.of(SwarmExtra.values());
   }
 
   @Override

@@ -2,6 +2,7 @@ package multipaxos;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import multipaxos.api.AcceptArgs;
 import multipaxos.api.AcceptReply;
 import multipaxos.api.Appender;
@@ -20,6 +21,7 @@ import multipaxos.invariants.MultipaxosLaws;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Law;
 import paxoslab.lab.Role;
+import paxoslab.lab.SwarmExtra;
 
 /** Declares the Multi-Paxos lab: an append-only string, replicated with a stable leader. */
 public final class MultipaxosLab implements Lab {
@@ -43,6 +45,11 @@ public final class MultipaxosLab implements Lab {
   @Override
   public Record model() {
     return new Contents("");
+  }
+
+  @Override
+  public Set<SwarmExtra> swarmExtras() {
+    return Set.of(SwarmExtra.values());
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import paxoslab.lab.Lab;
 import paxoslab.lab.Law;
 import paxoslab.lab.Parts;
 import paxoslab.lab.Role;
+import paxoslab.lab.SwarmExtra;
 import shards.api.Config;
 import shards.api.FetchArgs;
 import shards.api.GiveArgs;
@@ -39,6 +41,11 @@ public final class ShardsLab implements Lab {
   @Override
   public Record model() {
     return new Store(Map.of(), Config.FIRST.groups());
+  }
+
+  @Override
+  public Set<SwarmExtra> swarmExtras() {
+    return Set.of(SwarmExtra.values());
   }
 
   @Override

@@ -3,12 +3,14 @@ package paxoslab.junit;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.junit.swarm.SwarmNetwork;
 import paxoslab.junit.swarm.SwarmRandom;
 import paxoslab.junit.swarm.SwarmRun;
 import paxoslab.junit.swarm.SwarmWorkload;
+import paxoslab.lab.SwarmExtra;
 
 /**
  * A randomized test that knows no protocol: {@code Swarm.of(service).withCrashes().play()}.
@@ -99,7 +101,14 @@ public final class Swarm {
 
   /** Runs the test. Afterwards all servers are up, and the network is connected and reliable. */
   public void play() {
-    newRun().play();
+    newRun().play(extras());
+  }
+
+  private Set<SwarmExtra> extras() {
+    if (network instanceof Service<?> service && service.explored != null) {
+      return service.explored.lab().declaration().swarmExtras();
+    }
+    return Set.of(SwarmExtra.values());
   }
 
   /**

@@ -3,6 +3,7 @@ package paxoslab.lab;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -144,6 +145,14 @@ public interface Lab {
    */
   default boolean needsOnlyMajority() {
     return false;
+  }
+
+  /**
+   * The optional inputs and faults of swarm tests that this lab's handout allows. Name each one, so
+   * that an upgrade adds none.
+   */
+  default Set<SwarmExtra> swarmExtras() {
+    return Set.of();
   }
 
   /**

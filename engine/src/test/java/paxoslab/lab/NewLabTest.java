@@ -70,6 +70,29 @@ class NewLabTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void swarmSendsUnusualStringsOnlyToALabThatAsks(boolean asks) throws IOException {
+    NewLab.write("lock", root, root);
+    Path server = root.resolve("labs/lock/reference/LockServer.java");
+    Files.writeString(
+        server,
+        Files.readString(server).replace("text = args.text();", "text = args.text().strip();"));
+    if (!asks) {
+      Path declaration = root.resolve("labs/lock/LockLab.java");
+      Files.writeString(
+          declaration,
+          Files.readString(declaration)
+              .replaceFirst("@Override\\s+public Set<SwarmExtra>[^}]*}", ""));
+    }
+    InstalledLab lab = Labs.find("lock", root);
+    try (CarrierPool pool = new CarrierPool()) {
+      LessonRunner runner =
+          new LessonRunner(SolutionCompiler.compile(lab.sources("reference", root)), pool);
+      assertThat(runner.run(AnyOperations.of(lab), 4).passed()).isEqualTo(!asks);
+    }
+  }
+
+  @ParameterizedTest
   @ValueSource(strings = {"Lock", "my-lab", "paxoslab", "class", "java", "", "../lock", "lock/two"})
   void nameThatIsNoPackageIsRefused(String name) {
     assertThatThrownBy(() -> NewLab.write(name, root, root))

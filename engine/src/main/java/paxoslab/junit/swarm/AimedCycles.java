@@ -1,7 +1,9 @@
 package paxoslab.junit.swarm;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import paxoslab.lab.SwarmExtra;
 import paxoslab.scenario.ScriptPlayer.Part;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Latency;
@@ -86,31 +88,34 @@ final class AimedCycles {
   }
 
   /** Volume comes late, because a large state makes each later restart expensive. */
-  void playAtEnd() {
+  void playAtEnd(Set<SwarmExtra> extras) {
     mayPlay("volume", SHARE_OF_VOLUME, this::returnAfterVolume);
-    // These depend little on the schedule, so a few seeds are enough.
-    playInTurn(
-        "long-outage",
-        /* period= */ 32,
-        /* turn= */ 7,
-        new LongOutage(network, faults, workload)::play);
-    playInTurn("edge-values", /* period= */ 8, /* turn= */ 4, this::returnToEdgeValues);
+    for (SwarmExtra extra : SwarmExtra.values()) {
+      ExtraCycle cycle = cycleOf(extra);
+      boolean due = extras.contains(extra) && network.isTurn(cycle.period(), cycle.turn());
+      mayPlay(cycle.name(), due ? 1 : 0, cycle.steps());
+    }
   }
 
-  private void playInTurn(String name, int period, int turn, Consumer<SwarmRandom> cycle) {
-    if (network.choosesInTurn(name, period, turn)) {
-      play(name, cycle);
-    }
+  /** A cycle that depends little on the schedule, so one seed in each period is enough. */
+  private record ExtraCycle(String name, int period, int turn, Consumer<SwarmRandom> steps) {}
+
+  private ExtraCycle cycleOf(SwarmExtra extra) {
+    return switch (extra) {
+      case LONG_OUTAGE ->
+          new ExtraCycle("long-outage", 32, 7, new LongOutage(network, faults, workload)::play);
+      case EDGE_VALUES -> new ExtraCycle("edge-values", 8, 4, this::returnToEdgeValues);
+      case HELD_SLOT ->
+          new ExtraCycle("held-slot", 4, 1, new HeldSlot(network, faults, workload)::play);
+      case STEADY_READS ->
+          new ExtraCycle("steady-reads", 4, 2, new SteadyReads(network, faults, workload)::play);
+    };
   }
 
   private void mayPlay(String name, double share, Consumer<SwarmRandom> cycle) {
     if (network.chooses(name, share)) {
-      play(name, cycle);
+      network.player().part(Part.CYCLE, name, () -> cycle.accept(network.random(name)));
     }
-  }
-
-  private void play(String name, Consumer<SwarmRandom> cycle) {
-    network.player().part(Part.CYCLE, name, () -> cycle.accept(network.random(name)));
   }
 
   private void mayInject(String name, Consumer<SwarmRandom> fault) {

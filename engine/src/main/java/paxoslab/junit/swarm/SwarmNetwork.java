@@ -28,12 +28,11 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
   }
 
   /**
-   * As {@link #chooses}, for one of each {@code period} consecutive seeds, so that a test's default
-   * seeds can't miss it.
+   * True for one of each {@code period} consecutive seeds, so that a test's default seeds can't
+   * miss it.
    */
-  boolean choosesInTurn(String name, int period, int turn) {
-    boolean due = Math.floorMod(supervisor.header().seed(), period) == turn;
-    return chooses(name, due ? 1 : 0);
+  boolean isTurn(int period, int turn) {
+    return Math.floorMod(supervisor.header().seed(), period) == turn;
   }
 
   /** The draws of the part with this name. */

@@ -2,6 +2,8 @@ package paxoslab.junit.swarm;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import paxoslab.lab.SwarmExtra;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.ScriptPlayer.Part;
 
@@ -51,7 +53,7 @@ public final class SwarmRun {
   }
 
   /** Afterwards all servers are up, and the network is whole and reliable. */
-  public void play() {
+  public void play(Set<SwarmExtra> extras) {
     player.randomized();
     workload.warmUp(random.fork());
     for (int cycle = 1; cycle <= CYCLES; cycle++) {
@@ -63,7 +65,7 @@ public final class SwarmRun {
         network.settle();
       }
     }
-    aimed.playAtEnd();
+    aimed.playAtEnd(extras);
   }
 
   /** As {@link #play}, with {@linkplain AimedCycles#playRace races} and at most one rare moment. */

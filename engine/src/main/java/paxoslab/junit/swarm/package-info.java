@@ -3,10 +3,10 @@
  * authors.
  *
  * <p>A replay repeats the draws of {@link paxoslab.junit.swarm.SwarmRandom} from the trace's seed,
- * so changing their order breaks stored traces. Add a fault as a new kind of {@code RareMoments} or
- * {@code AimedCycles} instead: it is switched on by a keyed choice, which older traces don't have.
+ * so changing their order breaks stored traces. Add a fault as a new {@code SwarmExtra} instead: it
+ * is switched on by a keyed choice, which older traces don't have.
  *
- * <p>Imports {@code scenario}, {@code sim}, {@code trace}, {@code wire}.
+ * <p>Imports {@code lab}, {@code scenario}, {@code sim}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
  * SwarmNetwork network = new SwarmNetwork(world, supervisor, player);

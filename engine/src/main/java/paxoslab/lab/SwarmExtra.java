@@ -1,0 +1,13 @@
+package paxoslab.lab;
+
+/** A cycle of a swarm test that a lab gets only if {@link Lab#swarmExtras} names it. */
+public enum SwarmExtra {
+  /** A server and a client are isolated for two minutes. */
+  LONG_OUTAGE,
+  /** Keys and values are unusual strings, with separators, spaces and any character. */
+  EDGE_VALUES,
+  /** One instance or slot is held up while a later one proceeds. */
+  HELD_SLOT,
+  /** Clients keep reading at a slow server, during writes and reconfigurations. */
+  STEADY_READS
+}
