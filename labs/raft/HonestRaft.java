@@ -226,6 +226,13 @@ public final class HonestRaft implements HonestServer {
         });
   }
 
+  /** If this server leads, brings a follower up to date with one request. */
+  public void sendWholeLog(int follower) {
+    if (leads) {
+      raft.say(me, follower, new EntriesArgs(term, name, 0, 0, log, committed));
+    }
+  }
+
   private void sendSnapshot(int other, int last) {
     SnapshotArgs args = new SnapshotArgs(term, name, after(last));
     raft.say(

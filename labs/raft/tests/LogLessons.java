@@ -10,6 +10,7 @@ import static raft.Steps.leader;
 import static raft.Steps.leaderAfter;
 import static raft.Steps.term;
 import static raft.Steps.write;
+import static raft.Steps.writeToLog;
 
 import java.time.Duration;
 import java.util.List;
@@ -96,6 +97,17 @@ class LogLessons {
     raft.clearRules();
     write(raft, 3, 3);
     raft.await();
+    raft.added("unknown-commit", () -> crashBeforeNextHeartbeat(raft));
+  }
+
+  /** The next leader has the entry, but hasn't applied it when the retry arrives. */
+  private static void crashBeforeNextHeartbeat(Service<Writer> raft) {
+    raft.rule(repliesTo(EntriesArgs.class).lost());
+    writeToLog(raft, 0, "retried");
+    raft.kill(leader(raft));
+    raft.clearRules();
+    write(raft, 4, 4);
+    raft.await();
   }
 
   @Lesson(
@@ -121,6 +133,13 @@ class LogLessons {
       others.get(1).act(raft.random());
       raft.run(millis(5));
     }
+    // s2 sent random pieces of its log, and nobody may vote for s0 while it lacks one of them.
+    raft.added(
+        "whole-log",
+        () -> {
+          others.get(1).sendWholeLog(0);
+          raft.run(millis(5));
+        });
     raft.clearRules();
     // Now s0 leads again, and only the acknowledgements of s4 arrive.
     List.of(1, 2, 3).forEach(other -> raft.rule(repliesTo(EntriesArgs.class).from(other).lost()));

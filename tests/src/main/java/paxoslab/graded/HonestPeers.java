@@ -24,6 +24,8 @@ import paxoslab.api.SeqReply;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.HonestServer;
 import paxoslab.sim.Channel;
+import paxoslab.sim.Message;
+import paxoslab.sim.Verdict;
 
 /**
  * Scripted peers that run beside the student's peer in a randomized test. They follow Paxos, but
@@ -62,6 +64,15 @@ public final class HonestPeers {
   /** Creates the scripted peers of one run. */
   public HonestPeers(Cluster cluster) {
     this.cluster = cluster;
+    cluster.added("unique-ballots", () -> cluster.rule((m, choices) -> reserveBallot(m)));
+  }
+
+  /** A ballot is taken once it is sent, even if it reaches no scripted peer. */
+  private Verdict reserveBallot(Message m) {
+    if (m.is(PrepareArgs.class)) {
+      ballots.putIfAbsent(List.of(m.seq(), m.ballot()), false);
+    }
+    return Verdict.PASS;
   }
 
   /** Creates the scripted peer with this index. */

@@ -48,13 +48,9 @@ final class ClientGroup {
     }
   }
 
-  /** A network fault that drops a client's requests to all servers but one. */
+  /** A network fault that leads a client to one server; see {@link ClientRoute}. */
   static Rule reachesOnly(Store store, int client, int server) {
-    int node = store.node("c" + client);
-    return (m, choices) ->
-        !m.reply() && m.from() == node && m.to() != server && Messages.isOfStore(m.request())
-            ? Verdict.DROP
-            : Verdict.PASS;
+    return new ClientRoute(store.node("c" + client), server, store.servers());
   }
 
   /** A network fault that delays the other peers' messages to a server, but not its clients'. */
@@ -77,5 +73,15 @@ final class ClientGroup {
       read(store, client, key);
     }
     store.clearRules();
+  }
+
+  /**
+   * All clients append at the same time. Call this once each has found its server, because one
+   * client may finish while another still searches.
+   */
+  static void race(Store store, int each) {
+    appendMarks(store, "race", each);
+    store.await();
+    read(store, 0, "race");
   }
 }

@@ -44,6 +44,9 @@ class GeneratedPeersTest {
   private static final Set<String> LONGEST =
       Set.of("D08", "E03", "G08", "L04", "M07", "N07", "N08", "N12");
 
+  /** Every combination runs these, because their scripted peers must suit any correct one. */
+  private static final Set<String> SCRIPTED = Set.of("B19", "P11");
+
   private final CarrierPool pool = new CarrierPool();
 
   @AfterEach
@@ -68,7 +71,7 @@ class GeneratedPeersTest {
     }
     List<LessonMethod> share =
         IntStream.range(0, tests.size())
-            .filter(i -> (i + seed) % SHARES == 0)
+            .filter(i -> (i + seed) % SHARES == 0 || SCRIPTED.contains(tests.get(i).id()))
             .mapToObj(tests::get)
             .filter(test -> TestLevel.NIGHTLY || !LONGEST.contains(test.id()))
             .toList();
@@ -79,6 +82,15 @@ class GeneratedPeersTest {
   void acceptorMayRejectAProposalThatItHasStored() throws IOException {
     Combination rechecks = Combination.of(Freedom.DURABLE, Freedom.REJECTS_IF_OVERTAKEN);
     assertPasses(rechecks, store(REFERENCE), tests("P08"), 1, 2);
+  }
+
+  @Test
+  void peerMayTakeABallotOfAScriptedPeer() throws IOException {
+    assertPasses(Combination.seeded(3021), store(REFERENCE), tests("B19"), 1, 10);
+    Combination unseen =
+        Combination.of(
+            Freedom.REPEATS_REPLIES, Freedom.BALLOTS_ROTATE_OWNERS, Freedom.CALLS_ITSELF_DIRECTLY);
+    assertPasses(unseen, store(REFERENCE), tests("B19"), 1, 10);
   }
 
   @Test
@@ -132,15 +144,7 @@ class GeneratedPeersTest {
       solution = SolutionFinder.find(REFERENCE, ROOT).onPeersOf(solution);
     }
     LessonRunner runner = new LessonRunner(solution, pool);
-    List<String> failures = new ArrayList<>();
-    for (LessonMethod test : tests) {
-      for (int seed : IntStream.rangeClosed(firstSeed, lastSeed).toArray()) {
-        runner
-            .run(test, seed)
-            .failure()
-            .ifPresent(failure -> failures.add(Styles.told("generated", test.id(), seed, failure)));
-      }
-    }
+    List<String> failures = Styles.failures(runner, tests, firstSeed, lastSeed);
     if (!failures.isEmpty()) {
       throw new AssertionError(
           "%s\n%s\nsources: %s"

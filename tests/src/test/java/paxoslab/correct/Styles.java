@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
@@ -66,5 +70,20 @@ final class Styles {
   static String told(String style, String scenario, long seed, Finding finding) {
     return "%s, %s, seed %d: %s at event %d: %s"
         .formatted(style, scenario, seed, finding.rule(), finding.at(), finding.text());
+  }
+
+  /** Describes each run of these tests that a generated solution fails. */
+  static List<String> failures(
+      LessonRunner runner, List<LessonMethod> tests, int firstSeed, int lastSeed) {
+    List<String> failures = new ArrayList<>();
+    for (LessonMethod test : tests) {
+      for (int seed : IntStream.rangeClosed(firstSeed, lastSeed).toArray()) {
+        runner
+            .run(test, seed)
+            .failure()
+            .ifPresent(failure -> failures.add(told("generated", test.id(), seed, failure)));
+      }
+    }
+    return failures;
   }
 }

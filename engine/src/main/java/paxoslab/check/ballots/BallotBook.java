@@ -287,11 +287,23 @@ public final class BallotBook {
     }
     voted[now.peer()] = now;
     Round asked = instance.round(now.send.from(), now.ballot());
-    now.repeatsAnswer = asked != null && asked.answered(now);
+    now.repeatsAnswer = (asked != null && asked.answered(now)) || isSharedWithScript(now);
     now.acceptor().end(now);
     if (now.isYes() && now.send.msg() instanceof AcceptArgs args) {
       instance.ballot(args.n()).accepted(now.peer(), (Value) args.v(), reply.id());
     }
+  }
+
+  /**
+   * A script can't know which ballots the student's peer will use. A prepare doesn't name its
+   * sender, so the acceptor may take the second prepare of such a ballot for a duplicate.
+   */
+  private boolean isSharedWithScript(Handling now) {
+    if (played.isEmpty() || !now.isPrepare() || now.ballot() > now.acceptor().promised().ballot()) {
+      return false;
+    }
+    List<Round> rounds = now.known().ballot(now.ballot()).rounds();
+    return rounds.size() > 1 && rounds.stream().anyMatch(one -> isPlayed(one.proposer));
   }
 
   private void received(DeliverReply got) {
