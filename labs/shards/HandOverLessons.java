@@ -10,6 +10,7 @@ import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
+import paxoslab.sim.Verdict;
 import shards.api.AppendArgs;
 import shards.api.ChangeReply;
 import shards.api.Config;
@@ -50,6 +51,26 @@ class HandOverLessons {
     KEYS.forEach(key -> store.client(1).ask(c -> c.get(key)));
     store.await();
     store.expectSnapshotsRestore("g1a", "g1b", "g1c", "g2a", "g2b", "g2c");
+    store.added("steady-reads", () -> readWhileShardsMove(store));
+  }
+
+  /** One server of each group is slow, so it applies a get and the next configuration together. */
+  private static void readWhileShardsMove(Service<ShardedStore> store) {
+    for (String slow : List.of("g1a", "g2a")) {
+      int node = store.node(slow);
+      store.rule(
+          (m, choices) -> m.reply() && m.to() == node ? new Verdict.Delay(80_000) : Verdict.PASS);
+    }
+    for (int group : List.of(1, 2)) {
+      store.client(0).ask(c -> c.join(group));
+      store.client(0).ask(c -> c.leave(3 - group));
+    }
+    for (int read = 0; read < 6; read++) {
+      store.client(1).ask(c -> c.get("a"));
+    }
+    store.run(seconds(2));
+    store.clearRules();
+    store.await();
   }
 
   @Lesson(id = "W07", points = 3, seeds = 2, title = "A reply is lost, and then the shard moves")

@@ -51,6 +51,15 @@ class CompetingProposersLessons {
     cluster.channel(new Channel(Latency.uniform(1_000, 20_000), List.of()));
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, 5);
+    cluster.added("lockstep", () -> duelInLockstep(cluster));
+  }
+
+  /** Random latencies end a duel by themselves. With equal ones, only the backoff does. */
+  private static void duelInLockstep(Cluster cluster) {
+    cluster.channel(Channel.reliable());
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).late(millis(2)));
+    PeerGroup.startEverywhere(cluster, 5, "v5");
+    cluster.awaitDecided(5, 5);
   }
 
   @Lesson(id = "B05")

@@ -121,6 +121,7 @@ class PartitionLessons {
       cluster.peer(1).start(seq, "many" + seq);
     }
     cluster.awaitAllDecided(4, 4);
+    cluster.added("timeouts", () -> cluster.run(seconds(3)));
     for (int seq = 0; seq < 4; seq++) {
       PeerGroup.expectPending(cluster, 4, seq);
     }
@@ -139,6 +140,13 @@ class PartitionLessons {
     cluster.peer(2).start(0, "there");
     cluster.run(Duration.ofHours(1));
     cluster.expectUndecided(0);
+    // A new proposer would hide that the old ones have backed off for too long.
+    cluster.added(
+        "old-proposers",
+        () -> {
+          cluster.heal();
+          cluster.awaitDecided(0, 1);
+        });
     PeerGroup.startEverywhere(cluster, 0, "v");
     cluster.heal();
     cluster.awaitDecided(0, 5);

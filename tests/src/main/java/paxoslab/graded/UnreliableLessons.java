@@ -121,6 +121,20 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, 3);
     cluster.run(seconds(1));
+    cluster.added("late-rival", () -> proposeAfterDuplicates(cluster));
+  }
+
+  /** Only a later prepare shows what the duplicates did to the acceptors. */
+  private static void proposeAfterDuplicates(Cluster cluster) {
+    cluster.clearRules();
+    cluster.rule(MessageFilter.requests(ChooseArgs.class).lost());
+    // A duplicate accept would restore the vote.
+    cluster.rule(MessageFilter.requests(PrepareArgs.class).twice(millis(30)));
+    cluster.peer(0).start(10, "first");
+    cluster.run(millis(200));
+    cluster.clearRules();
+    PeerGroup.startEverywhere(cluster, 10, "rival");
+    cluster.awaitDecided(10, 3);
   }
 
   @Lesson(id = "C10")
@@ -132,6 +146,18 @@ class UnreliableLessons {
     cluster.rule(MessageFilter.repliesTo(ChooseArgs.class).from(2).lost());
     PeerGroup.startEverywhere(cluster, 5);
     cluster.awaitAllDecided(5, 3);
+    cluster.added("no-votes", () -> loseAllVotes(cluster));
+  }
+
+  /**
+   * The only proposer's value is chosen, but it hears of no vote until its calls have timed out.
+   */
+  private static void loseAllVotes(Cluster cluster) {
+    cluster.rule(MessageFilter.repliesTo(AcceptArgs.class).lost());
+    cluster.peer(0).start(5, "unheard");
+    cluster.run(seconds(2));
+    cluster.clearRules();
+    cluster.awaitDecided(5, 3);
   }
 
   @Lesson(id = "C11")

@@ -5,6 +5,7 @@ import static paxoslab.graded.Durations.seconds;
 
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
+import paxoslab.graded.MessageFilter;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
@@ -38,8 +39,23 @@ class AnyMomentLessons {
     Rule crash = Rule.crash(0.2, SOON_MICROS);
     cluster.rule(
         (message, choices) -> message.reply() ? Verdict.PASS : crash.judge(message, choices));
+
     askAgainAndAgain(cluster, 1, 6);
     settle(cluster, 0, 1);
+    cluster.added("one-proposer", () -> crashWithoutRivals(cluster));
+  }
+
+  /** Among rivals, a ballot that is used again has usually been outbid, and so does no harm. */
+  private static void crashWithoutRivals(Cluster cluster) {
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).to(1).crash(millis(100)));
+    // Only p1 gets the value, and the next round doesn't ask p1.
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).to(2).lost());
+    cluster.rule(MessageFilter.requests(PrepareArgs.class).to(1).lost());
+    for (int life = 0; life < 2; life++) {
+      cluster.peer(0).start(1, "v" + life);
+      cluster.run(millis(150));
+    }
+    settle(cluster, 1, 2);
   }
 
   @Lesson(id = "S03")
@@ -75,6 +91,15 @@ class AnyMomentLessons {
     CrashGroup.startEverywhere(cluster, 8, "last");
     cluster.awaitDecided(8, 3);
     cluster.awaitMin(8);
+    cluster.added("start-forgotten", () -> startForgottenInstance(cluster));
+  }
+
+  /** The application has lost its state too, and starts an instance whose records are gone. */
+  private static void startForgottenInstance(Cluster cluster) {
+    cluster.run(millis(500));
+    CrashGroup.crash(cluster, 0, 1, 2);
+    cluster.peer(0).start(0, "again");
+    cluster.run(millis(500));
   }
 
   @Lesson(id = "S06")

@@ -198,6 +198,21 @@ class OnePeerLessons {
     }
     cluster.awaitAllDecided(5, 2);
     cluster.peer(1).restart();
+    cluster.added("old-vote", () -> voteOutlastsDowntime(cluster));
+  }
+
+  /** Of the majority that chose a value, only the peer that was down for a minute is reachable. */
+  private static void voteOutlastsDowntime(Cluster cluster) {
+    cluster.partition("0 | 1 2");
+    cluster.peer(2).start(5, "chosen");
+    cluster.awaitAccepted(5, 2);
+    cluster.peer(1).crash();
+    cluster.peer(2).crash();
+    cluster.run(seconds(60));
+    cluster.heal();
+    cluster.peer(2).restart();
+    cluster.peer(0).start(5, "rival");
+    cluster.awaitDecided(5, 1);
   }
 
   @Lesson(id = "P10", splitFrom = "P05")

@@ -87,6 +87,8 @@ class ExactlyOnceLessons {
     store.rule(MessageFilter.requests(PutArgs.class).twice(seconds(3)));
     store.client(0).put("k", "first");
     store.await();
+    // A duplicate of the second put would repair the damage of the first one's.
+    store.added("one-duplicate", store::clearRules);
     store.client(1).put("k", "second");
     store.await();
     ClientGroup.read(store, 0, "k");
@@ -109,6 +111,18 @@ class ExactlyOnceLessons {
     }
     ClientGroup.read(store, 0, "k");
     ClientGroup.readAtEach(store, 1, List.of(0, 1, 2), "k");
+    store.added("lost-reply", () -> switchAfterLostReply(store));
+  }
+
+  /** This time s0 has applied the append when the client turns to another server. */
+  private static void switchAfterLostReply(Store store) {
+    store.rule(ClientGroup.reachesOnly(store, 0, 0));
+    ClientGroup.read(store, 0, "k");
+    store.clearRules();
+    store.rule(MessageFilter.repliesTo(AppendArgs.class).from(0).lost());
+    store.client(0).append("k", "(switched)");
+    store.await();
+    ClientGroup.readAtEach(store, 1, List.of(0, 1, 2), "k");
   }
 
   @Lesson(id = "M06")
@@ -124,6 +138,7 @@ class ExactlyOnceLessons {
     store.channel(Channel.reliable());
     store.await();
     ClientGroup.read(store, 0, "k");
+    store.added("read-all", () -> ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k"));
   }
 
   @Lesson(id = "M07")

@@ -7,6 +7,7 @@ import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Store;
+import paxoslab.junit.swarm.EdgeValues;
 
 /** Tests the store's basic operations on a network without faults. */
 class OneClientLessons {
@@ -49,6 +50,13 @@ class OneClientLessons {
     for (int i = 0; i < keys.size(); i++) {
       ClientGroup.read(store, 0, keys.get(i));
     }
+    store.added("edge-values", () -> storeEdgeValues(store));
+  }
+
+  /** Each string is both a key and a part of that key's value. */
+  private static void storeEdgeValues(Store store) {
+    EdgeValues.STRINGS.forEach(text -> store.client(0).append(text, text + "."));
+    EdgeValues.STRINGS.forEach(text -> ClientGroup.read(store, 0, text));
   }
 
   @Lesson(id = "K04")

@@ -53,6 +53,8 @@ class PartitionedStoreLessons {
     store.heal();
     store.await();
     ClientGroup.read(store, 0, "k");
+    // The clients may have finished elsewhere, so check that s0 has recovered too.
+    store.added("stalled-server", () -> ClientGroup.readAtEach(store, 0, List.of(0), "k"));
   }
 
   @Lesson(id = "N03")
@@ -141,6 +143,19 @@ class PartitionedStoreLessons {
       store.heal();
       store.await();
     }
+    store.added("missed-instance", () -> readAboveAHole(store));
+  }
+
+  /** s0 misses an instance for longer than peers resend a decision, and then hears of the next. */
+  private static void readAboveAHole(Store store) {
+    store.partition("s0 | s1 s2 s3 s4 c2");
+    store.client(2).append("k", "(missed)");
+    store.await();
+    store.run(seconds(15));
+    store.heal();
+    store.client(2).append("k", "(heard)");
+    store.await();
+    ClientGroup.readAtEach(store, 0, List.of(0), "k");
   }
 
   @Lesson(id = "N07")

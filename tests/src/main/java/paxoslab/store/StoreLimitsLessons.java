@@ -90,6 +90,15 @@ class StoreLimitsLessons {
     ClientGroup.appendMarks(store, "k", 10);
     store.await();
     store.expectCallsFor(0, 30);
+    store.added("race", () -> raceWithinBudget(store));
+  }
+
+  /** Part A allows three proposers 45 calls, and a server may add a no-op to each operation. */
+  private static void raceWithinBudget(Store store) {
+    long before = store.remoteCalls();
+    ClientGroup.race(store, 3);
+    int operations = 3 * store.clients() + 1;
+    store.expectRemoteCalls(before, 2L * 45 * operations);
   }
 
   @Lesson(id = "O06")

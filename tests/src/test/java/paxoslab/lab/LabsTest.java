@@ -24,6 +24,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.faults.FaultVerdict;
+import paxoslab.graded.BuiltInLabs;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.TestLevel;
 import paxoslab.runner.AnyOperations;
@@ -35,7 +36,6 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.store.Assignment;
-import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceHash;
@@ -78,10 +78,8 @@ class LabsTest {
   /** A course may have all of them, and names lessons by their ids alone. */
   @Test
   void noTwoLessonsHaveTheSameId() {
-    Stream<Assignment> all =
-        Stream.concat(Stream.of(Part.values()).map(Part::name), labs().stream())
-            .map(name -> Assignment.of(name, ROOT));
-    assertThat(all.flatMap(one -> one.lessons().stream()).map(LessonMethod::id))
+    assertThat(
+            BuiltInLabs.all().stream().flatMap(one -> one.lessons().stream()).map(LessonMethod::id))
         .doesNotHaveDuplicates();
   }
 
