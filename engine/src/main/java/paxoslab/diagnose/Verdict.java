@@ -101,6 +101,7 @@ public final class Verdict {
    */
   private static final Map<String, String> SHORT =
       Map.ofEntries(
+          Map.entry("rounds-after-decision", "{p} keeps proposing after the decision"),
           Map.entry("quiet-when-done", "{p} causes messages that nobody needs"),
           Map.entry("decides-after-heal", "A connected peer still lacks a decision"),
           Map.entry("rpc-budget", "Peers sent too many messages"),

@@ -149,6 +149,10 @@ public final class Rules {
               "Stop resending to a peer that never replies")
           .says("Stop announcing a decision to a peer that never acknowledges it.")
           .asks("When does {p} stop sending the decision to a peer?");
+  public static final RuleEntry ROUNDS_AFTER_DECISION =
+      rule(ADVICE, PROPOSER, "rounds-after-decision", "Stop proposing once the decision is known")
+          .says("A peer stops beginning rounds for an instance that it reports as CHOSEN.")
+          .asks("What ends {p}'s retries if another proposer wins?");
   public static final RuleEntry DECIDES_AFTER_HEAL =
       rule(BOUND, PROPOSER, "decides-after-heal", "A connected majority decides")
           .says(
@@ -243,6 +247,7 @@ public final class Rules {
                   STABLE,
                   QUIET_WHEN_DONE,
                   RESENDS_DECIDED_FOREVER,
+                  ROUNDS_AFTER_DECISION,
                   DECIDES_AFTER_HEAL,
                   RPC_BUDGET,
                   SYNC_BUDGET,

@@ -105,7 +105,37 @@ final class AnswerCases {
         odd(
             Rules.RESENDS_DECIDED_FOREVER,
             "the decision once a minute, when it is asked for again",
-            r -> resends(decided(r), 8, 60)));
+            r -> resends(decided(r), 8, 60)),
+        broken(
+            Rules.ROUNDS_AFTER_DECISION,
+            "four more rounds",
+            r ->
+                decided(r)
+                    .prepare(0, 1, 30, 3, "a")
+                    .prepare(0, 1, 33, 3, "a")
+                    .prepare(0, 1, 36, 3, "a")
+                    .prepare(0, 1, 39, 3, "a")),
+        nearly(
+            Rules.ROUNDS_AFTER_DECISION,
+            "two more rounds, with several prepares",
+            r ->
+                decided(r)
+                    .prepare(0, 1, 30, 3, "a")
+                    .prepare(0, 2, 30)
+                    .prepare(0, 1, 33, 3, "a")
+                    .prepare(0, 2, 33)),
+        odd(
+            Rules.ROUNDS_AFTER_DECISION,
+            "rounds of a peer that missed the decision",
+            r ->
+                r.start(0, "a")
+                    .prepare(0, 1, 3)
+                    .accept(0, 1, 3, "a")
+                    .chosen(0, "a")
+                    .start(2, "b")
+                    .prepare(2, 1, 5, 3, "a")
+                    .prepare(2, 1, 8, 3, "a")
+                    .prepare(2, 1, 11, 3, "a")));
   }
 
   private static void resends(TraceBuilder r, int times, int every) {

@@ -106,6 +106,7 @@ class CorrectPeersTest {
         continue;
       }
       for (SeedRun run : runs) {
+        assertThat(run.advice()).extracting(Finding::rule).doesNotContain("rounds-after-decision");
         run.failure()
             .ifPresent(finding -> alarms.add(Styles.told(style, lesson.id(), run.seed(), finding)));
       }

@@ -2,6 +2,8 @@ package paxoslab.check.ballots;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
@@ -13,8 +15,8 @@ public final class AcceptorRecord {
   private Promised promised = Promised.NOTHING;
   private Accepted highest = Accepted.NOTHING;
 
-  /** The accepted ballot that its highest promise reported. */
-  private int reported = Accepted.NOTHING.ballot();
+  /** By the accepted ballot that its promises reported: the highest of those promises. */
+  private final Map<Integer, Integer> reported = new TreeMap<>();
 
   /** Prepare and accept requests that were delivered and not answered yet. */
   public final List<Handling> open = new ArrayList<>(1);
@@ -79,7 +81,7 @@ public final class AcceptorRecord {
     boolean higher = now.ballot() > promised.ballot();
     promised = higher ? now : promised;
     if (handling.reply().msg() instanceof PrepareReply answer) {
-      reported = higher ? answer.na() : reported;
+      reported.merge(answer.na(), now.ballot(), Math::max);
       promises(now, answer.na());
     } else if (handling.send.msg() instanceof AcceptArgs args) {
       accepts(new Accepted(args.n(), (Value) args.v(), at));
@@ -110,6 +112,11 @@ public final class AcceptorRecord {
    * higher one, and reported a lower one.
    */
   public boolean passedOver(int ballot) {
-    return !promised.byAccept() && reported < ballot && ballot < promised.ballot();
+    for (Map.Entry<Integer, Integer> promise : reported.entrySet()) {
+      if (promise.getKey() < ballot && ballot < promise.getValue()) {
+        return true;
+      }
+    }
+    return false;
   }
 }

@@ -28,9 +28,18 @@ import paxoslab.wire.Value;
  *
  * <p>A proposer that never sent an accept to itself may have accepted before it asked others; then
  * whoever knows of its request knows of its vote as well. Unless its acceptor's promises show that
- * it can't have.
+ * it can't have. Such a promise may also come after the decision.
  */
 final class ChooseEarned extends Monitor {
+  /** The acceptors that a peer may know to have accepted a value at one ballot. */
+  private record Quorum(Ballot ballot, Set<Integer> acceptors) {}
+
+  /** A decision whose quorums all need a vote that no reply has shown. */
+  private record Unproven(TraceEvent decision, Value value, List<Quorum> quorums) {}
+
+  /** By instance. */
+  private final Map<Integer, List<Unproven>> unproven = new HashMap<>();
+
   ChooseEarned(Run run) {
     super(Rules.CHOOSE_EARNED, run);
   }
@@ -49,12 +58,16 @@ final class ChooseEarned extends Monitor {
     Set<Integer> atAnyBallot = new HashSet<>();
     // Gathered once: after an hour of partition there are thousands of ballots.
     Map<Integer, Set<Integer>> told = told(instance.rounds(peer), value);
+    List<Quorum> quorums = new ArrayList<>();
     for (Ballot ballot : instance.ballots()) {
       Set<Integer> known = told.getOrDefault(ballot.number, new HashSet<>());
       addKnown(known, instance, ballot, peer, value);
       if (known.size() >= book.majority()) {
         instance.knows(peer, value);
-        return;
+        if (ballot.votes(value).keySet().containsAll(known)) {
+          return;
+        }
+        quorums.add(new Quorum(ballot, known));
       }
       atAnyBallot.addAll(known);
       Round own = ballot.round(peer);
@@ -69,6 +82,12 @@ final class ChooseEarned extends Monitor {
         ReceivedVotes.Twice here = own.accepted.countedTwice(others);
         twice = here == null ? twice : here;
       }
+    }
+    if (!quorums.isEmpty()) {
+      unproven
+          .computeIfAbsent(instance.seq, seq -> new ArrayList<>())
+          .add(new Unproven(event, value, quorums));
+      return;
     }
     Round won = wonWithAnother(instance.rounds(peer), value);
     String shown = Brief.beside(value, won == null ? null : won.value());
@@ -116,6 +135,51 @@ final class ChooseEarned extends Monitor {
       text += twice.text(this::name);
       report(instance.seq, event, text, twice.evidence(), Cause.COUNTED_TWICE);
     }
+  }
+
+  /** Withdraws the votes that this promise disproves from earlier decisions. */
+  void promised(Handling promise) {
+    int acceptor = promise.peer();
+    if (book.isPlayed(acceptor)) {
+      return;
+    }
+    for (Unproven doubt : unproven.getOrDefault(promise.seq(), List.of())) {
+      for (Quorum quorum : doubt.quorums) {
+        if (isDisproved(promise.known(), quorum.ballot, acceptor, doubt.value)
+            && quorum.acceptors.remove(acceptor)
+            && doubt.quorums.stream().allMatch(any -> any.acceptors.size() < book.majority())) {
+          reportDisproved(doubt, quorum.ballot, promise);
+        }
+      }
+    }
+  }
+
+  /** A promise that denies an acknowledged vote is left to {@link PromiseHonest}. */
+  private static boolean isDisproved(
+      InstanceRecord instance, Ballot ballot, int acceptor, Value value) {
+    return instance.acceptor(acceptor).passedOver(ballot.number)
+        && !ballot.votes(value).containsKey(acceptor);
+  }
+
+  private void reportDisproved(Unproven doubt, Ballot ballot, Handling promise) {
+    TraceEvent decision = doubt.decision;
+    String voter = name(promise.peer());
+    String text =
+        ("%s called %s chosen for instance %d, which needs %s's vote at ballot %d. But %s didn't"
+                + " report that vote when it promised ballot %d, so it never voted, or lost its vote.")
+            .formatted(
+                name(decision.peer()),
+                Brief.of(doubt.value),
+                promise.seq(),
+                voter,
+                ballot.number,
+                voter,
+                promise.ballot());
+    Round own = ballot.round(promise.peer());
+    String where = own == null ? decision.at() : own.acceptedAt;
+    Finding denied =
+        violation(promise.reply().id(), promise.peer(), where, text, List.of(decision.id()), null);
+    report(promise.seq(), denied.headed(voter + " denied a vote that a decision needed"));
   }
 
   /** Reports a proposer that has a majority, but announces another value than it proposed. */
@@ -238,7 +302,8 @@ final class ChooseEarned extends Monitor {
       }
     }
     // Its own acceptor may have accepted in a handler that has not returned yet.
-    if (instance.mayHaveAccepted(peer, ballot.number, value)) {
+    if (instance.mayHaveAccepted(peer, ballot.number, value)
+        && !isDisproved(instance, ballot, peer, value)) {
       known.add(peer);
     }
   }

@@ -56,6 +56,7 @@ public final class PaxosChecks {
   private final Stable stable;
   private final QuietWhenDone quiet;
   private final ResendsDecidedForever resends;
+  private final RoundsAfterDecision lateRounds;
   private final MinBound minBound;
   private final MinMonotone minMonotone;
   private final DoneHonest doneHonest;
@@ -89,6 +90,7 @@ public final class PaxosChecks {
     stable = new Stable(shared);
     quiet = new QuietWhenDone(shared);
     resends = new ResendsDecidedForever(shared);
+    lateRounds = new RoundsAfterDecision(shared);
     minBound = new MinBound(shared);
     minMonotone = new MinMonotone(shared);
     doneHonest = new DoneHonest(shared);
@@ -150,6 +152,9 @@ public final class PaxosChecks {
         unique.sent(send, round);
       }
       quiet.sent(send);
+      if (round != null) {
+        lateRounds.prepares(send, round);
+      }
       stays.sent(send, "prepare");
     } else if (send.msg() instanceof AcceptArgs accept) {
       if (round != null) {
@@ -207,6 +212,7 @@ public final class PaxosChecks {
       } else if (handling.reply().msg() instanceof PrepareReply promise) {
         rises.promised(handling);
         honest.promised(handling, promise);
+        earned.promised(handling);
       } else if (handling.send.msg() instanceof AcceptArgs accept) {
         kept.accepted(handling);
         oneChoice.accepted(handling, accept);

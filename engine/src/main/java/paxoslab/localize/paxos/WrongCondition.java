@@ -106,6 +106,9 @@ public final class WrongCondition {
 
   /** Blames the condition that let the proposer count a rejection or a timeout as a vote. */
   public Optional<Finding> count() {
+    if (run.shows instanceof TraceEvent.Reply) {
+      return Optional.empty(); // A later promise exposed the count, and is not its effect.
+    }
     // An inverted condition may try to read a missing reply, so ignore exceptions.
     Predicate<List<Effect>> right = effects -> isSilent(withoutException(effects));
     // Omitting a real vote would only make the count smaller, not correct.

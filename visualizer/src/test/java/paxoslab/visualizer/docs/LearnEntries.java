@@ -7,6 +7,7 @@ import static paxoslab.visualizer.docs.Entry.said;
 import java.util.List;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
+import paxoslab.api.PrepareArgs;
 import paxoslab.rules.Rules;
 import paxoslab.visualizer.sample.HandRun;
 
@@ -36,17 +37,16 @@ final class LearnEntries {
         drawn(
             Rules.AGREEMENT,
             "An invariant above was violated earlier, perhaps by a vote that the simulator can't see.",
-            "p0 decides \"a\" with its own vote and p1's. Then its acceptor reports nothing to p2"
-                + " and accepts \"b\", so p2 decides \"b\".",
+            "p2 decides \"b\" with its own vote and p1's. Then its acceptor accepts \"a\" at a lower ballot, so p0 decides \"a\".",
             new HandRun(3)
-                .start(0, "a")
-                .promised(0, 1, 3)
-                .accepted(0, 1, 3, "a")
-                .chosen(0, "a")
                 .start(2, "b")
-                .promised(2, 0, 5)
-                .accepted(2, 0, 5, "b")
-                .chosen(2, "b")),
+                .promised(2, 1, 5)
+                .accepted(2, 1, 5, "b")
+                .chosen(2, "b")
+                .start(0, "a")
+                .promised(0, 2, 3)
+                .accepted(0, 2, 3, "a")
+                .chosen(0, "a")),
         drawn(
             Rules.STABLE,
             "The application may already have acted on the decision, so neither a late message nor a new round may change it.",
@@ -66,6 +66,14 @@ final class LearnEntries {
             "You may give up after a minute, because that peer can learn the decision by starting the instance.",
             "p2 has stopped, but p0 still resends the decision after a minute.",
             resends()),
+        drawn(
+            Rules.ROUNDS_AFTER_DECISION,
+            "Further rounds are safe, but they waste messages, and preempt peers that still need the decision. Check for a decision before each round.",
+            "p0 knows the decision, but begins three more rounds.",
+            decided(2)
+                .sends(0, 1, new PrepareArgs(0, 10))
+                .sends(0, 1, new PrepareArgs(0, 12))
+                .sends(0, 1, new PrepareArgs(0, 14))),
         coded(
             Rules.DECIDES_AFTER_HEAL,
             "Look for a proposer that gives up or waits for a lost reply, or two that keep preempting each other.",
