@@ -293,7 +293,10 @@ public record LessonMethod(
   public static List<LessonMethod> withScenes(InstalledLab lab) {
     String shown = Labs.FOLDER + "/" + lab.name();
     try {
-      List<LessonMethod> all = in(lab.classes()).stream().map(lesson -> lesson.in(lab)).toList();
+      List<LessonMethod> all =
+          OwnLessons.withoutReplaced(in(lab.classes())).stream()
+              .map(lesson -> lesson.in(lab))
+              .toList();
       requireDistinct(shown, all);
       return all;
     } catch (IllegalArgumentException e) {

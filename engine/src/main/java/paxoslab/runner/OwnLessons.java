@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import paxoslab.host.TestLoopHook;
 import paxoslab.junit.Service;
 import paxoslab.lab.DeclaredIds;
@@ -77,10 +78,49 @@ public final class OwnLessons {
    * later version may have added that.
    */
   public static List<LessonMethod> after(List<LessonMethod> builtIn, List<LessonMethod> own) {
-    List<LessonMethod> all = new ArrayList<>(builtIn);
-    own.forEach(one -> all.removeIf(other -> other.id().equalsIgnoreCase(one.id())));
+    List<LessonMethod> all =
+        without(
+            builtIn, test -> own.stream().anyMatch(one -> one.id().equalsIgnoreCase(test.id())));
     all.addAll(own);
     return List.copyOf(all);
+  }
+
+  /** A lab's tests, without those whose id a course had already used in the lab's folder. */
+  static List<LessonMethod> withoutReplaced(List<LessonMethod> tests) {
+    return List.copyOf(without(tests, test -> tests.stream().anyMatch(one -> replaces(one, test))));
+  }
+
+  /** A lab keeps its total, so each test that a later version adds is split from an older one. */
+  private static boolean replaces(LessonMethod own, LessonMethod later) {
+    return own.id().equals(later.id())
+        && !later.splitFrom().isEmpty()
+        && !isHidden(later)
+        && (own.splitFrom().isEmpty() || isHidden(own));
+  }
+
+  private static boolean isHidden(LessonMethod test) {
+    return test.method().getDeclaringClass().getName().contains(".hidden.");
+  }
+
+  /** A removed test returns its points to the test that it was split from. */
+  private static List<LessonMethod> without(
+      List<LessonMethod> tests, Predicate<LessonMethod> isRemoved) {
+    List<LessonMethod> removed = tests.stream().filter(isRemoved).toList();
+    List<LessonMethod> kept = new ArrayList<>();
+    for (LessonMethod test : tests) {
+      if (!removed.contains(test)) {
+        int points = test.points() + pointsSplitFrom(test, removed);
+        kept.add(test.with(points, test.seeds(), test.partial(), test.bounds()));
+      }
+    }
+    return kept;
+  }
+
+  private static int pointsSplitFrom(LessonMethod origin, List<LessonMethod> tests) {
+    return tests.stream()
+        .filter(test -> test.splitFrom().equals(origin.id()))
+        .mapToInt(test -> test.points() + pointsSplitFrom(test, tests))
+        .sum();
   }
 
   /** The labs whose API the sources import, by the API's package prefix. */

@@ -222,9 +222,21 @@ public record CourseFile(
 
   /** The given tests with the course's points, seeds and bounds. */
   public List<LessonMethod> played(List<LessonMethod> lessons) {
+    List<LessonMethod> graded = own.isEmpty() ? List.of() : all();
     return lessons.stream()
+        .map(lesson -> withPointsIn(graded, lesson))
         .map(lesson -> rubric(lesson).map(course -> course.forStudents(lesson)).orElse(lesson))
         .toList();
+  }
+
+  /** A test that got points back from a replaced one has them even if it runs alone. */
+  private static LessonMethod withPointsIn(List<LessonMethod> graded, LessonMethod test) {
+    for (LessonMethod same : graded) {
+      if (!test.isOwn() && same.id().equals(test.id()) && labOf(same).equals(labOf(test))) {
+        return test.with(same.points(), test.seeds(), test.partial(), test.bounds());
+      }
+    }
+    return test;
   }
 
   /** The rubric for a test: its lab's, or else the whole course's. */
