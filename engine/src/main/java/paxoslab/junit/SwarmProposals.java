@@ -36,6 +36,9 @@ final class SwarmProposals implements SwarmWorkload {
 
   private int edgeValuesFrom;
 
+  /** True only in older traces, because a peer may recover with a loop up to its max(). */
+  private boolean usesHighestInstance = true;
+
   SwarmProposals(Cluster cluster, SwarmRandom random) {
     this.cluster = cluster;
     this.peers = IntStream.range(0, cluster.size()).boxed().toList();
@@ -117,6 +120,7 @@ final class SwarmProposals implements SwarmWorkload {
 
   @Override
   public void writeEdgeValues(List<Integer> healed, SwarmRandom random) {
+    cluster.added("lower-instances", () -> usesHighestInstance = false);
     edgeValuesFrom = end;
     end += EdgeValues.PROPOSALS.size();
     first = end;
@@ -141,8 +145,10 @@ final class SwarmProposals implements SwarmWorkload {
                     (seq, its) ->
                         cluster.player.part(Part.INSTANCE, seq, () -> calls.start(seq, its))));
     proposals.keySet().forEach(seq -> awaitDecided(seq, List.of(peer)));
-    start(peer, HIGHEST_INSTANCE);
-    awaitDecided(HIGHEST_INSTANCE, List.of(peer));
+    if (usesHighestInstance) {
+      start(peer, HIGHEST_INSTANCE);
+      awaitDecided(HIGHEST_INSTANCE, List.of(peer));
+    }
   }
 
   @Override

@@ -115,11 +115,5 @@ class ManyInstancesLessons {
       cluster.awaitDecided(seq, 3);
       cluster.expectValue(seq, "v" + seq);
     }
-    cluster.added(
-        "highest-instance",
-        () -> {
-          PeerGroup.startEverywhere(cluster, Integer.MAX_VALUE - 1, "last");
-          cluster.awaitDecided(Integer.MAX_VALUE - 1, 3);
-        });
   }
 }

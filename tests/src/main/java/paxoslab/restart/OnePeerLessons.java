@@ -215,6 +215,8 @@ class OnePeerLessons {
     values.put(1_000, Fate.PENDING);
     values.put(65_538, new Status(Fate.PENDING, null));
     values.put(1_000_000, -0.5);
+    // A peer may recover with a loop up to its max().
+    cluster.added("lower-instances", () -> values.put(10_000, values.remove(1_000_000)));
     cluster.partition("0 1 | 2");
     values.forEach(cluster.peer(0)::start);
     values.keySet().forEach(seq -> cluster.awaitDecided(seq, 2));
