@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import paxoslab.os.RegionalSettings;
 
 /**
  * The course's time zone, used for the zoneless times that learning platforms write. If the rubric
@@ -39,7 +40,7 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
       return "";
     }
     return dueDates.isEmpty()
-        ? "times without a zone are read in this machine's, " + ZoneId.systemDefault()
+        ? "times without a zone are read in this machine's, " + RegionalSettings.USER_ZONE
         : "times without a zone have the offset of the nearest due date;"
             + " course.json can name your \"zone\": \"Europe/Berlin\"";
   }
@@ -87,6 +88,6 @@ public record CourseZone(@Nullable ZoneId named, List<OffsetDateTime> dueDates) 
                 dueDates.stream()
                     .min(Comparator.comparing(distance))
                     .map(OffsetDateTime::getOffset))
-        .orElseGet(ZoneId::systemDefault);
+        .orElse(RegionalSettings.USER_ZONE);
   }
 }

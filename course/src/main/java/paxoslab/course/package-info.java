@@ -1,7 +1,7 @@
 /**
  * Types that all grading packages share: students, submissions, dates and CSV tables.
  *
- * <p>Imports {@code graded}, {@code intake}, {@code junit}, {@code solution}, {@code trace}, {@code
- * trace.files}.
+ * <p>Imports {@code graded}, {@code intake}, {@code junit}, {@code os}, {@code solution}, {@code
+ * trace}, {@code trace.files}.
  */
 package paxoslab.course;

@@ -9,10 +9,10 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import paxoslab.host.Effect;
 import paxoslab.os.JvmArguments;
+import paxoslab.os.RegionalSettings;
 import paxoslab.solution.Solution;
 
 /**
@@ -34,7 +34,7 @@ public final class ServerMain {
    */
   public static void main(String[] arguments) {
     // The same locale as in the launcher, which may replay these turns, and for HTTP clients.
-    Locale.setDefault(Locale.ROOT);
+    RegionalSettings.standardize();
     PrintStream answers = stream(FileDescriptor.out);
     // Ctrl-C in the launcher's terminal reaches this process too, but the launcher decides.
     Runtime.getRuntime().addShutdownHook(new Thread(new CompletableFuture<Void>()::join));

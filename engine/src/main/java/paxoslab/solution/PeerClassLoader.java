@@ -14,6 +14,7 @@ import paxoslab.guard.GuardControl;
 import paxoslab.guard.LocalFuture;
 import paxoslab.guard.LocalLock;
 import paxoslab.guard.LocalReadWriteLock;
+import paxoslab.os.RegionalSettings;
 
 /**
  * Holds one peer's own copy of the student's classes and of the guard's templates.
@@ -30,6 +31,8 @@ final class PeerClassLoader extends ClassLoader implements Comparable<PeerClassL
 
   static {
     registerAsParallelCapable();
+    // Every way of running a student's code loads this class first.
+    RegionalSettings.standardize();
     for (Class<?> template :
         List.of(Guard.class, LocalFuture.class, LocalLock.class, LocalReadWriteLock.class)) {
       for (Class<?> member : template.getNestMembers()) {

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 import paxoslab.config.ProjectRoot;
+import paxoslab.os.RegionalSettings;
 import paxoslab.report.Palette;
 import paxoslab.report.RunAgain;
 import paxoslab.trace.files.OutputFolder;
@@ -32,8 +33,7 @@ public record Surroundings(
 
   /** Those of this process; the launcher sets properties for facts that Java can't find out. */
   public static Surroundings ofProcess() {
-    // As in a child: else numbers that a peer writes would depend on its user's language.
-    Locale.setDefault(Locale.US);
+    RegionalSettings.standardize();
     Path root = ProjectRoot.ofProcess();
     Path directory = Path.of("").toAbsolutePath();
     Terminal terminal = Terminal.ofProcess(root, directory);

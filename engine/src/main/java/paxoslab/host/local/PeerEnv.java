@@ -17,6 +17,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.Request;
 import paxoslab.api.RpcFuture;
 import paxoslab.guard.GuardRuntime;
+import paxoslab.guard.PortableText;
 import paxoslab.guard.TaskFuture;
 import paxoslab.host.Limits;
 import paxoslab.host.node.MachineHistory;
@@ -224,7 +225,7 @@ final class PeerEnv implements NodeEnv {
   public void log(String format, Object... args) {
     node.checkRunning();
     String text =
-        args == null || args.length == 0 ? format : String.format(Locale.ROOT, format, args);
+        args == null || args.length == 0 ? format : PortableText.format(Locale.ROOT, format, args);
     node.output.log(String.valueOf(text), node.line());
   }
 

@@ -5,13 +5,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Output;
 import paxoslab.host.CarrierPool;
+import paxoslab.os.RegionalSettings;
 import paxoslab.runner.EventBreakpoint;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
@@ -39,7 +39,7 @@ final class LabSession {
 
   LabSession() {
     // A report has the same digits everywhere.
-    Locale.setDefault(Locale.ROOT);
+    RegionalSettings.standardize();
     Path recorded = properties.traceFile();
     replayed = recorded == null ? null : read(recorded);
     String named = properties.solution();

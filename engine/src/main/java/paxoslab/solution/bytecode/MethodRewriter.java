@@ -278,6 +278,10 @@ final class MethodRewriter extends GeneratorAdapter {
     if (type.equals("java/lang/Thread") && dropInterrupt(name)) {
       return;
     }
+    if (TextRedirects.covers(type, name, descriptor)) {
+      TextRedirects.call(mv, opcode, type, name, descriptor);
+      return;
+    }
     String called =
         switch (opcode) {
           case Opcodes.INVOKESPECIAL -> Redirects.made(type);

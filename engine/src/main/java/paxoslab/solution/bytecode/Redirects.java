@@ -25,7 +25,15 @@ final class Redirects {
           "java/util/HashMap",
           "java/util/LinkedHashMap",
           "java/util/HashSet",
-          "java/util/LinkedHashSet");
+          "java/util/LinkedHashSet",
+          "java/io/ByteArrayOutputStream",
+          "paxoslab/guard/PortableStreams$Bytes",
+          "java/io/BufferedWriter",
+          "paxoslab/guard/PortableStreams$Buffered",
+          "java/io/PrintWriter",
+          "paxoslab/guard/PortableStreams$TextPrinter",
+          "java/io/PrintStream",
+          "paxoslab/guard/PortableStreams$BytePrinter");
 
   private static final String FUNCTION = "Ljava/util/function/Function;";
   private static final String COLLECTOR = "Ljava/util/stream/Collector;";
@@ -60,6 +68,9 @@ final class Redirects {
   static Object argument(Object argument) {
     if (!(argument instanceof Handle handle)) {
       return argument;
+    }
+    if (TextRedirects.covers(handle.getOwner(), handle.getName(), handle.getDesc())) {
+      return TextRedirects.reference(handle);
     }
     String owner =
         switch (handle.getTag()) {

@@ -35,9 +35,27 @@ final class ReferenceUses {
           "containsKey",
           "containsValue",
           "indexOf",
+          "lastIndexOf",
           "toString");
   private static final Set<String> ELEMENTS =
-      Set.of("get", "getOrDefault", "next", "getKey", "getValue");
+      NameTable.names(
+          """
+          get
+          get OrDefault Key Value First Last
+          next
+          first
+          first Key Entry
+          last
+          last Key Entry
+          floor
+          floor Key Entry
+          ceiling
+          ceiling Key Entry
+          lower
+          lower Key Entry
+          higher
+          higher Key Entry
+          """);
   private static final Set<String> VIEWS = Set.of("iterator", "keySet", "values", "subList");
 
   /** Methods that pass on the elements of their receiver, but not the receiver. */
@@ -88,7 +106,12 @@ final class ReferenceUses {
     int height = heights[index(push) + 1];
     for (AbstractInsnNode insn = push.getNext(); insn != null; insn = insn.getNext()) {
       int above = heights[index(insn)] - height;
-      if (insn.getOpcode() >= 0 && reach(insn) > above) {
+      if (above == 0
+          && insn instanceof JumpInsnNode jump
+          && jump.getOpcode() == Opcodes.GOTO
+          && index(jump.label) > index(jump)) {
+        insn = jump.label; // The reference is the value of a conditional expression.
+      } else if (insn.getOpcode() >= 0 && reach(insn) > above) {
         return reads(insn, above, depth);
       }
     }

@@ -39,6 +39,10 @@ class ConstantTablesTest {
         i = A[Math.min(i, A.length - 1)];
         own[A[0]] = A[i < 1 ? i++ : 0];
         i = A[i > 0 && own != null ? 1 : 0] + A[this.kept.hashCode() % 2];
+        int[] either = i > 0 ? A : own; i = either[0] + (i > 0 ? G[0] : G[1]).length;
+        class T { static final TreeMap<Long, Long> N = new TreeMap<>(); long n = N.floorEntry(1L).getValue(); }
+        class T { static final LinkedList<Long> N = new LinkedList<>(); long n = N.getLast(); }
+        i = M.isEmpty() || M.containsKey("a") ? S.size() : (int) S.stream().count();
         kept = G[0][i] + G[i].length;
         for (int a : A) { i += a; } int[] other = own; other[0] = 1;
         for (long[] row : G) { for (long g : row) { kept = g; } }
@@ -62,6 +66,8 @@ class ConstantTablesTest {
         kept = G[0];
         kept = G.clone();
         kept = new Object[] {A};
+        keep(i > 0 ? A : own);
+        own = switch (i) { case 0 -> A; default -> own; }; own[0] = 1;
         keep(A);
         Arrays.fill(A, 1);
         System.arraycopy(own, 0, A, 0, 1);

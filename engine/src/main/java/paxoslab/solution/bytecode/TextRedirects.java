@@ -1,0 +1,66 @@
+package paxoslab.solution.bytecode;
+
+import java.util.Set;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** Redirects the calls and method references that {@link paxoslab.guard.PortableText} replaces. */
+final class TextRedirects {
+  private static final String PORTABLE = "paxoslab/guard/PortableText";
+
+  /** By {@code owner.name}, or with the descriptor if only that overload reads a default. */
+  private static final Set<String> MEMBERS =
+      NameTable.names(
+          """
+          java/lang/String. format formatted getBytes()[B <init>([B)V <init>([BII)V
+          java/lang/System.lineSeparator
+          java/io/InputStreamReader.<init>(Ljava/io/InputStream;)V
+          java/io/OutputStreamWriter.<init>(Ljava/io/OutputStream;)V
+          java/util/Formatter. format <init>(Ljava/io/OutputStream;)V
+          java/util/Scanner.<init>(Ljava/io/InputStream;)V
+          """);
+
+  private TextRedirects() {}
+
+  static boolean covers(String owner, String name, String descriptor) {
+    String member = owner + "." + name;
+    return MEMBERS.contains(member) || MEMBERS.contains(member + descriptor);
+  }
+
+  /** Emits the replacement of a covered call, whose arguments are on the stack. */
+  static void call(MethodVisitor code, int opcode, String owner, String name, String descriptor) {
+    if (!name.equals("<init>")) {
+      String parameters =
+          opcode == Opcodes.INVOKESTATIC ? descriptor : withReceiver(owner, descriptor);
+      code.visitMethodInsn(Opcodes.INVOKESTATIC, PORTABLE, name, parameters, false);
+      return;
+    }
+    // The object is already allocated, so call the constructor that takes a charset.
+    String added = "Ljava/nio/charset/Charset;";
+    code.visitFieldInsn(Opcodes.GETSTATIC, "java/nio/charset/StandardCharsets", "UTF_8", added);
+    if (owner.equals("java/util/Formatter")) {
+      code.visitFieldInsn(Opcodes.GETSTATIC, "java/util/Locale", "US", "Ljava/util/Locale;");
+      added += "Ljava/util/Locale;";
+    }
+    code.visitMethodInsn(opcode, owner, name, descriptor.replace(")", added + ")"), false);
+  }
+
+  /** The replacement of a covered method reference. */
+  static Handle reference(Handle original) {
+    String owner = original.getOwner();
+    String name = original.getName();
+    String descriptor = original.getDesc();
+    if (original.getTag() == Opcodes.H_NEWINVOKESPECIAL) {
+      name = "new" + owner.substring(owner.lastIndexOf('/') + 1);
+      descriptor = descriptor.replace(")V", ")L" + owner + ";");
+    } else if (original.getTag() != Opcodes.H_INVOKESTATIC) {
+      descriptor = withReceiver(owner, descriptor);
+    }
+    return new Handle(Opcodes.H_INVOKESTATIC, PORTABLE, name, descriptor, false);
+  }
+
+  private static String withReceiver(String owner, String descriptor) {
+    return "(L" + owner + ";" + descriptor.substring(1);
+  }
+}
