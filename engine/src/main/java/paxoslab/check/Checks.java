@@ -28,6 +28,7 @@ public final class Checks {
   private final BallotBook book;
   private final PaxosChecks paxos;
   private final Claims claims;
+  private long configurations;
   private final @Nullable StoreChecks store;
 
   /** In other labs only {@link #groups} can break a rule of Paxos. */
@@ -49,13 +50,21 @@ public final class Checks {
     CrashExplainer lives = new CrashExplainer(header, book.events, book.run);
     Consumer<Finding> sink = finding -> to.accept(lives.explained(finding));
     isPaxos = header.lab().isEmpty();
-    store = isPaxos && StoreChecks.isFor(header) ? new StoreChecks(header, book.run, sink) : null;
+    store =
+        isPaxos && StoreChecks.isFor(header)
+            ? new StoreChecks(header, book.run, sink, more -> configurations += more)
+            : null;
     paxos = new PaxosChecks(book, sink);
     claims = new Claims(header, to);
   }
 
   public BallotBook book() {
     return book;
+  }
+
+  /** The configurations that part B's linearizability checks have examined so far. */
+  public long configurations() {
+    return configurations;
   }
 
   public List<RuleEntry> rules() {

@@ -73,6 +73,10 @@ final class ChildChannel {
     answer(Frame.DONE, token, body -> {});
   }
 
+  void runEnded(long token, long work) throws IOException {
+    answer(Frame.DONE, token, body -> body.i64(work));
+  }
+
   void effects(long token, List<Effect> effects) throws IOException {
     try {
       answer(Frame.EFFECTS, token, body -> HostCodecs.EFFECTS.write(body, effects));

@@ -10,11 +10,13 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
 import paxoslab.host.WaitingTask;
+import paxoslab.host.WorkMeter;
 
 /** A proxy for a peer in the child JVM: forwards its stimuli, and validates its effects. */
 final class ChildHost implements Host {
   private final ChildProcess child;
   private final int peer;
+  private final WorkMeter work;
   private final EffectValidator rules;
   private final DiskPatches disk = new DiskPatches();
   private List<Effect> effects = List.of();
@@ -22,7 +24,8 @@ final class ChildHost implements Host {
   /** The number of tasks that run, are ready or wait, and those that wait. */
   private record Tasks(int alive, List<WaitingTask> waiting) {}
 
-  ChildHost(ChildProcess child, int peer, NodeList cast) {
+  ChildHost(ChildProcess child, int peer, NodeList cast, WorkMeter work) {
+    this.work = work;
     this.child = child;
     this.peer = peer;
     this.rules = new EffectValidator(cast, peer);
@@ -90,6 +93,6 @@ final class ChildHost implements Host {
 
   @Override
   public void release() {
-    child.endRun();
+    work.add(child.endRun());
   }
 }

@@ -86,7 +86,7 @@ public final class ChildHosts implements HostFactory, AutoCloseable {
     }
     List<Host> hosts = new ArrayList<>();
     for (int node = 0; node < cast.size(); node++) {
-      hosts.add(new ChildHost(running, node, cast));
+      hosts.add(new ChildHost(running, node, cast, stage.work()));
     }
     return hosts;
   }

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.ThreadRefusedException;
+import paxoslab.host.WorkMeter;
 
 /**
  * The parent's connection to a child JVM: sends one request at a time, and waits for the answer
@@ -122,16 +123,19 @@ final class ChildProcess implements AutoCloseable {
     ask(Frame.OPEN, body, Frame.DONE, in -> "");
   }
 
-  /** Ends the run, if there is one. If the child fails now, the next run will notice it. */
-  void endRun() {
-    boolean ends = runs && lost == null;
+  /** Ends the open run, if there is one, and returns its work for a {@link WorkMeter}. */
+  long endRun() {
+    if (!runs) {
+      return 0;
+    }
     runs = false;
     try {
-      if (ends) {
-        ask(Frame.CLOSE, body -> {}, Frame.DONE, in -> "");
-      }
+      // A child that lies can only change how long its own failures are explained.
+      return Math.min(
+          ask(Frame.CLOSE, body -> {}, Frame.DONE, FrameReader::i64), WorkMeter.LOST_RUN);
     } catch (LostChildException e) {
       // The verdict is known, and the next run gets a new child.
+      return WorkMeter.LOST_RUN;
     }
   }
 

@@ -41,6 +41,7 @@ final class ChildRun implements Conductor {
   }
 
   void play(long opening) throws IOException {
+    long before = stage.work().total();
     channel.done(opening);
     try {
       stage.run(this);
@@ -51,7 +52,7 @@ final class ChildRun implements Conductor {
       Runtime.getRuntime().halt(0);
     }
     hosts.forEach(Host::release);
-    channel.done(token);
+    channel.runEnded(token, stage.work().total() - before);
   }
 
   @Override

@@ -22,7 +22,7 @@ final class Frame {
   /** A question about the waiting tasks of one peer; answered by TASKS. */
   static final int ASK_TASKS = 4;
 
-  /** The run is over; answered by DONE. */
+  /** The run is over; answered by DONE, with the run's work. */
   static final int CLOSE = 5;
 
   /** Sources to compile; answered by COMPILED. */

@@ -28,13 +28,9 @@ public record Divergence(int event, String text) {
 
   /**
    * The event at which a short failing run diverges from the nearest passing one among those that
-   * change one of its choices; empty if none of them passes, or if there are too many to try.
+   * change one of its choices; empty if none of them passes, or if there are too many to try. It
+   * tries only the runs that fit into the budget.
    */
-  public static Optional<Divergence> nearest(Experiment experiment, Trace failing) {
-    return nearest(experiment, failing, new Budget(Shrinker.MOST_EVENTS));
-  }
-
-  /** As {@link #nearest(Experiment, Trace)}, but tries only the runs that fit into a budget. */
   public static Optional<Divergence> nearest(Experiment experiment, Trace failing, Budget budget) {
     List<Choice> free =
         failing.choices().stream().filter(choice -> Choices.isRandom(choice.key())).toList();

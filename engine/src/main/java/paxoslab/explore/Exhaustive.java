@@ -1,6 +1,7 @@
 package paxoslab.explore;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
 import paxoslab.sim.Channel;
@@ -34,9 +36,9 @@ import paxoslab.wire.Value;
  * Model-checks a solution: runs all schedules of real peers in a small scope, up to the order of
  * arrivals at different peers.
  *
- * <p>All proposers start together; then prepares, accepts and their replies arrive in every order.
- * No message is lost except those of later ballots than the scope has, those that a timer resends,
- * and those that are neither prepare nor accept. A message that a peer sends to itself arrives
+ * <p>The calls of start, the prepares, the accepts and their replies arrive in every order. No
+ * message is lost except those of later ballots than the scope has, those that a timer resends, and
+ * those that are neither prepare nor accept. A message that a peer sends to itself arrives
  * immediately.
  *
  * <p>Timers can't be reordered like arrivals, because all peers share one clock. So the first pass
@@ -87,7 +89,10 @@ public final class Exhaustive {
   private final SolutionPeers peers;
   private final Scope scope;
   private final Map<Arrival, Integer> numbers = new HashMap<>();
+
+  /** By move: its peer. The first moves are the proposers' starts. */
   private final List<Integer> processes = new ArrayList<>();
+
   private final Schedules replays;
 
   private final @Nullable Consumer<Map<Integer, List<Integer>>> comparison;
@@ -122,6 +127,7 @@ public final class Exhaustive {
     this.peers = new SolutionPeers(solution, pool, scope);
     this.scope = scope;
     this.comparison = comparison;
+    IntStream.range(0, scope.proposers()).forEach(processes::add);
     this.replays = new Schedules(solution, pool, scope);
     this.tree = new ScheduleTree(processes::get, comparison == null);
   }
@@ -200,6 +206,7 @@ public final class Exhaustive {
     private final Map<Arrival, Integer> alike = new HashMap<>();
     private final List<History> histories = new ArrayList<>();
     private final Rule ballotLimit = scope.ballotLimit();
+    private final BitSet unstarted = new BitSet();
     private @Nullable World running;
     private int sent;
     private int arrived;
@@ -224,13 +231,13 @@ public final class Exhaustive {
       world.channel(new Channel(Latency.recorded(), List.of()));
       running = world;
       world.rule((m, any) -> judge(m, world.now() - lastArrival));
-      for (int peer = 0; peer < scope.proposers(); peer++) {
-        int proposer = peer;
-        world.at(0, () -> world.start(proposer, SEQ, new Value.Text("v" + proposer)));
-      }
-      waitFrom(0, world);
+      unstarted.set(0, scope.proposers());
+      world.at(0, () -> deliverNext(List.of(), world));
       world.runUntil(() -> tree.isBlocked() || isFinished(world), MAX_ARRIVALS * HORIZON_MICROS);
       if (tree.isBlocked() || watcher.isOver()) {
+        // A replay would otherwise start these proposers first.
+        unstarted.stream()
+            .forEach(peer -> choices.record(Schedules.START_AT + peer, world.now() + 1));
         return;
       }
       histories.removeIf(watched::contains);
@@ -260,7 +267,7 @@ public final class Exhaustive {
     }
 
     private boolean isFinished(World world) {
-      return (sent == arrived || arrived == MAX_ARRIVALS)
+      return ((sent == arrived && unstarted.isEmpty()) || arrived == MAX_ARRIVALS)
           && world.now() >= lastArrival + patienceMicros;
     }
 
@@ -279,10 +286,17 @@ public final class Exhaustive {
       return Verdict.PASS;
     }
 
-    /** Schedules an empty action, because the world's time jumps from one event to the next. */
+    /** Schedules an action, because the world's time jumps from one event to the next. */
     private void waitFrom(long arrival, World world) {
       lastArrival = arrival;
-      world.at(arrival + patienceMicros, () -> {});
+      world.at(
+          arrival + patienceMicros,
+          () -> {
+            // The world calls its picker only while messages are in flight.
+            if (lastArrival == arrival && sent == arrived && !unstarted.isEmpty()) {
+              deliverNext(List.of(), world);
+            }
+          });
     }
 
     /** True if a timer is due soon, and no call would time out while its messages wait for it. */
@@ -308,25 +322,46 @@ public final class Exhaustive {
       if (firesFirst(world.nextTimer(), inFlight) || arrived == MAX_ARRIVALS) {
         return NOTHING;
       }
+      return deliverNext(inFlight, world);
+    }
+
+    /** Returns the index of the next message, or NOTHING if a start or nothing comes next. */
+    private int deliverNext(List<MessageInFlight> inFlight, World world) {
       int[] known = new int[inFlight.size()];
       for (int i = 0; i < known.length; i++) {
         MessageInFlight message = inFlight.get(i);
         known[i] = numberOf.computeIfAbsent(message.sent(), sent -> number(message));
       }
-      int next = tree.next(known::clone);
+      int next =
+          tree.next(() -> IntStream.concat(IntStream.of(known), unstarted.stream()).toArray());
       for (int i = 0; i < known.length; i++) {
         if (known[i] == next) {
-          if (comparison != null) {
-            seen.computeIfAbsent(inFlight.get(i).to(), to -> new ArrayList<>()).add(next);
-          }
-          MessageInFlight message = inFlight.get(i);
-          histories.get(message.to()).messages().add(new Received(next, content(message)));
           arrived++;
-          waitFrom(world.now() + 1, world);
+          receive(next, content(inFlight.get(i)), world);
           return i;
         }
       }
+      if (next != ScheduleTree.END && unstarted.get(next)) {
+        start(next, world);
+      }
       return NOTHING;
+    }
+
+    private void start(int proposer, World world) {
+      Value value = new Value.Text("v" + proposer);
+      long at = choices.record(Schedules.START_AT + proposer, world.now() + 1);
+      unstarted.clear(proposer);
+      world.at(at, () -> world.start(proposer, SEQ, value));
+      receive(proposer, value, world);
+    }
+
+    private void receive(int move, Object content, World world) {
+      int peer = processes.get(move);
+      if (comparison != null) {
+        seen.computeIfAbsent(peer, to -> new ArrayList<>()).add(move);
+      }
+      histories.get(peer).messages().add(new Received(move, content));
+      waitFrom(world.now() + 1, world);
     }
 
     private int number(MessageInFlight m) {

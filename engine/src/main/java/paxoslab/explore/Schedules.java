@@ -7,12 +7,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.WorkMeter;
 import paxoslab.rules.Rules;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Choices;
@@ -33,6 +32,9 @@ import paxoslab.wire.Value;
  * }</pre>
  */
 public final class Schedules {
+  /** With a proposer's number, the key of the choice of its start time. */
+  static final String START_AT = "start-at/";
+
   private static final int SEQ = 0;
   private static final int MAX_EVENTS = 100_000;
 
@@ -69,6 +71,7 @@ public final class Schedules {
 
   private final Solution solution;
   private final SolutionPeers peers;
+  private final WorkMeter work;
   private final Scope scope;
   private final Predicate<String> rules;
 
@@ -83,6 +86,7 @@ public final class Schedules {
     this.peers = new SolutionPeers(solution, pool, scope);
     this.scope = scope;
     this.rules = rules;
+    this.work = pool.work();
   }
 
   /** The same schedules on another carrier pool. */
@@ -125,7 +129,11 @@ public final class Schedules {
 
   /** Shortens a failing run. */
   public ShrinkResult shrink(RunResult failing) {
-    return Shrinker.shrink(again(failing.trace()), failing);
+    return Shrinker.shrink(again(failing.trace()), failing, budget());
+  }
+
+  private Budget budget() {
+    return new Budget(Shrinker.MOST_EVENTS, work::total);
   }
 
   private Experiment again(Trace run) {
@@ -139,21 +147,29 @@ public final class Schedules {
   public ShrinkResult shortest(RunResult failing) {
     String rule = failing.failure().orElseThrow().rule();
     long seed = failing.trace().header().seed();
-    Stream<RunResult> alike =
-        LongStream.rangeClosed(seed + 1, seed + ALIKE)
-            .mapToObj(this::play)
-            .filter(attempt -> attempt.violates(rule))
-            .sorted(Comparator.comparing(RunResult::trace, ShrinkResult.ORDER))
-            .limit(MAX_SHRUNK);
-    return Stream.concat(Stream.of(failing), alike)
-        .map(this::shrink)
-        .min(Comparator.comparing(ShrinkResult::trace, ShrinkResult.ORDER))
-        .orElseThrow();
+    Budget budget = new Budget(2 * Shrinker.MOST_EVENTS, work::total);
+    ShrinkResult best = Shrinker.shrink(again(failing.trace()), failing, budget);
+    List<RunResult> alike = new ArrayList<>();
+    for (int i = 1; i <= ALIKE && !budget.isSpent(); i++) {
+      RunResult attempt = play(seed + i);
+      budget.spend(Shrinker.price(attempt.trace()));
+      if (attempt.violates(rule)) {
+        alike.add(attempt);
+      }
+    }
+    alike.sort(Comparator.comparing(RunResult::trace, ShrinkResult.ORDER));
+    for (RunResult other : alike.subList(0, Math.min(MAX_SHRUNK, alike.size()))) {
+      ShrinkResult shrunk = Shrinker.shrink(again(other.trace()), other, budget);
+      if (ShrinkResult.ORDER.compare(shrunk.trace(), best.trace()) < 0) {
+        best = shrunk;
+      }
+    }
+    return best;
   }
 
   /** See {@link Divergence#nearest}. */
   public Optional<Divergence> nearest(ShrinkResult failing) {
-    return Divergence.nearest(again(failing.trace()), failing.trace());
+    return Divergence.nearest(again(failing.trace()), failing.trace(), budget());
   }
 
   /** One run. */
@@ -307,7 +323,7 @@ public final class Schedules {
     }
 
     private void start(World world, int peer) {
-      long at = choices.drawn("start-at/" + peer, u -> (long) (u * strategy.startsWithin()));
+      long at = choices.drawn(START_AT + peer, u -> (long) (u * strategy.startsWithin()));
       step(
           "start/" + peer,
           () -> {

@@ -105,16 +105,17 @@ public final class Shrinker {
     Finding finding =
         failing.failure().orElseThrow(() -> new IllegalArgumentException("this run passed"));
     Shrinker shrinker = new Shrinker(experiment, failing, finding, budget);
-    Budget forFaults = new Budget(budget.left());
+
     if (!failing.parts().isEmpty()) {
       shrinker.removeLargeChunks();
     }
     shrinker.toFixedPoint();
+    boolean complete = !budget.isSpent();
     // Paxos's events are so cheap that the budget above is enough for its faults.
     if (!failing.parts().isEmpty() && !failing.trace().header().lab().isEmpty()) {
-      shrinker.removeFaults(forFaults, failing.trace().length());
+      shrinker.removeFaults(budget.renewed(), failing.trace().length());
     }
-    return new ShrinkResult(shrinker.best.trace(), shrinker.runs, !budget.isSpent());
+    return new ShrinkResult(shrinker.best.trace(), shrinker.runs, complete);
   }
 
   /**

@@ -30,6 +30,10 @@ public final class Guard implements GuardControl {
 
   private static @Nullable GuardRuntime runtime;
   private static long fuel = Long.MAX_VALUE;
+
+  /** Exceeds {@link #fuel} by the steps that {@link #takeSteps} has not reported yet. */
+  private static long granted = Long.MAX_VALUE;
+
   private static long lines = Long.MAX_VALUE;
   private static long conditions = Long.MAX_VALUE;
   private static long answers = Long.MAX_VALUE;
@@ -309,6 +313,7 @@ public final class Guard implements GuardControl {
   public void connect(@Nullable GuardRuntime host) {
     runtime = host;
     fuel = Long.MAX_VALUE;
+    granted = fuel;
     probe(null);
     counts = true;
     changed = NOTHING;
@@ -325,8 +330,17 @@ public final class Guard implements GuardControl {
 
   @Override
   public void refuel(long iterations) {
+    long steps = granted - fuel;
     // Many a changed step makes a loop endless.
     fuel = changed == NOTHING ? iterations : Math.min(iterations, FUEL_OF_CHANGED);
+    granted = fuel + steps;
+  }
+
+  @Override
+  public long takeSteps() {
+    long steps = granted - fuel;
+    granted = fuel;
+    return steps;
   }
 
   @Override

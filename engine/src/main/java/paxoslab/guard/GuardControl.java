@@ -10,6 +10,9 @@ public interface GuardControl {
   /** Sets how many loop iterations and method calls may follow. */
   void refuel(long iterations);
 
+  /** The loop iterations and method calls since the last call of this method. */
+  long takeSteps();
+
   /** Sets what the code that follows does otherwise, or null. */
   void probe(@Nullable Probe probe);
 

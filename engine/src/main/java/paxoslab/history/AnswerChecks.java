@@ -41,6 +41,7 @@ public abstract class AnswerChecks {
   private final RuleEntry once;
   private final RuleEntry linearizable;
   final SearchLimits limits;
+  private final SearchLimits guesses;
 
   /**
    * Checks for one run.
@@ -62,6 +63,7 @@ public abstract class AnswerChecks {
     this.once = once;
     this.linearizable = linearizable;
     this.limits = limits;
+    this.guesses = limits.forExplaining();
   }
 
   /** Adds an event; returns the client's operation that it completes, or null. */
@@ -216,11 +218,15 @@ public abstract class AnswerChecks {
         .toList();
   }
 
+  /** True once {@link #fits} has used its budget, and returns false for any history. */
+  final boolean isOutOfGuesses() {
+    return guesses.isSpent();
+  }
+
   final boolean fits(List<Operation> history) {
-    int most = Math.min(limits.configurations(), MAX_GUESSES + 10 * history.size());
-    return Linearizability.outcome(
-            new History(model, history), new SearchLimits(limits.concurrent(), most))
-        == Outcome.LINEARIZABLE;
+    SearchLimits limit = guesses.atMost(MAX_GUESSES + 10 * history.size());
+    return !isOutOfGuesses()
+        && Linearizability.outcome(new History(model, history), limit) == Outcome.LINEARIZABLE;
   }
 
   /** The call, and the last reply to it before the wrong result, if the evidence has one. */

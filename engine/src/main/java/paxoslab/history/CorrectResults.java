@@ -22,6 +22,9 @@ final class CorrectResults {
   /** Each operation that may be left out costs a search of the whole history. */
   private static final int MAX_DEPENDENCIES = 500;
 
+  /** With more operations, whole chunks are left out first. */
+  private static final int MAX_SINGLY = 100;
+
   private final Call misfit;
   private final List<Call> calls;
   private final SearchLimits limits;
@@ -62,22 +65,36 @@ final class CorrectResults {
       return Optional.empty();
     }
     kept.add(misfit);
-    // Latest first, because a write can be removed only after the reads that saw it.
-    for (boolean shrunk = true; shrunk; ) {
-      shrunk = false;
-      for (Call call : kept.stream().sorted(Call.BY_COMPLETION.reversed()).toList()) {
-        List<Call> fewer = kept.stream().filter(other -> !other.equals(call)).toList();
-        // The write of a stale value stays: without it, nobody would have written that value.
-        boolean stays =
-            call.equals(misfit)
-                || call.operation().arguments().stream()
-                    .anyMatch(value -> value.equals(misfit.operation().answer()));
-        if (!stays && hasSameResults(fewer)) {
-          shrunk = kept.remove(call);
-        }
+    if (kept.size() > MAX_SINGLY) {
+      for (int chunk = kept.size() / 2; chunk > 1; chunk /= 2) {
+        removeChunks(kept, chunk);
       }
     }
+    int before;
+    do {
+      before = kept.size();
+      removeChunks(kept, 1);
+    } while (kept.size() < before);
     return Optional.of(kept.stream().sorted(Comparator.comparing(Call::index)).toList());
+  }
+
+  /** Latest first, because a write can be removed only after the reads that saw it. */
+  private void removeChunks(List<Call> kept, int chunk) {
+    List<Call> candidates =
+        kept.stream().filter(call -> !stays(call)).sorted(Call.BY_COMPLETION.reversed()).toList();
+    for (int from = 0; from < candidates.size() && !limits.isSpent(); from += chunk) {
+      List<Call> removed = candidates.subList(from, Math.min(from + chunk, candidates.size()));
+      if (hasSameResults(kept.stream().filter(call -> !removed.contains(call)).toList())) {
+        kept.removeAll(removed);
+      }
+    }
+  }
+
+  /** The write of a stale value stays: without it, nobody would have written that value. */
+  private boolean stays(Call call) {
+    return call.equals(misfit)
+        || call.operation().arguments().stream()
+            .anyMatch(value -> value.equals(misfit.operation().answer()));
   }
 
   private boolean hasSameResults(List<Call> some) {

@@ -121,13 +121,13 @@ public final class Linearizability {
             reads.size(),
             i -> search(reads.get(i), true, calls, limits).run() == Outcome.NOT_LINEARIZABLE);
     Call misfit = reads.get(last);
-    CorrectResults right = new CorrectResults(misfit, calls, limits);
+    CorrectResults right = new CorrectResults(misfit, calls, limits.forExplaining());
     Optional<List<Call>> dependencies = right.dependencies();
     // A model that names no keys makes every operation a candidate: too many for that search.
     List<Call> candidates = calls.size() <= MAX_CANDIDATES ? calls : dependencies.orElse(calls);
     SubHistory smallest = new SubHistory(misfit, candidates, limits);
     WrongResultExplainer wrong =
-        new WrongResultExplainer(misfit, calls, smallest.calls(), right, limits);
+        new WrongResultExplainer(misfit, calls, smallest.calls(), right, limits.forExplaining());
     return new KeyVerdict.NotLinearizable(
         misfit.key(),
         misfit.operation(),
@@ -136,7 +136,7 @@ public final class Linearizability {
         operations(smallest.calls()),
         operations(misfit.knownAmong(dependencies.orElse(List.of()))),
         smallest.minimal,
-        prefix(reads, last, calls, limits));
+        prefix(reads, last, calls, limits.forExplaining()));
   }
 
   /**
@@ -164,7 +164,7 @@ public final class Linearizability {
   /** The order before a get; before an earlier one, if it can't be found within the limits. */
   private static List<Operation> prefix(
       List<Call> reads, int before, List<Call> calls, SearchLimits limits) {
-    for (int i = before; i >= 0; i--) {
+    for (int i = before; i >= 0 && !limits.isSpent(); i--) {
       JointSearch search = search(reads.get(i), false, calls, limits);
       if (search.run() == Outcome.LINEARIZABLE) {
         return operations(search.order(reads.get(before).key()));

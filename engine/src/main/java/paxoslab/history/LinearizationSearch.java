@@ -24,6 +24,9 @@ import paxoslab.history.Timetable.Entry;
  * any more.
  */
 final class LinearizationSearch {
+  /** A configuration counts once more for this many invocations and completions in the history. */
+  private static final int EVENTS_PER_WEIGHT = 200;
+
   /**
    * A point of the search; everything that follows depends on it alone.
    *
@@ -50,7 +53,7 @@ final class LinearizationSearch {
   private final List<Entry> free;
   private final boolean freeReset;
   private final List<Entry> reads = new ArrayList<>();
-  private final int most;
+  private final SearchLimits limits;
 
   /** The number of configurations examined. */
   int configurations;
@@ -84,7 +87,7 @@ final class LinearizationSearch {
             .filter(write -> write.reset || changes(write))
             .toList();
     freeReset = free.stream().anyMatch(write -> write.reset);
-    most = limits.configurations();
+    this.limits = limits;
     if (!free.isEmpty()) {
       for (int i = times.nextRead[0]; i < times.size(); i = times.nextRead[i + 1]) {
         reads.add(times.events[i]);
@@ -99,9 +102,17 @@ final class LinearizationSearch {
 
   /** Searches; call it only once. */
   Outcome run() {
-    if (times.crowdedAt != null) {
+    if (times.crowdedAt != null || limits.isSpent()) {
       return Outcome.UNKNOWN;
     }
+    Outcome outcome = search();
+    // A lab's model copies its whole state at each step, and that state grows with the history.
+    long weight = unseen == null ? 1 + times.size() / EVENTS_PER_WEIGHT : 1;
+    limits.spend(weight * configurations);
+    return outcome;
+  }
+
+  private Outcome search() {
     advance();
     while (position < times.size()) {
       if (unseen != null && !isUnseen() && !isSeen()) {
@@ -113,7 +124,7 @@ final class LinearizationSearch {
         continue;
       }
       if (!isHopeless()) {
-        if (++configurations > most) {
+        if (++configurations > limits.configurations()) {
           return Outcome.UNKNOWN;
         }
         note();

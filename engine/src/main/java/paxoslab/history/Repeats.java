@@ -61,6 +61,9 @@ final class Repeats {
         again.put(one, times);
       }
     }
+    if (checks.isOutOfGuesses()) {
+      return Optional.empty(); // The remaining operations may include innocent ones.
+    }
     return Optional.of(of(again.keySet().iterator().next(), returned));
   }
 

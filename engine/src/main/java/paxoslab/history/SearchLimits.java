@@ -1,5 +1,8 @@
 package paxoslab.history;
 
+import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The limits of the search for one key, after which its verdict is "unknown".
  *
@@ -8,11 +11,47 @@ package paxoslab.history;
  * @param configurations the number of configurations to examine, 1 or more: sets of operations that
  *     may have taken effect, with the value that they leave; a million take some hundred megabytes
  *     at most
+ * @param budget shared with other searches, none of which begins once it is spent; or null
  */
-public record SearchLimits(int concurrent, int configurations) {
+public record SearchLimits(int concurrent, int configurations, @Nullable SearchBudget budget) {
   /** The number of bits in which a set of operations is stored. */
   static final int MOST_CONCURRENT = Long.SIZE;
 
+  /** The least budget for an explanation; it takes a second or two. */
+  private static final int EXPLAINING = 300_000;
+
   /** Limits that suit a present-day machine. */
   public static final SearchLimits DEFAULT = new SearchLimits(MOST_CONCURRENT, 1_000_000);
+
+  /** Limits for each search by itself. */
+  public SearchLimits(int concurrent, int configurations) {
+    this(concurrent, configurations, null);
+  }
+
+  /** The same limits for searches that report their configurations. */
+  public SearchLimits metered(LongConsumer meter) {
+    return new SearchLimits(concurrent, configurations, new SearchBudget(Long.MAX_VALUE, meter));
+  }
+
+  /** The same limits with a new budget, for all searches that explain one wrong result. */
+  SearchLimits forExplaining() {
+    return new SearchLimits(
+        concurrent,
+        configurations,
+        new SearchBudget(Math.max(configurations, EXPLAINING), this::spend));
+  }
+
+  SearchLimits atMost(int most) {
+    return new SearchLimits(concurrent, Math.min(configurations, most), budget);
+  }
+
+  void spend(long examined) {
+    if (budget != null) {
+      budget.spend(examined);
+    }
+  }
+
+  boolean isSpent() {
+    return budget != null && budget.isSpent();
+  }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.HistoryVerdict.Outcome;
@@ -52,9 +53,11 @@ public final class ServiceChecks extends AnswerChecks {
    * Checks for one run.
    *
    * @param run has each event before these checks see it, and no later one
+   * @param meter gets the number of configurations that each search has examined
    */
-  public ServiceChecks(Header header, RunIndex run, Model model, Consumer<Finding> sink) {
-    super(header, run, model, LabRules.ONCE, LabRules.LINEARIZABLE, LIMITS);
+  public ServiceChecks(
+      Header header, RunIndex run, Model model, Consumer<Finding> sink, LongConsumer meter) {
+    super(header, run, model, LabRules.ONCE, LabRules.LINEARIZABLE, LIMITS.metered(meter));
     this.servers = header.peers();
     this.sink = sink;
     this.state = model.initial();

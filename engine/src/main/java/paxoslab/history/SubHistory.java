@@ -48,9 +48,7 @@ final class SubHistory {
    */
   SubHistory(Call misfit, List<Call> calls, SearchLimits limits) {
     this.misfit = misfit;
-    this.limits =
-        new SearchLimits(
-            limits.concurrent(), Math.min(limits.configurations(), MAX_CONFIGURATIONS));
+    this.limits = limits.atMost(MAX_CONFIGURATIONS);
     mostWork = Math.min(MAX_WORK, Math.max(MAX_CONFIGURATIONS, limits.configurations()));
     candidates = candidates(misfit, calls);
     writes = alike(candidates);

@@ -214,7 +214,7 @@ final class WrongResultExplainer {
 
   /** True if the result would be correct had an operation been another one. */
   private boolean fitsIf(Call one, Operation instead) {
-    return fits(until(misfit, Call.with(calls, one, instead)));
+    return !limits.isSpent() && fits(until(misfit, Call.with(calls, one, instead)));
   }
 
   /** Two writes took effect in the wrong order: the result would be correct had they overlapped. */

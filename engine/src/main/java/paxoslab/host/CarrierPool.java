@@ -35,6 +35,7 @@ public final class CarrierPool implements AutoCloseable {
   private final int jobs;
   private final Predicate<Thread> starter;
   private final Console console = new Console();
+  private final WorkMeter work = new WorkMeter();
   private final TestLoopHook testLoops = new TestLoopHook();
   private volatile @Nullable TurnBreakpoint breakpoint;
   private volatile boolean filled;
@@ -118,6 +119,11 @@ public final class CarrierPool implements AutoCloseable {
 
   public TestLoopHook testLoops() {
     return testLoops;
+  }
+
+  /** The work of all runs on this pool. */
+  public WorkMeter work() {
+    return work;
   }
 
   Console console() {

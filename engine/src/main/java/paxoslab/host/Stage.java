@@ -162,6 +162,11 @@ public final class Stage {
     return switches;
   }
 
+  /** As {@link CarrierPool#work}. */
+  public WorkMeter work() {
+    return pool.work();
+  }
+
   /** Collects garbage for an audit. */
   public void collectGarbage() {
     FullCollection.run();
@@ -215,6 +220,7 @@ public final class Stage {
         // Every thread that waits on this stage waits for a baton that won't come.
         pool.abandon(held);
         StuckThreads.add(suspect);
+        work().add(WorkMeter.LOST_RUN);
         throw StuckTaskException.at(host, alarm.holdsLock(), frames(host, alarm));
       }
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -130,9 +131,14 @@ public record InstalledLab(
    * causes, and then to the linearizability check.
    */
   public Consumer<TraceEvent> checks(Header header, Consumer<Finding> sink) {
+    return checks(header, sink, configurations -> {});
+  }
+
+  /** The same with a meter for the configurations that the linearizability check examines. */
+  public Consumer<TraceEvent> checks(Header header, Consumer<Finding> sink, LongConsumer meter) {
     List<TraceEvent> run = new ArrayList<>();
     LawChecks messages = checksOf(declaration.laws(), header, run, sink);
-    ServiceChecks answers = new ServiceChecks(header, new RunIndex(run), model, sink);
+    ServiceChecks answers = new ServiceChecks(header, new RunIndex(run), model, sink, meter);
     List<Consumer<TraceEvent>> groups =
         below == null
             ? List.of()

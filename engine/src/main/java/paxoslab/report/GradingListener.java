@@ -12,7 +12,7 @@ public interface GradingListener {
   /** Parallel jobs have reached a test that has not begun yet. Called on their threads. */
   default void reaches(LessonMethod lesson, int index, int of) {}
 
-  /** A test's verdict is known. Shortening a failure may take another second. */
+  /** A test's verdict is known. Explaining a failure may take a few more seconds. */
   default void decided(LessonResult result) {}
 
   /** A lesson was played; those events of its runs that were kept are still there. */

@@ -47,6 +47,11 @@ final class Effort {
     explaining += cost;
   }
 
+  /** The cost of all replays so far. */
+  long explaining() {
+    return explaining;
+  }
+
   /** True once failing runs have used their budget, and should do only what grading needs. */
   boolean hasFailedMuch() {
     return failing > ALLOWANCE;

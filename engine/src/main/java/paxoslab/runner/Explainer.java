@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import paxoslab.explore.Budget;
+import paxoslab.explore.Shrinker;
 import paxoslab.host.ThreadRefusedException;
 import paxoslab.localize.FaultLocalizer;
 import paxoslab.localize.ReplayableTest;
@@ -24,6 +26,11 @@ final class Explainer {
    * has one.
    */
   private static final int LONGEST_OF_MANY = 2_000;
+
+  /** Ends a search, however deep in its replays it is. */
+  private static final class BudgetSpent extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
 
   private final LessonRuns runs;
   private final Effort effort;
@@ -98,11 +105,11 @@ final class Explainer {
     return replaced(trace, failure, withSource(blamed, runs.solution()));
   }
 
-  /** A replay of mutated code may need more threads than the run did, whose violation stands. */
+  /** The violation stands if its replays cost too much, or need more threads than the run did. */
   private Finding searched(Finding unexplained, Supplier<Finding> search) {
     try {
       return runs.quietly(search);
-    } catch (ThreadRefusedException e) {
+    } catch (BudgetSpent | ThreadRefusedException e) {
       return unexplained;
     }
   }
@@ -114,6 +121,18 @@ final class Explainer {
   }
 
   private ReplayableTest test(LessonMethod lesson, Trace trace) {
-    return new SeededLesson(runs, effort, lesson, trace.header().seed());
+    Budget budget =
+        new Budget(
+            Shrinker.MOST_EVENTS,
+            () -> runs.pool().work().total() + effort.explaining() / Effort.ofEvent(lesson));
+    Runnable checkpoint =
+        () -> {
+          runs.checkpoint().run();
+          if (budget.isSpent()) {
+            throw new BudgetSpent();
+          }
+        };
+    LessonRuns limited = new LessonRuns(runs.solution(), runs.pool(), runs.factory(), checkpoint);
+    return new SeededLesson(limited, effort, lesson, trace.header().seed());
   }
 }

@@ -152,6 +152,7 @@ final class LessonRun implements ReplayableRun {
   @Override
   public List<List<Effect>> replayAlone(
       int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
+    checkpoint.run();
     Stage stage = new Stage(pool);
     List<Host> hosts = hosts(stage, ClassCopy.STOPPING);
     try {
@@ -239,6 +240,7 @@ final class LessonRun implements ReplayableRun {
               stack,
               List.copyOf(supervisor.measurements()));
       meter.accept(Effort.of(lesson, run));
+      pool.work().addChecks(supervisor.configurations());
       return run;
     } finally {
       hosts.forEach(Host::release);

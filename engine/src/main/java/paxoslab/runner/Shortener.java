@@ -71,9 +71,7 @@ public final class Shortener {
     List<String> bug = BugKey.of(finding);
     Integer before = done.get(bug);
     boolean worthShrinking =
-        !UNSHRINKABLE_RULES.contains(finding.rule())
-            && !StuckTaskException.isCause(finding.cause())
-            && !Cause.TOO_MANY_WAIT.id().equals(finding.cause())
+        isShrinkable(finding)
             && !failing.trace().events().isEmpty()
             && (before == null ? done.size() < MOST : CLEARER * (long) failing.events() < before);
     if (!worthShrinking) {
@@ -89,6 +87,13 @@ public final class Shortener {
     return shortened;
   }
 
+  /** False if no shorter run is searched for this kind of violation. */
+  public static boolean isShrinkable(Finding finding) {
+    return !UNSHRINKABLE_RULES.contains(finding.rule())
+        && !StuckTaskException.isCause(finding.cause())
+        && !Cause.TOO_MANY_WAIT.id().equals(finding.cause());
+  }
+
   private LessonResult withShortest(LessonRunner runner, LessonResult result, SeedRun failing) {
     Finding found = failing.failure().orElseThrow();
     long share = share(runner, result.lesson(), failing, found);
@@ -96,7 +101,7 @@ public final class Shortener {
         > (found.severity() == Severity.HARD ? share : Math.min(share, MAX_TIMEOUT_EVENTS))) {
       return result; // A few attempts would use up the budget.
     }
-    Budget budget = new Budget(share);
+    Budget budget = runner.budget(result.lesson(), share);
     ShrinkResult shortest = runner.shrink(result.lesson(), failing, budget);
     left -= (share - budget.left()) * Effort.ofEvent(result.lesson());
     Finding shortened = shortest.trace().failure().orElseThrow();
@@ -106,7 +111,8 @@ public final class Shortener {
       // The shorter run violates the same rule, but has another cause.
       shortest = new ShrinkResult(failing.trace(), shortest.runs(), false);
     }
-    Budget tries = new Budget(DIVERGENCE_BUDGET / Effort.ofEvent(result.lesson()));
+    Budget tries =
+        runner.budget(result.lesson(), DIVERGENCE_BUDGET / Effort.ofEvent(result.lesson()));
     Divergence divergence = runner.nearest(result.lesson(), shortest, tries).orElse(null);
     return new LessonResult(result.lesson(), result.runs(), shortest, divergence);
   }

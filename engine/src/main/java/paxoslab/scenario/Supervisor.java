@@ -63,6 +63,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final Set<String> noted;
   private final List<Finding> brokenLaws = new ArrayList<>();
   private final List<Measurement> measurements = new ArrayList<>();
+  private long configurations;
   private boolean faultReported;
   private boolean failsOnClaims;
   private boolean warnsIfUndecided;
@@ -94,7 +95,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
     this.noted = noted;
     this.base = new BaseAllowance(header);
     this.checks = new Checks(header, this::found);
-    this.service = lab == null ? null : lab.checks(header, this::found);
+    this.service =
+        lab == null ? null : lab.checks(header, this::found, more -> configurations += more);
     this.causality = apart || lab != null ? null : new Causality(checks.book(), this::found);
   }
 
@@ -111,6 +113,11 @@ public final class Supervisor implements Consumer<TraceEvent> {
   /** The violations and warnings so far. */
   public List<Finding> findings() {
     return findings;
+  }
+
+  /** The configurations that the linearizability checks have examined so far. */
+  public long configurations() {
+    return configurations + checks.configurations();
   }
 
   /** The costs that the test has measured so far. */

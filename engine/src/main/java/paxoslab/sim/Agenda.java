@@ -110,7 +110,8 @@ final class Agenda {
       Item item = picked.next(now);
       next = item == null ? null : new Due(now + 1, order++, 0, item);
     }
-    return next == null ? due : next;
+    // The picker may have scheduled an action instead.
+    return next == null ? earliest() : next;
   }
 
   boolean isEmpty() {

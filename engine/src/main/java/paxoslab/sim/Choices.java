@@ -240,7 +240,7 @@ public final class Choices {
   }
 
   /** Records a choice, also one that somebody else made; returns it. */
-  long record(String key, long chosen) {
+  public long record(String key, long chosen) {
     if (chosen != 0 && records) {
       made.add(new Choice(key, chosen));
     }

@@ -230,7 +230,11 @@ class RecordedOrderTest {
     List<Finding> findings = new ArrayList<>();
     ServiceChecks checks =
         new ServiceChecks(
-            header(Map.of(Header.LAB, "register")), new RunIndex(events), register, findings::add);
+            header(Map.of(Header.LAB, "register")),
+            new RunIndex(events),
+            register,
+            findings::add,
+            configurations -> {});
     events.forEach(checks::on);
     return findings;
   }

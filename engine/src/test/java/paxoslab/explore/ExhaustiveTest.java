@@ -116,4 +116,13 @@ class ExhaustiveTest {
 
     assertThat(all.gaps()).containsExactly(gap);
   }
+
+  @Test
+  void bugThatNeedsALateStartIsFoundAndReplays() {
+    Solution flawed =
+        GoodPeer.but("slot(seq).busy = true;", "slot(seq).busy = true; slot(seq).na = -1;");
+    Exhaustive all = new Exhaustive(flawed, pool, new Scope(3, 2, 1));
+    Trace failing = all.run(() -> true, traces -> {}).orElseThrow().trace();
+    assertThat(Schedules.replay(flawed, pool, failing).failure()).isEqualTo(failing.failure());
+  }
 }

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -192,6 +193,21 @@ class LabHistoryTest {
     SearchLimits few = new SearchLimits(64, 1_000);
     assertThat(Linearizability.check(history, few, (done, keys) -> {}).outcome())
         .isEqualTo(HistoryVerdict.Outcome.UNKNOWN);
+  }
+
+  @Test
+  void explanationOfALongHistoryHasABudget() throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (int i = 1; i <= 450; i++) {
+      lines.add(add(0, 1, i, 10 * i, 10 * i + 5));
+    }
+    lines.add(add(0, 1, -1, 5_000, 5_005));
+    AtomicLong work = new AtomicLong();
+    SearchLimits limits = new SearchLimits(64, 100_000).metered(work::addAndGet);
+    HistoryVerdict verdict =
+        Linearizability.check(read(lines.toArray(String[]::new)), limits, (done, keys) -> {});
+    assertThat(verdict.outcome()).isEqualTo(HistoryVerdict.Outcome.NOT_LINEARIZABLE);
+    assertThat(work.get()).isBetween(1L, 700_000L);
   }
 
   /** A service whose clients get numbers of 32 bits. */

@@ -3,15 +3,19 @@ package paxoslab.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
+import paxoslab.host.local.LocalHosts;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
@@ -129,5 +133,30 @@ class ShortRunTest {
     SeedRun sooner = new SeedRun(run.trace(), 1, run.remoteCalls());
     LessonResult clearer = new LessonResult(result.lesson(), List.of(sooner));
     assertThat(shortener.shorten(runner, clearer).shortest()).isNotNull();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"while (seq == 3) {}", "for (int i = 0; i < 10_000_000; i++) {} assert seq < 3;"})
+  void loopsAreChargedToTheSearch(String loop) {
+    LessonRunner slow =
+        new LessonRunner(
+            GoodPeer.but("slot(seq).busy = true;", "slot(seq).busy = true; " + loop), pool);
+    SeedRun failing = slow.run(lesson("noise"), 1);
+    ShrinkResult shrunk =
+        slow.shrink(lesson("noise"), failing, slow.budget(lesson("noise"), 150_000));
+    assertThat(shrunk.complete()).isFalse();
+    assertThat(shrunk.runs()).isLessThan(5);
+  }
+
+  @Test
+  void verdictComesBeforeAnyReplay() {
+    List<String> calls = new ArrayList<>();
+    Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
+    LessonRunner watched =
+        new LessonRunner(flawed, pool, new LocalHosts(flawed), () -> calls.add("run"));
+    RunOptions oneSeed = new RunOptions(0, failing(lesson("noise")).seed(), false);
+    watched.run(lesson("noise"), oneSeed, result -> calls.add("verdict"));
+    assertThat(calls).startsWith("run", "verdict", "run");
   }
 }

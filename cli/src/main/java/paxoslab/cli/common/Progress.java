@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.report.GradingListener;
 import paxoslab.runner.LessonMethod;
+import paxoslab.trace.Finding;
 
 /**
  * One line on a terminal with the progress of a long command; it disappears when the command ends.
@@ -61,6 +62,19 @@ public final class Progress implements GradingListener, AutoCloseable {
       now = what.get();
       stale = false;
     }
+  }
+
+  /** The line that reports a failure before the search for its explanation begins. */
+  public static String verdict(String subject, Finding violation) {
+    return "%s fails (%s). Looking for an explanation.\n\n".formatted(subject, violation.rule());
+  }
+
+  /** Prints the {@link #verdict} of a search, also if there is no terminal. */
+  public synchronized void found(Finding violation) {
+    clear();
+    err.print(verdict("A run", violation));
+    err.flush();
+    now = "";
   }
 
   /** Removes the line, to make room for output; it comes back by itself. */

@@ -64,7 +64,7 @@ import picocli.CommandLine.ParseResult;
       "long delays, reordering, partitions or stalled links. Then the network heals,",
       "and all peers must learn the decision. The first run that violates a rule is",
       "shortened, explained, and written to target/lab/explore-SEED.jsonl.",
-      "With --exhaustive, it tries every order in which prepares, accepts and",
+      "With --exhaustive, it tries every order in which starts, prepares, accepts and",
       "their replies can arrive at a peer, on a network without other faults. If a peer",
       "sends them after a timer, it tries only some orders, and says so.",
       "",
@@ -382,6 +382,9 @@ public final class ExploreCommand extends LabCommand {
       throws IOException {
     if (failing == null) {
       return null;
+    }
+    try (Progress progress = progress()) {
+      progress.found(failing.failure().orElseThrow());
     }
     String name = exhaustive ? "all" : String.valueOf(failing.trace().header().seed());
     return FailingRun.write(failing, shorten.apply(failing), schedules, output(), name);

@@ -111,6 +111,7 @@ public record ExtraSearch(
     if (failing == null) {
       return passed(CheckedRuns.of(search.coverage()));
     }
+    progress.found(failing.failure().orElseThrow());
     String name = String.valueOf(failing.trace().header().seed());
     FailingRun broken =
         FailingRun.write(failing, schedules.shortest(failing), schedules, output, name);

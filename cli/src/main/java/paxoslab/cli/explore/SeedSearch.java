@@ -56,7 +56,7 @@ final class SeedSearch {
       }
       // A history that is too concurrent to check says nothing about the solution.
       if (run.failure().filter(found -> !isUndecided(found)).isPresent()) {
-        progress.now("looking for the shortest run");
+        progress.found(run.failure().orElseThrow());
         return Optional.of(new LessonResult(lesson, List.of(run), runner.shrink(lesson, run)));
       }
     }

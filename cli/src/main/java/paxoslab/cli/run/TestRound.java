@@ -49,6 +49,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.PeerOutput;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
+import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -375,6 +376,12 @@ final class TestRound {
         String id = result.lesson().id();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
+      } else if (!failed && !isJson()) {
+        result
+            .firstFailure()
+            .flatMap(SeedRun::failure)
+            .filter(Shortener::isShrinkable)
+            .ifPresent(violation -> show(Progress.verdict(result.lesson().id(), violation)));
       }
     }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.KvResult;
@@ -55,15 +56,16 @@ public final class StoreChecks extends AnswerChecks {
    * Checks for one run.
    *
    * @param run has each event before these checks see it
+   * @param meter gets the number of configurations that each search has examined
    */
-  public StoreChecks(Header header, RunIndex run, Consumer<Finding> sink) {
+  public StoreChecks(Header header, RunIndex run, Consumer<Finding> sink, LongConsumer meter) {
     super(
         header,
         run,
         KeyValueStore.MODEL,
         StoreRules.KV_ONCE,
         StoreRules.KV_LINEARIZABLE,
-        SearchLimits.DEFAULT);
+        SearchLimits.DEFAULT.metered(meter));
     this.servers = header.peers();
     this.log = new ServerLog(run);
     this.early = new EarlyReplies(header, run, log);

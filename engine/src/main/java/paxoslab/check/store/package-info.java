@@ -5,7 +5,7 @@
  * <p>Imports {@code history}, {@code rules}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
- * StoreChecks checks = new StoreChecks(header, run, findings::add);
+ * StoreChecks checks = new StoreChecks(header, run, findings::add, configurations -> {});
  * }</pre>
  */
 package paxoslab.check.store;

@@ -203,6 +203,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
       node.inline("status", asking);
     }
     node.output.flush();
+    node.stage.work().addTurn(node.guard.takeSteps(), node.effects.limits.characters());
     if (node.probes.hasStopped()) {
       node.probes.takeStop().ifPresent(node.effects::add);
     }

@@ -33,6 +33,11 @@ final class UsageMeter {
     writtenAtOnce = 0;
   }
 
+  /** The characters sent and written in this turn. */
+  long characters() {
+    return sentAtOnce + writtenAtOnce;
+  }
+
   @Nullable Excess spawned() {
     spawned++;
     return spawned > Limits.MOST_EFFECTS
