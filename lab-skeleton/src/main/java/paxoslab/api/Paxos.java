@@ -31,7 +31,7 @@ public interface Paxos {
    * decision learns it once it starts the instance. Instances may be started in any order, with
    * gaps.
    *
-   * @param seq the instance, from 0 to {@code Integer.MAX_VALUE - 1}
+   * @param seq the instance, 0 or above
    * @param value the value to propose, never null; of the types listed at {@link Env#call}
    */
   void start(int seq, Object value);

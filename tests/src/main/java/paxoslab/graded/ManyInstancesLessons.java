@@ -115,5 +115,11 @@ class ManyInstancesLessons {
       cluster.awaitDecided(seq, 3);
       cluster.expectValue(seq, "v" + seq);
     }
+    cluster.added(
+        "highest-instance",
+        () -> {
+          PeerGroup.startEverywhere(cluster, 1_000_000_000, "last");
+          cluster.awaitDecided(1_000_000_000, 3);
+        });
   }
 }
