@@ -12,6 +12,7 @@ public final class WorkMeter {
   public static final int LOST_RUN = 10_000_000;
 
   private static final int CHARACTERS_PER_STEP = 10;
+  private static final int STEPS_PER_READ = 10;
   private static final int STEPS_PER_BLOCK = 1_000;
   private static final int COST_OF_STEP_BLOCK = 5;
   private static final int CONFIGURATIONS_PER_BLOCK = 10_000;
@@ -29,9 +30,12 @@ public final class WorkMeter {
     }
   }
 
-  /** Adds a turn's loop iterations and calls, and the characters that it sent and wrote. */
-  public void addTurn(long steps, long characters) {
-    add((steps + characters / CHARACTERS_PER_STEP) / STEPS_PER_BLOCK * COST_OF_STEP_BLOCK);
+  /**
+   * Adds a turn's loop iterations and calls, its disk reads, and its sent and written characters.
+   */
+  public void addTurn(long steps, long reads, long characters) {
+    long all = steps + reads * STEPS_PER_READ + characters / CHARACTERS_PER_STEP;
+    add(all / STEPS_PER_BLOCK * COST_OF_STEP_BLOCK);
   }
 
   /** Adds the configurations that a run's linearizability checks examined. */

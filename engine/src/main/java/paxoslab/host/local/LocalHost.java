@@ -203,7 +203,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
       node.inline("status", asking);
     }
     node.output.flush();
-    node.stage.work().addTurn(node.guard.takeSteps(), node.effects.limits.characters());
+    node.effects.limits.endTurn(node.guard.takeSteps(), node.stage.work());
     if (node.probes.hasStopped()) {
       node.probes.takeStop().ifPresent(node.effects::add);
     }

@@ -72,6 +72,7 @@ final class PeerDisk implements Disk {
   @SuppressWarnings("unchecked")
   public <T> T read(String name, T otherwise) {
     dropLine();
+    node.effects.limits.read(1);
     Value value = held.get(folder + name);
     return value == null ? otherwise : (T) Objects.requireNonNull(node.marshal.toObject(value));
   }
@@ -87,6 +88,7 @@ final class PeerDisk implements Disk {
   @Override
   public List<String> names() {
     dropLine();
+    node.effects.limits.read(held.size());
     return held.keySet().stream()
         .filter(name -> name.startsWith(folder))
         .map(name -> name.substring(folder.length()))

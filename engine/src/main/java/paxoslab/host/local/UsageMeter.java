@@ -6,6 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Limits;
+import paxoslab.host.WorkMeter;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Messages;
@@ -21,6 +22,7 @@ final class UsageMeter {
   private long sent;
   private long written;
   private long printedAtOnce;
+  private long reads;
 
   /** A limit that was exceeded, and the rule that this breaks. */
   record Excess(RuleEntry rule, String text) {}
@@ -28,14 +30,20 @@ final class UsageMeter {
   void newTurn() {
     kinds.clear();
     spawned = 0;
+    reads = 0;
     printedAtOnce = 0;
     sentAtOnce = 0;
     writtenAtOnce = 0;
   }
 
-  /** The characters sent and written in this turn. */
-  long characters() {
-    return sentAtOnce + writtenAtOnce;
+  /** Counts reads of the disk's records, which have no limit. */
+  void read(int records) {
+    reads += records;
+  }
+
+  /** Reports a turn that took this many loop iterations and calls. */
+  void endTurn(long steps, WorkMeter work) {
+    work.addTurn(steps, reads, sentAtOnce + writtenAtOnce);
   }
 
   @Nullable Excess spawned() {
