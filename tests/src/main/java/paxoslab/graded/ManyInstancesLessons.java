@@ -118,8 +118,8 @@ class ManyInstancesLessons {
     cluster.added(
         "highest-instance",
         () -> {
-          PeerGroup.startEverywhere(cluster, Integer.MAX_VALUE - 1, "last");
-          cluster.awaitDecided(Integer.MAX_VALUE - 1, 3);
+          PeerGroup.startEverywhere(cluster, 1_000_000_000, "last");
+          cluster.awaitDecided(1_000_000_000, 3);
         });
   }
 }

@@ -203,6 +203,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
       node.inline("status", asking);
     }
     node.output.flush();
+    node.effects.limits.endTurn(node.guard.takeSteps(), node.stage.work());
     if (node.probes.hasStopped()) {
       node.probes.takeStop().ifPresent(node.effects::add);
     }
