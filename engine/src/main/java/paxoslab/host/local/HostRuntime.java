@@ -272,7 +272,7 @@ final class HostRuntime implements GuardRuntime {
 
   @Override
   public boolean isLocated() {
-    String here = StudentCode.describe(node.code.stack(1).get(0));
+    String here = node.code.stack(1).stream().map(StudentCode::describe).findFirst().orElse("");
     return node.effects.soFar().stream()
         .anyMatch(effect -> effect instanceof Effect.Located it && here.equals(it.at()));
   }

@@ -10,6 +10,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.solution.bytecode.RecordMethods;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
@@ -61,7 +62,10 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
         break;
       }
       // The class that Java makes for a lambda has no source.
-      if (isStudents(frame) && frame.getFileName() != null && frames.size() < MOST_FRAMES) {
+      if (isStudents(frame)
+          && frame.getFileName() != null
+          && frame.getLineNumber() != RecordMethods.GENERATED_LINE
+          && frames.size() < MOST_FRAMES) {
         frames.add(describe(frame));
       }
     }
@@ -95,6 +99,7 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
                 frames
                     .takeWhile(f -> !isAnotherTasks(f.getClassName()))
                     .filter(f -> f.getClassName().startsWith(own))
+                    .filter(f -> f.getLineNumber() != RecordMethods.GENERATED_LINE)
                     .limit(most)
                     .map(StackWalker.StackFrame::toStackTraceElement)
                     .toList());

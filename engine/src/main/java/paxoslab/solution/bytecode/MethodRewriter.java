@@ -13,6 +13,7 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TryCatchBlockNode;
@@ -105,8 +106,14 @@ final class MethodRewriter extends GeneratorAdapter {
     int access = method.access & ~Opcodes.ACC_SYNCHRONIZED;
     String[] exceptions = method.exceptions.toArray(String[]::new);
     MethodNode out = new MethodNode(access, method.name, method.desc, method.signature, exceptions);
+    boolean generated = RecordMethods.isGenerated(owner, method);
+    for (AbstractInsnNode insn : method.instructions) {
+      if (generated && insn instanceof LineNumberNode number) {
+        number.line = RecordMethods.GENERATED_LINE;
+      }
+    }
     MethodRewriter rewriter = new MethodRewriter(owner, method, student, out);
-    if (stops) {
+    if (stops && !generated) {
       LineStops.add(method);
     }
     method.accept(rewriter);
@@ -157,7 +164,7 @@ final class MethodRewriter extends GeneratorAdapter {
   @Override
   public void visitCode() {
     super.visitCode();
-    if (line > 0) {
+    if (Stream.of(method.instructions.toArray()).anyMatch(LineNumberNode.class::isInstance)) {
       // Otherwise the guard's own failures at a call would show no line.
       entry = mark();
       mv.visitLineNumber(line, entry);

@@ -1,6 +1,7 @@
 package paxoslab.solution.bytecode;
 
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Label;
@@ -10,9 +11,12 @@ import org.objectweb.asm.commons.GeneratorAdapter;
 import org.objectweb.asm.commons.Method;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.RecordComponentNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Replaces a record's implicit {@code equals} and {@code hashCode} by ordinary code with the same
@@ -20,6 +24,9 @@ import org.objectweb.asm.tree.RecordComponentNode;
  * optimizing JIT, slow to run. Invariants compare messages and look up keys at every event.
  */
 public final class RecordMethods {
+  /** The line number that a student's generated methods get, so that reports name their caller. */
+  public static final int GENERATED_LINE = 0;
+
   private static final String BOOTSTRAP = "java/lang/runtime/ObjectMethods";
   private static final Type OBJECTS = Type.getType(Objects.class);
 
@@ -60,6 +67,27 @@ public final class RecordMethods {
       writeHashCode(code);
     }
     return plain;
+  }
+
+  /** True for a record's implicit methods, and for its plain accessors and constructor. */
+  static boolean isGenerated(ClassNode owner, MethodNode method) {
+    if (!"java/lang/Record".equals(owner.superName)) {
+      return false;
+    }
+    boolean isMember =
+        method.name.equals("<init>")
+            || owner.fields.stream().anyMatch(field -> field.name.equals(method.name));
+    return isImplicit(method)
+        || (isMember
+            && Stream.of(method.instructions.toArray()).allMatch(RecordMethods::onlyCopies));
+  }
+
+  private static boolean onlyCopies(AbstractInsnNode insn) {
+    return insn.getOpcode() < 0
+        || insn instanceof VarInsnNode
+        || insn instanceof FieldInsnNode
+        || (insn.getOpcode() >= Opcodes.IRETURN && insn.getOpcode() <= Opcodes.RETURN)
+        || (insn instanceof MethodInsnNode call && call.owner.equals("java/lang/Record"));
   }
 
   private static boolean isImplicit(MethodNode method) {
