@@ -6,18 +6,23 @@ import java.time.Duration;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Rule;
 import paxoslab.sim.World;
+import paxoslab.trace.Header;
 
 /**
  * Controls the network and the virtual time of a test, in any lab. Steps take no virtual time; only
  * {@link #run} and the await methods let time pass.
  */
 public abstract sealed class LessonNetwork permits Cluster, Service {
+  private static final Pattern NAME = Pattern.compile("[^\\s|]*[^\\s|\\d][^\\s|]*");
+
   final World world;
   final Supervisor supervisor;
 
@@ -45,9 +50,33 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
     return world.peers() / 2 + 1;
   }
 
-  /** Cuts the links between groups, such as {@code "0 2 | 1 3 | 4"}. */
+  /**
+   * Cuts the links between groups of nodes, given by name or index, such as {@code "p0 p2 | p1"} or
+   * {@code "0 2 | 1"}. A client that is not named reaches all.
+   */
   public void partition(String groups) {
-    player.step("partition", () -> world.partition(groups));
+    String indices = NAME.matcher(groups).replaceAll(name -> String.valueOf(node(name.group())));
+    player.step("partition", () -> world.partition(indices));
+  }
+
+  /**
+   * The index of a node by its name, such as {@code s0} or {@code c1}.
+   *
+   * @throws IllegalArgumentException if there is none
+   */
+  public int node(String name) {
+    for (int node = 0; node < world.nodes(); node++) {
+      if (supervisor.name(node).equals(name)) {
+        return node;
+      }
+    }
+    throw new IllegalArgumentException(
+        "no node %s takes part; there are %s"
+            .formatted(
+                name,
+                supervisor.header().nodes().stream()
+                    .map(Header.Node::name)
+                    .collect(Collectors.joining(", "))));
   }
 
   /** Ends all partitions, cuts, clogs and deafness. */

@@ -10,8 +10,6 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +21,6 @@ import paxoslab.scenario.TwinCheck;
 import paxoslab.sim.Completion;
 import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.SentRecords;
 import paxoslab.trace.TraceEvent;
@@ -42,7 +39,6 @@ import paxoslab.wire.Value;
  * @param <C> the interface of the clients that students write
  */
 public sealed class Service<C> extends LessonNetwork permits Store {
-  private static final Pattern NAME = Pattern.compile("[^\\s|]+");
 
   final Cluster cluster;
   private final String progress;
@@ -162,38 +158,9 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     cluster.peer(server).restart();
   }
 
-  /**
-   * Cuts the links between groups of servers and clients, such as {@code "s0 c0 | s1 s2 c1"}; a
-   * client that is not named reaches all.
-   */
-  @Override
-  public void partition(String groups) {
-    super.partition(NAME.matcher(groups).replaceAll(name -> String.valueOf(node(name.group()))));
-  }
-
   /** The name of a node, such as {@code s0}. */
   public String name(int node) {
     return supervisor.name(node);
-  }
-
-  /**
-   * The index of a node by its name, such as {@code s0} or {@code c1}.
-   *
-   * @throws IllegalArgumentException if there is none
-   */
-  public int node(String name) {
-    for (int node = 0; node < world.nodes(); node++) {
-      if (supervisor.name(node).equals(name)) {
-        return node;
-      }
-    }
-    throw new IllegalArgumentException(
-        "no node %s takes part; there are %s"
-            .formatted(
-                name,
-                supervisor.header().nodes().stream()
-                    .map(Header.Node::name)
-                    .collect(Collectors.joining(", "))));
   }
 
   /**
