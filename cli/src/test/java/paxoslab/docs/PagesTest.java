@@ -40,9 +40,14 @@ class PagesTest {
     }
   }
 
-  /** The same with the handouts of labs. */
+  /** The same with the handouts and galleries of labs. */
   static Stream<String> linking() throws IOException {
-    Stream<String> labs = Labs.names(ROOT).stream().map("labs/%s/handout.md"::formatted);
+    Stream<String> labs =
+        Labs.names(ROOT).stream()
+            .flatMap(
+                lab ->
+                    Stream.of("labs/" + lab + "/handout.md", "labs/" + lab + "/gallery/README.md"))
+            .filter(name -> Files.exists(ROOT.resolve(name)));
     return Stream.concat(pages(), labs);
   }
 
@@ -144,6 +149,7 @@ class PagesTest {
     Path folder = first ? ROOT : ROOT.resolve(name).getParent();
     for (String link : page(name).links()) {
       assertThat(folder.resolve(link)).as(name).exists();
+      assertThat(link).as("%s should link to a gallery's section", name).doesNotEndWith(".jsonl");
     }
   }
 

@@ -39,7 +39,8 @@ final class MarkdownPages {
    *
    * @param from the students' tree; no other file is read
    * @param to the site's folder
-   * @param lectures a link to the trace of one of these leads to its page
+   * @param lectures a link to the trace of one of these, or to its section of a gallery, leads to
+   *     its page
    */
   MarkdownPages(Path from, Path to, List<Site.Lecture> lectures) throws IOException {
     this.lectures = lectures;
@@ -130,13 +131,34 @@ final class MarkdownPages {
       return null;
     }
     String fragment = uri.getRawFragment() == null ? "" : "#" + uri.getRawFragment();
+    Path pictured = picturedRun(target, uri.getFragment());
     for (Site.Lecture lecture : lectures) {
-      if (lecture.file().equals(target)) {
+      if (lecture.file().equals(pictured)) {
+        return top(page) + Html.url(lecture.page());
+      } else if (lecture.file().equals(target)) {
         return top(page) + Html.url(lecture.page()) + fragment;
       }
     }
     publish(from.relativize(target).toString().replace('\\', '/'));
     return pageOf(uri.getRawPath()) + fragment;
+  }
+
+  /** The trace beside the picture in a section of a gallery's page; null for any other target. */
+  private static @Nullable Path picturedRun(Path page, @Nullable String section)
+      throws IOException {
+    if (section == null || !page.endsWith("gallery/README.md")) {
+      return null;
+    }
+    IdGenerator ids = IdGenerator.builder().build();
+    boolean inSection = false;
+    for (Node node : descendants(parse(page))) {
+      if (node instanceof Heading) {
+        inSection = ids.generateId(text(node)).equals(section);
+      } else if (inSection && node instanceof Image picture) {
+        return page.resolveSibling(picture.getDestination().replaceFirst("\\.png$", ".jsonl"));
+      }
+    }
+    return null;
   }
 
   /** Replaces a link or an image that leads nowhere by its text. */

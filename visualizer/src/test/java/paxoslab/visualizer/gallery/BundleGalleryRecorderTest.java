@@ -44,7 +44,9 @@ class BundleGalleryRecorderTest {
   void anotherCourseGetsEveryFileAgainWithoutRaft(String base, String leaders) throws IOException {
     Map<String, byte[]> files = recordedOn(base);
 
-    assertThat(files).containsOnlyKeys(ROOT.resolve("labs/kv/gallery").toFile().list());
+    assertThat(files)
+        .containsOnlyKeys(
+            ROOT.resolve("labs/kv/gallery").toFile().list((in, name) -> !name.endsWith(".md")));
     assertThat(new String(files.get("old-value.jsonl"), StandardCharsets.UTF_8))
         .contains("PrepareArgs")
         .doesNotContainIgnoringCase("raft");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,12 @@ class LecturesTest {
   void eachPaxosLectureIsLinkedFromItsHandout() throws IOException {
     for (LabContents lab : LabContents.all(ROOT)) {
       for (Path run : lab.runs(ROOT).stream().filter(one -> one.startsWith(PAXOS)).toList()) {
-        assertThat(ROOT.resolve(lab.handout())).content().contains(run.getFileName() + ")");
+        String page = Files.readString(PAXOS.resolve("README.md"));
+        int heading = page.lastIndexOf("### ", page.indexOf(run.getFileName().toString())) + 4;
+        String title =
+            page.substring(heading, page.indexOf('\n', heading)).toLowerCase(Locale.ROOT);
+        String anchor = title.replaceAll("[^\\w -]", "").replace(' ', '-');
+        assertThat(ROOT.resolve(lab.handout())).content().contains("README.md#" + anchor + ")");
       }
     }
   }

@@ -27,7 +27,7 @@ class MarkdownPagesTest {
                 folder.resolve("site"),
                 List.of(
                     new Site.Lecture(
-                        "Votes", folder.resolve("tree/runs/a.jsonl"), "lectures/A/a & b.html")))
+                        "Votes", folder.resolve("tree/gallery/a.jsonl"), "lectures/A/a & b.html")))
             .publish("README.md");
     return Files.readString(folder.resolve("site").resolve(page));
   }
@@ -67,15 +67,23 @@ class MarkdownPagesTest {
 
   @Test
   void aLinkToALecturesTraceLeadsToItsPage() throws IOException {
-    put("tree/runs/a.jsonl", "{}");
-    put("tree/docs/rules.md", "[Votes](../runs/a.jsonl#slide-2)");
+    put("tree/gallery/a.jsonl", "{}");
+    put("tree/docs/rules.md", "[Votes](../gallery/a.jsonl#slide-2)");
 
     publish("[rules](docs/rules.md)");
 
     assertThat(folder.resolve("site/docs/rules.html"))
         .content()
         .contains("href=\"../lectures/A/a%20%26%20b.html#slide-2\"");
-    assertThat(folder.resolve("site/runs")).doesNotExist();
+    assertThat(folder.resolve("site/gallery")).doesNotExist();
+  }
+
+  @Test
+  void aLinkToALecturesSectionOfTheGalleryLeadsToItsPage() throws IOException {
+    put("tree/gallery/README.md", "## All\n\n### Votes: why?\n\n![run](a.png)");
+
+    assertThat(publish("[one](gallery/README.md#votes-why) [all](gallery/README.md#all)"))
+        .contains("href=\"lectures/A/a%20%26%20b.html\"", "href=\"gallery/README.html#all\"");
   }
 
   @Test
