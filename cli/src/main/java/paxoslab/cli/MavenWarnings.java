@@ -8,11 +8,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.bundle.TestSources;
 import paxoslab.bundle.TreeUpdate;
+import paxoslab.cli.common.CourseFile;
 import paxoslab.lab.Labs;
 import paxoslab.report.TraceFolder;
 import paxoslab.report.WhyFile;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Assignment;
 
 /** Warns about differences between a student's Maven build and what the grader would do. */
 final class MavenWarnings {
@@ -31,13 +33,39 @@ final class MavenWarnings {
         labs.add(slash < 0 ? "" : path.substring(sources.length(), slash));
       }
     }
+    for (String lab : labs) {
+      try {
+        SolutionFinder.compile(Labs.sources(lab, "skeleton", root), root);
+      } catch (SolutionException e) {
+        // Maven may stop before the tests, and "./lab why" must not explain older code.
+        WhyFile.in(TraceFolder.of(root)).delete();
+        return "\nYour code for %s doesn't compile as the grader compiles it.\n%s\n%s"
+            .formatted(lab.isEmpty() ? "Paxos" : "the lab " + lab, e.inFull(), otherLabs(root));
+      }
+    }
+    return "";
+  }
+
+  /** The commands for the begun labs that do compile; empty if there are none. */
+  private static String otherLabs(Path root) throws IOException {
+    StringBuilder commands = new StringBuilder();
+    for (Assignment lab : CourseFile.in(root).begun("skeleton", root)) {
+      if (compiles(lab, root)) {
+        commands.append("  ./lab test --lab ").append(lab.name()).append('\n');
+      }
+    }
+    return commands.isEmpty()
+        ? ""
+        : "Maven compiles all labs together, but the grader doesn't. You can still run:\n"
+            + commands;
+  }
+
+  private static boolean compiles(Assignment lab, Path root) {
     try {
-      labs.forEach(lab -> SolutionFinder.compile(Labs.sources(lab, "skeleton", root), root));
-      return "";
-    } catch (SolutionException e) {
-      // Maven may stop before the tests, and "./lab why" must not explain older code.
-      WhyFile.in(TraceFolder.of(root)).delete();
-      return "\nThe grader would reject your code.\n" + e.inFull() + "\n";
+      lab.solution("skeleton", root);
+      return true;
+    } catch (SolutionException rejected) {
+      return false;
     }
   }
 

@@ -94,6 +94,17 @@ class TwoLabsCourseIT extends CourseScenario {
     }
   }
 
+  @Test
+  @Order(9)
+  void aCompileErrorInAnotherLabNamesThatLabAndOffersThisOne() throws Exception {
+    Terminal student = home.in("student");
+    student.succeed("echo oops >> lab-skeleton/src/main/java/paxoslab/student/PaxosPeer.java");
+
+    assertThat(student.run("mvn test").exitsWith(1).text())
+        .contains("Your code for Paxos", "./lab test --lab multipaxos")
+        .doesNotContain("--lab A");
+  }
+
   /** Runs the workflow's steps after a push, and returns what the last one printed. */
   private String workflowOutput(Terminal runner) throws Exception {
     String lastShown = "";

@@ -30,6 +30,10 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
   private static final Pattern OF_FIRST =
       Pattern.compile("(\\./lab (?:test|submit))\\b(?![^`#\\n]*--(?:only|lab|part))(?: {8}(?= ))?");
 
+  /** The same for Maven. */
+  private static final Pattern MAVEN =
+      Pattern.compile("mvn test\\b(?![^`\\n]*-D(?:test|lab\\.(?:only|part|grade)))");
+
   private static final Pattern SECTION = Pattern.compile("(?m)^(?=#{2,3} )");
 
   private static final Pattern NUMBER = Pattern.compile("#+ (\\d+(?:\\.\\d+)*)");
@@ -91,7 +95,7 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
     boolean handedIn = labs.stream().anyMatch(one -> one.part() != null);
     return overview
         + OF_FIRST
-            .matcher(ofPaxos)
+            .matcher(MAVEN.matcher(ofPaxos).replaceAll("$0 \"-Dlab.part=A\""))
             .replaceAll(
                 command -> handedIn || command.group(1).endsWith("test") ? "$1 --lab A" : "$0");
   }
