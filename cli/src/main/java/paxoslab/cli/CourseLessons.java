@@ -95,7 +95,7 @@ final class CourseLessons {
     }
     String solution =
         Objects.requireNonNullElseGet(properties.solution(), () -> DefaultSolution.of(lab, root));
-    CourseRun run = run(solution, List.of("--only", String.join(",", ids)));
+    CourseRun run = run(solution, List.of("--keep-report", "--only", String.join(",", ids)));
     return followedBy(run, outcome -> errorOfOwnTests(ids, outcome));
   }
 

@@ -179,10 +179,14 @@ public final class MavenReport implements LessonListener {
     } else if (!own.results().isEmpty() && !graded.refused()) {
       print(Section.OWN_TESTS, report.ownTests(own));
     }
+    Path output = TraceFolder.of(root);
     if (graded.results().isEmpty()) {
+      // Under Maven, the screen may end on the grading of CourseLessons.
+      if (!MavenOutput.isDeferred(root)) {
+        write(() -> WhyFile.in(output).write(report, own, why, false));
+      }
       return;
     }
-    Path output = TraceFolder.of(root);
     ResultsFile file = new ResultsFile(root, traces::traceOf);
     write(() -> file.write(output.resolve("results.json"), graded));
     write(() -> WhyFile.in(output).write(report, graded, why, false));

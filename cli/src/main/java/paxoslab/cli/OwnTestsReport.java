@@ -33,7 +33,7 @@ public final class OwnTestsReport implements TestExecutionListener {
   private static final int MAX_NAMED = 10;
 
   /** The failures that fit on the last screen, below the grade. */
-  private static final int MAX_LAST = 3;
+  private static final int MAX_LAST = 2;
 
   private static final String FAIL = "  FAIL  ";
   private static final String MARGIN = " ".repeat(FAIL.length());

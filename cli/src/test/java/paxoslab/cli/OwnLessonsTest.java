@@ -66,11 +66,15 @@ class OwnLessonsTest {
   }
 
   @Test
-  void theLastGradingIsKept() {
+  void whyFollowsAnOwnTestUnlessMavenRunsItBesideAGrading() {
     lab.run("test", "--only", "A01", "--solution", peer);
-    lab.run("test", "--only", "X02", "--solution", peer);
+    lab.run("test", "--only", "X02", "--solution", peer, "--keep-report");
     assertThat(lab.run("why")).isZero();
     assertThat(lab.out()).contains("1 of 1 tests passed").doesNotContain("X02");
+
+    lab.run("test", "--only", "X02", "--solution", peer);
+    assertThat(lab.run("why")).isZero();
+    assertThat(lab.out()).contains("X02").doesNotContain("points");
     assertThat(root.resolve("target/lab/results.json")).content().contains("A01");
   }
 

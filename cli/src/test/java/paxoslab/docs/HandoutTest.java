@@ -228,7 +228,7 @@ class HandoutTest {
                 .text(grading)
                 .strip())
         .as(shown.place())
-        .startsWith(shown.text().strip());
+        .contains(shown.text().strip());
   }
 
   private static String failure(Solution flawed, LessonMethod lesson) {

@@ -10,6 +10,7 @@ import paxoslab.wire.Brief;
 /** Lays an explanation out in columns. */
 record Block(Explanation told) {
   static final int WIDTH = 80;
+  static final int MOST_HISTORY = 6;
   private static final String MARGIN = "  ";
   private static final int LABEL = 14;
   private static final int TEXT = WIDTH - MARGIN.length() - LABEL - 2;
@@ -54,7 +55,26 @@ record Block(Explanation told) {
         + (told.legend().isEmpty() ? "" : StoryTable.INDENT + "(" + told.legend() + ")\n")
         + paragraph("In detail", told.numbers())
         + lines("Requests", told.requests().stream().flatMap(Block::wrap))
-        + lines("Quorums", told.quorums().stream().flatMap(Block::wrap));
+        + lines("Quorums", told.quorums().stream().flatMap(Block::wrap))
+        + told.histories();
+  }
+
+  /** A history below its heading, without its middle if it is long; empty if it has no rows. */
+  static String history(String heading, List<String> rows) {
+    List<String> shown = new ArrayList<>(rows);
+    if (rows.size() > MOST_HISTORY) {
+      int omitted = rows.size() - MOST_HISTORY + 1;
+      shown.subList(2, 2 + omitted).clear();
+      shown.add(2, "… " + omitted + " more");
+    }
+    StringBuilder out = new StringBuilder(rows.isEmpty() ? "" : paragraph("History", heading));
+    for (String row : shown) {
+      List<String> lines = wrap(Brief.fitWords(row, 2 * TEXT), StoryTable.WIDTH - 2).toList();
+      out.append(StoryTable.INDENT)
+          .append(String.join("\n  " + StoryTable.INDENT, lines))
+          .append('\n');
+    }
+    return out.toString();
   }
 
   /** The last lines that the failing node logged or printed. */

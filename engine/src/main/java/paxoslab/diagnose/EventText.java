@@ -152,7 +152,7 @@ public final class EventText {
     };
   }
 
-  private String kept(TraceEvent.Disk write) {
+  String kept(TraceEvent.Disk write) {
     if (!(write.value() instanceof Value.Struct record)) {
       return values.apply(write.value());
     }

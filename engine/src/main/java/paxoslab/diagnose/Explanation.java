@@ -29,15 +29,6 @@ public final class Explanation {
 
   private static final int LONGEST_WHOLE_STORY = 24;
 
-  /** The lines of a block that {@link #onOneScreen} aims at. */
-  private static final int SCREEN = 26;
-
-  /** With less evidence, the rows would no longer prove much. */
-  private static final int LEAST_EVIDENCE = 6;
-
-  /** The lines of the latest ballot and of the majority's size. */
-  private static final int LEAST_QUORUMS = 2;
-
   /** A message's words have room for so many numbers. */
   private static final int TOLD_IN_WORDS = 2;
 
@@ -51,10 +42,8 @@ public final class Explanation {
   private final TraceIndex index;
   private final EventText words;
   private final List<TraceEvent> evidence;
-  private List<String> quorums;
+  private final List<String> quorums;
   private List<Step> story;
-  private int mostEvidence = KeyEvents.MOST_EVIDENCE;
-  private boolean edited;
 
   /** False if the story has only the key events. */
   boolean whole;
@@ -74,11 +63,7 @@ public final class Explanation {
     this.words = new EventText(index);
     this.evidence = finding.evidence().stream().flatMap(id -> index.event(id).stream()).toList();
     this.quorums = QuorumSummary.of(finding, trace, words);
-    this.story = keyRows();
-  }
-
-  private List<Step> keyRows() {
-    return Story.ofKeyEvents(finding, KeyEvents.of(finding, evidence, trace, mostEvidence), words);
+    this.story = Story.ofKeyEvents(finding, KeyEvents.of(finding, evidence, trace), words);
   }
 
   /** Explains a finding by its evidence. Events that the trace lacks are left out of the story. */
@@ -91,8 +76,7 @@ public final class Explanation {
     Finding none =
         new Finding("", Severity.ADVICE, TraceEvent.NONE, TraceEvent.NONE, "", List.of(), null);
     Explanation told = new Explanation(none, trace, new Heading("", "", "", 0));
-    told.story = Story.of(none, trace, told.words);
-    return new StoryTable(told.story(), "").text();
+    return new StoryTable(told.withStory(Story.of(none, trace, told.words)).story(), "").text();
   }
 
   /**
@@ -131,31 +115,6 @@ public final class Explanation {
     return !rows.isEmpty() && rows.size() <= LONGEST_WHOLE_STORY;
   }
 
-  /**
-   * Leaves out details until the block fits about one screen: first the remarks and the comparison,
-   * then the rows that are no evidence, then the middle of the evidence, then the oldest ballots.
-   * Call this last.
-   */
-  public Explanation onOneScreen() {
-    if (isTooLong()) {
-      debug = debug.stream().limit(1).toList();
-      nearest = "";
-    }
-    for (int most = KeyEvents.MOST_EVIDENCE; most >= LEAST_EVIDENCE && isTooLong(); most--) {
-      mostEvidence = most;
-      story = evidence.isEmpty() ? story : keyRows();
-      whole = whole && evidence.isEmpty();
-    }
-    while (quorums.size() > LEAST_QUORUMS && isTooLong()) {
-      quorums = quorums.subList(1, quorums.size());
-    }
-    return this;
-  }
-
-  private boolean isTooLong() {
-    return text().lines().count() > SCREEN;
-  }
-
   Explanation withStory(List<Step> steps) {
     story = steps;
     return this;
@@ -182,12 +141,6 @@ public final class Explanation {
   /** Adds the command that runs it again under a debugger, and then remarks on that command. */
   public Explanation withDebug(String... lines) {
     debug = List.of(lines);
-    return this;
-  }
-
-  /** Says whether the line has changed since the run. A proof does not hold for the new code. */
-  public Explanation withEdit(boolean changed) {
-    edited = changed;
     return this;
   }
 
@@ -236,7 +189,7 @@ public final class Explanation {
   }
 
   LineLabel label() {
-    return edited ? LineLabel.RELATED : LineLabel.of(finding, index);
+    return LineLabel.of(finding, index);
   }
 
   private static String cite(RuleEntry rule) {
@@ -307,7 +260,7 @@ public final class Explanation {
 
   /** The heading of the rows, unless they are the whole run. */
   String keyEvents() {
-    return KeyEvents.heading(finding, evidence, trace, mostEvidence);
+    return KeyEvents.heading(finding, evidence, trace);
   }
 
   /** Explains the numbers behind clients' requests, if a row has one; else empty. */
@@ -339,6 +292,15 @@ public final class Explanation {
     return numbers.size() <= TOLD_IN_WORDS
         ? ""
         : "the request of event %d has %s".formatted(finding.at(), String.join(", ", numbers));
+  }
+
+  /** The histories of the client's operations and of the disk record in the evidence. */
+  String histories() {
+    // A missed deadline is also about what came after the last evidence.
+    int end = finding.facts().waited() > 0 ? index.lastEvent() : Story.end(finding);
+    List<TraceEvent> past = index.before(end + 1, TraceEvent.class).toList();
+    return new OperationHistory(evidence, past, index).text()
+        + new RecordHistory(evidence, past, index).text();
   }
 
   List<String> requests() {

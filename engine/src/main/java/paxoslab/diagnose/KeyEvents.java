@@ -16,19 +16,19 @@ import paxoslab.trace.TraceEvent.Call;
 
 /** Selects the events that a report lists when the whole run is too long. */
 final class KeyEvents {
-  static final int MOST_EVIDENCE = 12;
+  private static final int MOST_EVIDENCE = 12;
   private static final int MAX_CRASHES = 4;
   private static final int MAX_DELAYS = 2;
 
   private KeyEvents() {}
 
   /**
-   * Returns up to {@code most} evidence events, plus the calls of the results among them and the
-   * crashes and restarts of the nodes involved, in event order.
+   * Returns up to {@link #MOST_EVIDENCE} evidence events, plus the calls of the results among them
+   * and the crashes and restarts of the nodes involved, in event order.
    */
-  static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
+  static List<TraceEvent> of(Finding finding, List<TraceEvent> evidence, Trace trace) {
     return Stream.of(
-            fitting(finding, evidence, most),
+            fitting(finding, evidence),
             crashes(finding, evidence, trace),
             delays(finding, evidence, trace))
         .flatMap(events -> events)
@@ -49,11 +49,11 @@ final class KeyEvents {
   }
 
   /**
-   * Limits the evidence to {@code most} events. The events that the violation's sentence is about
-   * stay. Of the others, sends are dropped first, then events in the middle, because the two ends
-   * show how the problem began and what went wrong.
+   * Limits the evidence to {@link #MOST_EVIDENCE} events. The events that the violation's sentence
+   * is about stay. Of the others, sends are dropped first, then events in the middle, because the
+   * two ends show how the problem began and what went wrong.
    */
-  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence, int most) {
+  private static Stream<TraceEvent> fitting(Finding finding, List<TraceEvent> evidence) {
     int last = evidence.size() - 1;
     return evidence.stream()
         .sorted(
@@ -64,7 +64,7 @@ final class KeyEvents {
                 .thenComparing(event -> event instanceof TraceEvent.Send)
                 .thenComparing(
                     event -> Math.min(evidence.indexOf(event), last - evidence.indexOf(event))))
-        .limit(most);
+        .limit(MOST_EVIDENCE);
   }
 
   /** A crash or a disk write is evidence only if the sentence mentions it. */
@@ -75,8 +75,8 @@ final class KeyEvents {
   }
 
   /** Returns the table's heading, which counts the omitted evidence and crashes. */
-  static String heading(Finding finding, List<TraceEvent> evidence, Trace trace, int most) {
-    List<TraceEvent> shown = of(finding, evidence, trace, most);
+  static String heading(Finding finding, List<TraceEvent> evidence, Trace trace) {
+    List<TraceEvent> shown = of(finding, evidence, trace);
     long others = evidence.stream().filter(event -> !shown.contains(event)).distinct().count();
     long crashes =
         allCrashes(finding, evidence, trace).stream()

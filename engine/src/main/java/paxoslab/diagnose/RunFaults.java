@@ -10,7 +10,7 @@ import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Note;
 
-/** Lists the faults of a shrunk run, because its key events show only those at a few nodes. */
+/** Lists the faults of a run, because its key events show only those at a few nodes. */
 public final class RunFaults {
   /** With more faults of one kind, only their number is given. */
   private static final int MAX_NAMED = 3;
@@ -42,11 +42,43 @@ public final class RunFaults {
     if (!delayed.isEmpty()) {
       faults.add("pauses or slow syncs (" + String.join(", ", delayed) + ")");
     }
+    faults.addAll(ofMessages(events));
+    return Names.listed(faults);
+  }
+
+  /** The faults that a run has not ended. A network rule shows only in the messages that it hit. */
+  public static String inForce(Trace trace) {
+    List<TraceEvent> open = new ArrayList<>();
+    for (TraceEvent event : trace.events()) {
+      open.removeIf(fault -> ends(event, fault));
+      if (cutsLinks(event) || event instanceof Kill) {
+        open.add(event);
+      }
+    }
+    EventText words = new EventText(new TraceIndex(trace));
+    List<String> faults =
+        new ArrayList<>(open.stream().limit(MAX_NAMED).map(words::sentence).toList());
+    faults.addAll(counted(open.size() - faults.size(), "more fault"));
+    ofMessages(trace.events()).forEach(count -> faults.add(count + " so far"));
+    return faults.isEmpty() ? "none" : String.join("; ", faults);
+  }
+
+  private static boolean ends(TraceEvent event, TraceEvent fault) {
+    if (fault instanceof Kill) {
+      return event instanceof TraceEvent.Restart && event.peer() == fault.peer();
+    } else if (event instanceof TraceEvent.Partition next) {
+      return fault instanceof TraceEvent.Partition && !next.groups().contains(">");
+    }
+    return event instanceof TraceEvent.Heal
+        || (event instanceof TraceEvent.Deaf && event.peer() == fault.peer());
+  }
+
+  private static List<String> ofMessages(List<TraceEvent> events) {
     long lost =
         RunIndex.all(events, Drop.class).filter(drop -> drop.why() == TraceEvent.Why.LOSS).count();
-    faults.addAll(counted(lost, "lost message"));
+    List<String> faults = new ArrayList<>(counted(lost, "lost message"));
     faults.addAll(counted(RunIndex.all(events, TraceEvent.Duplicate.class).count(), "duplicate"));
-    return Names.listed(faults);
+    return faults;
   }
 
   private static boolean cutsLinks(TraceEvent event) {

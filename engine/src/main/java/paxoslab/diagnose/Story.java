@@ -105,7 +105,7 @@ final class Story {
         reply.saying("%s (in flight until event %d)".formatted(reply.outcome(), arrival.id())));
   }
 
-  private static int end(Finding finding) {
+  static int end(Finding finding) {
     return finding.evidence().stream().reduce(finding.at(), Math::max);
   }
 

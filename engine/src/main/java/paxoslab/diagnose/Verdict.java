@@ -2,19 +2,18 @@ package paxoslab.diagnose;
 
 import static java.util.function.Predicate.not;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
-import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Kind;
 import paxoslab.trace.Summary;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -49,6 +48,7 @@ public final class Verdict {
           Map.entry("choose-believed", "{p} doesn't report a decision that it received"),
           Map.entry("no-telepathy", "{p} knows something that no message contained"),
           Map.entry("done-honest", "{p} sent a wrong updateDoneSeqs"),
+          Map.entry("status-local", "{p}'s status, min or max sent a message, or waited"),
           Map.entry("task-leak", "{p}'s tasks pile up"));
 
   /**
@@ -102,20 +102,20 @@ public final class Verdict {
   private static final Map<String, String> SHORT =
       Map.ofEntries(
           Map.entry("quiet-when-done", "{p} causes messages that nobody needs"),
-          Map.entry("decides-after-heal", "A connected peer still lacks a decision"),
+          Map.entry("decides-after-heal", "A peer still lacks a decision"),
           Map.entry("rpc-budget", "Peers sent too many messages"),
           Map.entry("sync-budget", "A decision waited for the disk too often"),
           Map.entry("min-bound", "{p}'s min() was out of bounds"),
           Map.entry("min-monotone", "{p}'s min() fell"),
           Map.entry("min-progress", "min() is too low at the deadline"),
           Map.entry("max-law", "{p}'s max() was wrong"),
-          Map.entry("forgotten-stays", "{p}'s treatment of an instance contradicts its min()"),
+          Map.entry("forgotten-stays", "{p} didn't forget exactly the instances below its min()"),
           Map.entry("sends-forgotten", "{p} sent a message about a forgotten instance"),
           Map.entry("values-released", "{p} holds a value of a forgotten instance"),
           Map.entry("unsendable-value", "{p} used a value that can't be sent"),
           Map.entry("exception-escaped", "Uncaught exception at {p}"),
           Map.entry("start-returns", "{p}'s start waited"),
-          Map.entry("status-local", "{p}'s status sent a message, or waited"),
+          Map.entry("refused", "The solution has forbidden code"),
           Map.entry("handler-deadlock", "A handler of {p} doesn't return"),
           Map.entry("lock-held-while-waiting", "{p} held a lock while it waited"),
           Map.entry("wait-refused", "{p} waited where code may not wait"),
@@ -218,7 +218,7 @@ public final class Verdict {
     return finding
         .ruleInWords()
         .filter(rule -> finding.kind() != Kind.EXPECTATION)
-        .map(RuleEntry::title);
+        .map(rule -> "Violated: " + rule.title());
   }
 
   private static Optional<String> words(
@@ -229,7 +229,7 @@ public final class Verdict {
         .map(words -> words.replace("{p}", index.name(finding.peer())));
   }
 
-  /** Describes a non-linearizable result, and the earlier operation that contradicts it. */
+  /** Describes a non-linearizable result, with the correct ones if the text names them. */
   private static Optional<String> wrongResult(Finding finding, TraceIndex index) {
     if (finding.kind() != Kind.WRONG_ANSWER
         || (finding.cause() != null && MISTAKEN.contains(finding.cause()))
@@ -240,55 +240,14 @@ public final class Verdict {
     if (answer == null) {
       return Optional.empty();
     }
-    return finding.evidence().stream()
-        .filter(id -> id < finding.at())
-        .flatMap(id -> index.event(id).stream())
-        .filter(event -> event instanceof Result && event.peer() != wrong.peer())
-        .reduce((earlier, later) -> later)
-        .map(Result.class::cast)
-        // "After" suggests that a read should have seen that operation.
-        .filter(before -> !wrong.op().equals("get") || key(before, index).equals(key(wrong, index)))
-        .flatMap(before -> describeOperation(before, finding, index))
-        .map(
-            did ->
-                "%s %s %s after %s"
-                    .formatted(
-                        index.name(wrong.peer()),
-                        wrong.op().equals("get") ? "read" : "got",
-                        words(answer),
-                        did));
-  }
-
-  private static Optional<String> key(Result result, TraceIndex index) {
-    return index
-        .before(result.id(), TraceEvent.Call.class)
-        .filter(
-            call -> call.peer() == result.peer() && call.seq() == result.seq() && call.isStores())
-        .reduce((earlier, later) -> later)
-        .map(TraceEvent.Call::key);
-  }
-
-  /** Describes the other client's operation, such as {@code c1 had got 6}. */
-  private static Optional<String> describeOperation(
-      Result before, Finding finding, TraceIndex index) {
-    String client = index.name(before.peer());
-    Value answer = before.value();
-    if (answer != null) {
-      String verb = before.op().equals("get") ? " had read " : " had got ";
-      return Optional.of(client + verb + words(answer));
-    }
-    return finding.evidence().stream()
-        .flatMap(id -> index.event(id).stream())
-        .filter(TraceEvent.Call.class::isInstance)
-        .map(TraceEvent.Call.class::cast)
-        .filter(call -> call.peer() == before.peer() && call.seq() == before.seq())
-        .findFirst()
-        .flatMap(
-            call ->
-                call.op().matches("put|append")
-                    ? Optional.ofNullable(call.value())
-                        .map(value -> client + " had written " + words(value))
-                    : Optional.of(client + "'s " + call.op()));
+    List<String> right = finding.facts().expected();
+    String got =
+        index.name(wrong.peer()) + (wrong.op().equals("get") ? " read " : " got ") + words(answer);
+    return Optional.of(
+        got
+            + (right.isEmpty()
+                ? ", which isn't linearizable"
+                : " instead of " + String.join(" or ", right)));
   }
 
   private static String words(Value value) {

@@ -311,8 +311,6 @@ final class Causes {
   /** Selects wrong gets that a misapplied operation could explain. */
   private static Predicate<Finding> wrongGet() {
     return violates(StoreRules.KV_ONCE, StoreRules.KV_LINEARIZABLE)
-        .and(
-            by(Cause.WRITE_LOST, Cause.SERVER_DONE_EARLY, Cause.APPLIED_AGAIN)
-                .or(finding -> finding.cause() == null));
+        .and(by(Cause.WRITE_LOST, Cause.SERVER_DONE_EARLY).or(finding -> finding.cause() == null));
   }
 }

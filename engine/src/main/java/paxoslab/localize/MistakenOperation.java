@@ -2,7 +2,6 @@ package paxoslab.localize;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import paxoslab.diagnose.StoreText;
 import paxoslab.history.ClientLog;
 import paxoslab.history.ClientOperation;
@@ -137,12 +136,8 @@ final class MistakenOperation {
         .at(run.finding.at(), reused ? request.from() : answer.from())
         .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER).id())
         .shownBy(
-            Stream.concat(
-                    run.finding.evidence().stream(),
-                    Stream.of(other.id(), before.id(), request.id(), answer.id()))
-                .distinct()
-                .sorted()
-                .toList(),
+            FailedRun.with(
+                run.finding.evidence(), other.id(), before.id(), request.id(), answer.id()),
             reused ? request.at() : answer.at())
         .marking(List.of(before.id(), answer.id()));
   }

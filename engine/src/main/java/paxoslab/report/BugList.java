@@ -11,7 +11,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.trace.RunIndex;
 import paxoslab.wire.Brief;
 
-/** Formats the first screen of a report: the bugs to fix, and the points that each costs. */
+/** Formats the last screen of a report: the bugs to fix, and the points that each costs. */
 record BugList(
     Palette palette,
     RunAgain again,
@@ -32,22 +32,18 @@ record BugList(
    */
   String text(Grading grading, int full, int lines, int brief) {
     List<Mistake> mistakes = grading.mistakes();
-    if (mistakes.isEmpty()) {
-      return "";
-    }
     StringBuilder out = heading(grading);
     int inFull = Math.min(full, mistakes.size());
     for (int i = 0; i < inFull; i++) {
-      entry(out, i + 1, mistakes.get(i), lines, mistakes.get(i).cost(), again.why());
+      entry(out, i + 1, mistakes.get(i), lines, mistakes.get(i).cost());
     }
-    int listed = (int) Math.min((long) inFull + brief, mistakes.size());
-    out.append(listed > inFull ? "\n" : "");
+    int listed = Math.min(inFull + brief, mistakes.size());
+    out.append(mistakes.size() > inFull ? "\n" : "");
     for (int i = inFull; i < listed; i++) {
       out.append(line(i + 1, mistakes.get(i))).append('\n');
     }
     if (mistakes.size() > listed) {
-      out.append(listed > inFull ? "" : "\n")
-          .append(more(mistakes.subList(listed, mistakes.size())));
+      out.append(more(mistakes.subList(listed, mistakes.size())));
     }
     return out.toString();
   }
@@ -60,7 +56,7 @@ record BugList(
     }
     StringBuilder out = heading(grading);
     for (int i = 0; i < mistakes.size(); i++) {
-      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE, mistakes.get(i).cost(), again.why());
+      entry(out, i + 1, mistakes.get(i), Integer.MAX_VALUE, mistakes.get(i).cost());
       String tests = "Fails " + String.join(" ", mistakes.get(i).lessonIds());
       out.append(" ".repeat(MARGIN)).append(palette.faint(LineWrap.at(MARGIN, tests))).append('\n');
     }
@@ -69,25 +65,24 @@ record BugList(
 
   /** The first bugs of an incomplete grading, whose cost in points is unknown. */
   String withoutPoints(Grading grading, int most, int lines) {
-    // Only the watch that numbered them keeps a report of tests without points.
-    String why = grading.points() == 0 && !grading.numbered().isEmpty() ? "type why" : again.why();
+
     List<Mistake> mistakes = grading.mistakes();
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < Math.min(most, mistakes.size()); i++) {
       String tests = "fails " + ScoredBug.named(mistakes.get(i).lessonIds());
-      entry(out, i + 1, mistakes.get(i), lines, Brief.fitWords(tests, TESTS_WIDTH), why);
+      entry(out, i + 1, mistakes.get(i), lines, Brief.fitWords(tests, TESTS_WIDTH));
     }
     if (mistakes.size() > most) {
       String more = ScoredBug.counted(mistakes.size() - most, "more problem");
-      out.append("\n%s: %s\n".formatted(more, why));
+      out.append("\n%s: %s\n".formatted(more, again.why()));
     }
     return out.toString();
   }
 
-  /** A bug without its cost, because the grading continues. Its number may be empty. */
-  String early(Mistake mistake, String number, int lines) {
-    StringBuilder out = new StringBuilder(palette.bad("First failure")).append('\n');
-    describe(out, number, mistake, lines);
+  /** A bug in a few lines, without its cost. Its number may be empty. */
+  String brief(Mistake mistake, String number) {
+    StringBuilder out = new StringBuilder();
+    describe(out, number, mistake, Screen.BRIEF_LINES);
     return out.toString();
   }
 
@@ -113,7 +108,8 @@ record BugList(
   }
 
   private String verdict(Mistake mistake) {
-    return hints.permitted(mistake.finding().rule(), Verdict.of(mistake.finding(), mistake.told()));
+    return hints.permitted(
+        mistake.finding().rule(), Verdict.inFull(mistake.finding(), mistake.told()));
   }
 
   /** The bug's description if it fits; else its verdict, with the line to distinguish it. */
@@ -140,15 +136,7 @@ record BugList(
   }
 
   private String more(List<Mistake> rest) {
-    long count = rest.stream().filter(mistake -> !mistake.isUnwritten()).count();
-    String what;
-    if (count == 0) {
-      what = "Code that is not written yet";
-    } else if (count < rest.size()) {
-      what = ScoredBug.counted(count, "more problem") + ", and code that is not written yet";
-    } else {
-      what = ScoredBug.counted(count, "more problem");
-    }
+    String what = ScoredBug.counted(rest.size(), "more problem");
     int lost = rest.stream().mapToInt(Mistake::lost).sum();
     return "%s, %s: %s\n".formatted(what, ScoredBug.counted(lost, "point"), again.why());
   }
@@ -199,20 +187,19 @@ record BugList(
       out.append(String.join("\n" + indent, shown));
     }
     out.append('\n');
-    notes
-        .apply(mistake.first().lesson())
-        .ifPresent(note -> out.append(indent).append(LineWrap.at(MARGIN, note)).append('\n'));
+    mistake
+        .notes(notes)
+        .forEach(note -> out.append(indent).append(LineWrap.at(MARGIN, note)).append('\n'));
     lines(mistake).forEach(line -> out.append(indent).append(line).append('\n'));
   }
 
-  private void entry(
-      StringBuilder out, int number, Mistake mistake, int lines, String effect, String command) {
+  private void entry(StringBuilder out, int number, Mistake mistake, int lines, String effect) {
     describe(out.append('\n'), String.valueOf(number), mistake, lines);
     String cost = " ".repeat(MARGIN) + effect;
     out.append(cost);
     if (!mistake.isUnwritten()) {
       String more = "more: ";
-      String why = command + " " + number;
+      String why = again.why() + " " + number;
       out.append(
           " ".repeat(Math.max(2, Report.WIDTH - cost.length() - more.length() - why.length())));
       out.append(palette.faint(more)).append(why);

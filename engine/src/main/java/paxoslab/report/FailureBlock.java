@@ -32,9 +32,9 @@ record FailureBlock(RunAgain again, Hints hints) {
   }
 
   /** The same in the steps in which a student learns of it; one step if it is told at once. */
-  List<String> steps(Mistake mistake, Optional<Path> trace, boolean edited) {
-    Explanation told = explanation(mistake, trace).withEdit(edited);
-    return hints == Hints.STEPS ? told.steps() : List.of(told.at(hints).onOneScreen().text());
+  List<String> steps(Mistake mistake, Optional<Path> trace) {
+    Explanation told = explanation(mistake, trace);
+    return hints == Hints.STEPS ? told.steps() : List.of(told.at(hints).text());
   }
 
   private Explanation explanation(Mistake mistake, Optional<Path> trace) {

@@ -4,20 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import paxoslab.runner.LessonResult;
 
-/** Picks the failure to show while a grading goes on. */
+/** Picks the failure to show while a grading goes on. It keeps its number in the report. */
 public final class FirstFailure {
-  private final boolean numbers;
+
   private final List<String> shown = new ArrayList<>();
   private boolean shownBug;
 
-  /** With {@code numbers}, a failure gets the number that it keeps in the report. */
-  public FirstFailure(boolean numbers) {
-    this.numbers = numbers;
-  }
-
   /** The value for {@link Grading#numbered}. */
   public List<String> numbered() {
-    return numbers ? List.copyOf(shown) : List.of();
+    return List.copyOf(shown);
   }
 
   /**
@@ -34,6 +29,6 @@ public final class FirstFailure {
     }
     shown.add(result.lesson().id());
     shownBug = !mistake.isUnwritten();
-    return report.early(result, numbers ? String.valueOf(shown.size()) : "");
+    return report.early(result, shown.size());
   }
 }

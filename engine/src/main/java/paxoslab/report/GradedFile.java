@@ -1,15 +1,15 @@
 package paxoslab.report;
 
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -125,38 +125,19 @@ record GradedFile(RunAgain again, CodeLines code) {
     }
   }
 
+  /** The Java files below a folder, as far as it can be read. */
   private static List<Path> sources(Path folder) {
     List<Path> found = new ArrayList<>();
-    try {
-      Files.walkFileTree(
-          folder,
-          new SimpleFileVisitor<>() {
-            private int seen;
-
-            @Override
-            public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
-              String name = Objects.toString(each.getFileName(), "");
-              boolean skipped = name.startsWith(".") || NOT_THEIRS.contains(name);
-              return skipped && !each.equals(folder)
-                  ? FileVisitResult.SKIP_SUBTREE
-                  : FileVisitResult.CONTINUE;
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path each, BasicFileAttributes attributes) {
-              if (each.toString().endsWith(".java")) {
-                found.add(each);
-              }
-              return ++seen < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path each, IOException reason) {
-              return FileVisitResult.CONTINUE;
-            }
-          });
-    } catch (IOException e) {
-      // Use the files found so far.
+    Queue<File> open = new ArrayDeque<>(List.of(folder.toFile()));
+    for (int seen = 0; !open.isEmpty() && seen < MAX_FILES; seen++) {
+      File file = open.remove();
+      String name = file.getName();
+      boolean skipped = name.startsWith(".") || NOT_THEIRS.contains(name);
+      if (name.endsWith(".java")) {
+        found.add(file.toPath());
+      } else if (seen == 0 || !(skipped || Files.isSymbolicLink(file.toPath()))) {
+        open.addAll(List.of(Objects.requireNonNullElse(file.listFiles(), new File[0])));
+      }
     }
     found.sort(null);
     return found;

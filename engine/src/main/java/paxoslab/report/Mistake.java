@@ -6,9 +6,13 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import paxoslab.diagnose.RunFaults;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.HostRules;
+import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
@@ -68,32 +72,27 @@ record Mistake(
             .filter(r -> r.told().flatMap(Trace::failure).map(Finding::where).isPresent())
             .toList();
     // Code that isn't written yet is begun with the first lesson, though it may name no line.
+    String rule = lessons.get(0).told().flatMap(Trace::failure).orElseThrow().rule();
+    boolean unwritten = rule.equals(HostRules.NOT_IMPLEMENTED.id());
     LessonResult earliest =
-        isUnwritten(lessons.get(0))
-            ? lessons.get(0)
-            : (named.isEmpty() ? candidates : named).get(0);
+        unwritten ? lessons.get(0) : (named.isEmpty() ? candidates : named).get(0);
     LessonResult first =
         named.stream()
             .filter(r -> r.shortest() != null && 2 * events(r) < events(earliest))
             .min(Comparator.comparingInt(Mistake::events))
             .orElse(earliest);
     Trace told = first.told().orElseThrow();
-    return new Mistake(
-        first, first.firstFailure().orElseThrow(), told, told.failure().orElseThrow(), lessons);
+    Finding finding = told.failure().orElseThrow();
+    if (isOwn(first) && finding.kind() == Finding.Kind.EXPECTATION) {
+      finding = finding.withoutLines(); // The expectation itself may be wrong.
+    }
+    return new Mistake(first, first.firstFailure().orElseThrow(), told, finding, lessons);
   }
 
   /** The same bug, described with the run of another of its tests. */
   Mistake shownBy(String id) {
     Mistake one = of(lessons.get(lessonIds().indexOf(id)));
     return new Mistake(one.first, one.run, one.told, one.finding, lessons);
-  }
-
-  private static boolean isUnwritten(LessonResult failed) {
-    return failed
-        .told()
-        .flatMap(Trace::failure)
-        .filter(finding -> finding.rule().equals(HostRules.NOT_IMPLEMENTED.id()))
-        .isPresent();
   }
 
   private static int events(LessonResult failed) {
@@ -107,18 +106,35 @@ record Mistake(
 
   @Override
   public int lost() {
-    return lostIn(lessons);
-  }
-
-  int lostIn(List<LessonResult> some) {
-    return lessons.stream()
-        .filter(some::contains)
-        .mapToInt(r -> r.lesson().points() - r.earned())
-        .sum();
+    return lessons.stream().mapToInt(r -> r.lesson().points() - r.earned()).sum();
   }
 
   @Override
   public List<String> lessonIds() {
     return lessons.stream().map(r -> r.lesson().id()).toList();
+  }
+
+  /** The sentences that precede its line, because the cause may be in the base or in the test. */
+  List<String> notes(Function<LessonMethod, Optional<String>> onBase) {
+    return Stream.concat(onBase.apply(first.lesson()).stream(), ownTest().stream()).toList();
+  }
+
+  /** The line that the student's own test had reached, and the faults that it had left in force. */
+  Optional<String> ownTest() {
+    if (!isOwn(first) || isBrief()) {
+      return Optional.empty();
+    }
+    String text = "Your test at %s:%d failed. Faults in force: %s.";
+    return run.stack()
+        .in(first.lesson().method())
+        .findFirst()
+        .map(
+            at ->
+                text.formatted(
+                    at.getFileName(), at.getLineNumber(), RunFaults.inForce(run.trace())));
+  }
+
+  private static boolean isOwn(LessonResult result) {
+    return result.lesson().isOwn() && result.lesson().points() == 0;
   }
 }

@@ -28,7 +28,7 @@ public record Palette(boolean coloured) {
 
   /** Adapts a text that was stored with another palette: a plain one removes its colours. */
   public String adapted(String text) {
-    return coloured ? text : text.replaceAll("\033\\[\\d+m", "");
+    return coloured ? text : text.replaceAll("\033\\[[\\d;]*m", "");
   }
 
   private String styled(String code, String text) {

@@ -36,16 +36,12 @@ public record Report(
   /** Longer lines would not fit a terminal of 80 columns. */
   static final int WIDTH = 79;
 
-  /** The first screen: a small terminal's lines, less that of the next prompt. */
-  private static final int SCREEN = 23;
-
-  /** The mistakes that the first screen tells in full, and the lines of a sentence there. */
+  /** The mistakes that the last screen tells in full, and the lines of a sentence there. */
   private static final int MOST_MISTAKES = 3;
 
   private static final int MOST_LINES = 9;
-  private static final int FEWEST_LINES = 3;
 
-  /** A longer list of lessons would push the mistakes off the screen. */
+  /** More tests than this are listed by topic. */
   private static final int MOST_ROWS = 12;
 
   /** In the table of topics: the least width of a name, and that of its tests and points. */
@@ -76,13 +72,14 @@ public record Report(
   }
 
   /**
-   * The same with a remark below the points.
+   * The same with a remark on the points.
    *
    * @param remark lines that each end with a line feed, or empty
    */
   public String text(Grading grading, String remark) {
     if (!grading.isComplete()) {
-      return incomplete(grading, MOST_MISTAKES, FEWEST_LINES);
+      String several = incomplete(grading, MOST_MISTAKES, Screen.BRIEF_LINES);
+      return Screen.fits(several) ? several : incomplete(grading, 1, MOST_LINES);
     }
     List<Mistake> mistakes = grading.mistakes();
     GradedFile graded = new GradedFile(again, code);
@@ -92,11 +89,7 @@ public record Report(
     boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
     String file = unwritten ? graded.remark(mistakes.get(0).finding().text()) : "";
     String solution = file.isEmpty() ? graded.solution() : file;
-    return text(
-        grading,
-        mistakes,
-        partialCredit(grading.results()) + remark,
-        solution + CostTable.of(grading, palette));
+    return text(grading, mistakes, partialCredit(grading.results()) + remark, solution);
   }
 
   /** Explains why failed tests have points; empty if none has. */
@@ -127,27 +120,30 @@ public record Report(
   }
 
   /** A failed test's headline and line, to show while the other tests run. */
-  String early(LessonResult result, String number) {
-    return list().early(Mistake.of(result), number, FEWEST_LINES);
+  String early(LessonResult result, int number) {
+    return palette.bad(number == 1 ? "First failure" : "Next failure")
+        + "\n"
+        + list().brief(Mistake.of(result), String.valueOf(number));
   }
 
-  private String text(Grading grading, List<Mistake> mistakes, String remark, String end) {
-    boolean inFull = grading.results().size() == 1 || grading.points() == 0;
-    if (inFull && !grading.numbered().isEmpty()) {
-      // The details would push the failure off the screen, and its number leads to them.
-      return list().withoutPoints(grading, MOST_MISTAKES, MOST_LINES).stripLeading()
-          + total("Total", grading)
-          + remark
-          + end;
-    }
-    if (inFull) {
+  /** Problem 1 in a few lines; empty if there is none, or if only forbidden lines are listed. */
+  String firstProblem(Grading grading) {
+    List<Mistake> mistakes = grading.mistakes();
+    return mistakes.isEmpty() || grading.refused() ? "" : list().brief(mistakes.get(0), "1");
+  }
+
+  private String text(Grading grading, List<Mistake> mistakes, String remark, String solution) {
+    String costs = CostTable.of(grading, palette);
+    String total = total("Total", grading);
+    if (grading.results().size() == 1 || grading.points() == 0) {
       // A user who asks for one lesson wants to know all about it. Without points there is no
       // cost to list, so the reasons are the report.
-      return inFull(grading) + total("Total", grading) + remark + end;
+      return Screen.ending(
+          inFull(grading) + costs, firstProblem(grading), total + remark + solution);
     }
     if (mistakes.isEmpty()) {
       String passed = "All %d tests passed.\n".formatted(grading.passed());
-      return palette.good(passed) + table(grading) + advice(grading) + end;
+      return palette.good(passed) + table(grading) + advice(grading) + solution + costs;
     }
     int advice = AdviceList.count(grading);
     String noticed =
@@ -155,25 +151,25 @@ public record Report(
             ? ""
             : "%s (no points lost): %s\n"
                 .formatted(ScoredBug.counted(advice, "warning"), again.why());
-    String rest = table(grading) + remark + noticed + end;
-    int all = mistakes.size();
+    String above = (table(grading, false) + costs).stripLeading() + "\n";
+    return above + lastScreen(grading, (remark + "\n").stripLeading(), total + noticed + solution);
+  }
+
+  /** As much of the problems as fits. The remark scrolls away if even the first has no room. */
+  private String lastScreen(Grading grading, String remark, String end) {
+    int all = grading.mistakes().size();
     for (int full = Math.min(MOST_MISTAKES, all); full > 0; full--) {
-      // One sentence may be cut short to make room for other mistakes, but not several.
-      for (int lines = MOST_LINES; lines > (full == 1 ? 1 : FEWEST_LINES); lines--) {
-        String text = list().text(grading, full, lines, all) + rest;
-        if (text.lines().count() <= SCREEN) {
-          return text;
-        }
-      }
-    }
-    String text = "";
-    for (int brief = all - 1; brief >= 0; brief--) {
-      text = list().text(grading, 1, 2, brief) + rest;
-      if (text.lines().count() <= SCREEN) {
+      String text = remark + list().text(grading, full, MOST_LINES, all) + end;
+      if (Screen.fits(text)) {
         return text;
       }
     }
-    return text;
+    for (int brief = all - 1; ; brief--) {
+      String text = remark + list().text(grading, 1, Screen.BRIEF_LINES, brief) + end;
+      if (brief == 0 || Screen.fits(text)) {
+        return text;
+      }
+    }
   }
 
   /** The section of a report for tests without points. It has no total that looks like a grade. */
@@ -188,7 +184,7 @@ public record Report(
         grading.mistakes().stream()
             .map(mistake -> "\n" + failure(mistake.first()).strip() + "\n")
             .collect(Collectors.joining());
-    return lessons(grading) + why + advice(grading);
+    return lessons(grading) + advice(grading) + why;
   }
 
   private BugList list() {
@@ -213,9 +209,12 @@ public record Report(
     if (!grading.isComplete()) {
       return incomplete(grading, Integer.MAX_VALUE, Integer.MAX_VALUE);
     }
+    int all = Integer.MAX_VALUE;
+    String bugs =
+        grading.points() == 0 ? list().withoutPoints(grading, all, all) : list().all(grading);
     return grading.refused()
         ? refusals(grading.mistakes())
-        : (list().all(grading) + advice(grading) + total("Total", grading)).stripLeading();
+        : (bugs + advice(grading) + total("Total", grading)).stripLeading();
   }
 
   /**
@@ -243,89 +242,60 @@ public record Report(
         : Optional.empty();
   }
 
-  /** The trace of a bug whose line is proved faulty, as long as nobody edits it. */
-  Optional<Path> proved(Mistake mistake) {
-    return hints != Hints.NONE && mistake.finding().origin().proved()
-        ? traces.apply(mistake.first().lesson())
-        : Optional.empty();
-  }
-
   private WhyFile.Steps steps(Mistake mistake) {
-    return new WhyFile.Steps(
-        steps(mistake, false), proved(mistake).isPresent() ? steps(mistake, true) : null);
+    return new WhyFile.Steps(texts(mistake), mistake.isBrief() ? "" : list().brief(mistake, ""));
   }
 
-  private List<String> steps(Mistake mistake, boolean edited) {
+  private List<String> texts(Mistake mistake) {
     if (mistake.isBrief()) {
       String guide = mistake.first().lesson().guide();
       String begin = mistake.isUnwritten() ? "\n" + guide + " says where to begin.\n" : "";
       return List.of(refusals(List.of(mistake)) + begin);
     }
     Optional<Path> trace = traces.apply(mistake.first().lesson());
-    List<String> steps =
-        new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace, edited));
-    steps.set(0, noteOn(mistake.first()) + steps.get(0) + partialCredit(List.of(mistake.first())));
+    List<String> steps = new ArrayList<>(new FailureBlock(again, hints).steps(mistake, trace));
+    steps.set(0, notesOn(mistake) + steps.get(0) + partialCredit(List.of(mistake.first())));
     return steps;
   }
 
   /** The table alone: by lesson if there are few or all of one topic, else by topic. */
   public String table(Grading grading) {
-    return grading.results().size() <= MOST_ROWS || grading.byTopic().size() == 1
-        ? lessons(grading) + total("Total", grading)
-        : topics(grading);
+    return table(grading, true);
   }
 
-  /** The points earned by topic, and those that each of the first mistakes costs there. */
-  private String topics(Grading grading) {
-    List<Mistake> mistakes = grading.mistakes();
+  private String table(Grading grading, boolean withTotal) {
+    if (grading.results().size() > MOST_ROWS && grading.byTopic().size() > 1) {
+      return topics(grading, withTotal);
+    }
+    return lessons(grading) + (withTotal ? total("Total", grading) : "");
+  }
+
+  /** The tests passed and the points earned, by topic. */
+  private String topics(Grading grading, boolean withTotal) {
     int longest =
         grading.results().stream().mapToInt(r -> r.lesson().topicTitle().length()).max().orElse(0);
-    int costs = mistakes.isEmpty() ? 0 : 15 + 5 * Math.min(MOST_MISTAKES + 1, mistakes.size());
-    int width = Math.max(TOPIC_WIDTH, Math.min(longest, WIDTH - POINTS_WIDTH - costs));
-    StringBuilder head =
-        new StringBuilder(("%-" + width + "s%10s %13s").formatted("Topic", "tests", "points"));
-    for (int i = 1; i <= Math.min(MOST_MISTAKES, mistakes.size()); i++) {
-      head.append(i == 1 ? "%20s".formatted("lost to problem 1") : "%5d".formatted(i));
+    int width = Math.max(TOPIC_WIDTH, Math.min(longest, WIDTH - POINTS_WIDTH));
+    String head = ("%-" + width + "s%10s %13s").formatted("Topic", "tests", "points");
+    StringBuilder out = new StringBuilder("\n" + palette.faint(head) + "\n");
+    for (List<LessonResult> some : grading.byTopic().values()) {
+      out.append(topic(title(some), width, some)).append('\n');
     }
-    head.append(mistakes.size() > MOST_MISTAKES ? "%5s".formatted("more") : "");
-    StringBuilder out = new StringBuilder("\n");
-    out.append(palette.faint(head.toString())).append('\n');
-    grading
-        .byTopic()
-        .forEach(
-            (topic, some) -> out.append(topic(title(some), width, some, mistakes)).append('\n'));
-    String total = topic("Total", width, grading.results(), mistakes);
-    out.append(grading.allPassed() ? palette.good(total) : palette.strong(total)).append('\n');
-    return out.toString();
+    return out + (withTotal ? highlighted(topic("Total", width, grading.results()), grading) : "");
   }
 
-  private static String topic(
-      String topic, int width, List<LessonResult> results, List<Mistake> mistakes) {
+  private String highlighted(String total, Grading grading) {
+    return (grading.allPassed() ? palette.good(total) : palette.strong(total)) + "\n";
+  }
+
+  private static String topic(String topic, int width, List<LessonResult> results) {
     Grading part = new Grading("", "", results);
-    StringBuilder line = new StringBuilder();
-    line.append(
-        ("%-" + width + "s%3d of %3d %7d / %3d")
-            .formatted(
-                Brief.fit(topic, width),
-                part.passed(),
-                results.size(),
-                part.earned(),
-                part.points()));
-    for (int i = 0; i < Math.min(MOST_MISTAKES, mistakes.size()); i++) {
-      line.append(lost(mistakes.subList(i, i + 1), results, i == 0 ? 20 : 5));
-    }
-    return mistakes.size() > MOST_MISTAKES
-        ? line + lost(mistakes.subList(MOST_MISTAKES, mistakes.size()), results, 5)
-        : line.toString();
+    return ("%-" + width + "s%3d of %3d %7d / %3d")
+        .formatted(
+            Brief.fit(topic, width), part.passed(), results.size(), part.earned(), part.points());
   }
 
   private static String title(List<LessonResult> topic) {
     return topic.get(0).lesson().topicTitle();
-  }
-
-  private static String lost(List<Mistake> mistakes, List<LessonResult> results, int width) {
-    int points = mistakes.stream().mapToInt(mistake -> mistake.lostIn(results)).sum();
-    return ("%" + width + "s").formatted(points == 0 ? "." : points);
   }
 
   private String lessons(Grading grading) {
@@ -338,8 +308,7 @@ public record Report(
   public String total(String name, Grading grading) {
     String points = points(grading.earned(), grading.points());
     String lessons = "%d of %d tests passed".formatted(grading.passed(), grading.results().size());
-    String line = line(name, lessons, points);
-    return "\n" + (grading.allPassed() ? palette.good(line) : palette.strong(line)) + "\n";
+    return "\n" + highlighted(line(name, lessons, points), grading);
   }
 
   /** The reason why one lesson failed: in full, or in one line if there is no more to say. */
@@ -350,11 +319,13 @@ public record Report(
     }
     String text = new FailureBlock(again, hints).text(mistake, traces.apply(result.lesson()));
     int head = text.indexOf('\n');
-    return noteOn(result) + palette.bad(text.substring(0, head)) + text.substring(head);
+    return notesOn(mistake) + palette.bad(text.substring(0, head)) + text.substring(head);
   }
 
-  private String noteOn(LessonResult failed) {
-    return notes.apply(failed.lesson()).map(note -> LineWrap.at(0, note) + "\n").orElse("");
+  private String notesOn(Mistake mistake) {
+    return mistake.notes(notes).stream()
+        .map(note -> LineWrap.at(0, note) + "\n")
+        .collect(Collectors.joining());
   }
 
   public String story(LessonResult result) {
@@ -371,8 +342,10 @@ public record Report(
   }
 
   public String reason(LessonResult result) {
-    Finding finding = Mistake.of(result).finding();
-    return CodeLines.located(hints.permitted(finding), finding.line(), hints);
+    Mistake mistake = Mistake.of(result);
+    Finding finding = mistake.finding();
+    return CodeLines.located(hints.permitted(finding), finding.line(), hints)
+        + mistake.ownTest().map(note -> " [" + note + "]").orElse("");
   }
 
   private void topic(

@@ -58,7 +58,7 @@ public record RunAgain(
     return "./lab why";
   }
 
-  String only(String lesson) {
+  public String only(String lesson) {
     return "./lab test --only " + lesson + which();
   }
 

@@ -12,9 +12,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonResult;
@@ -26,33 +26,27 @@ import paxoslab.trace.files.WholeFile;
  */
 public record WhyFile(Path file) {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
-  private static final String EDITED =
-      "\nThat line has changed since this run. ./lab test runs the new code.\n";
 
   /**
-   * The JSON content of the file.
+   * The JSON content of the file. An earlier version's file may lack the nullable parts.
    *
    * @param mistakes in the order of the report
    * @param lessons the failed tests, each with its own run
-   * @param notice why only some tests ran, in a file of an earlier version; otherwise null
-   * @param extent null in a file of an earlier version
-   * @param ids the ids of the failed tests, by each of their names; null in a file of an earlier
-   *     version
-   * @param listed the traces whose failing step is shown, by {@link SavedExplanation#lessons}; null
-   *     in a file of an earlier version
-   * @param proved the same for the traces in which a line is proved faulty
+   * @param ids the ids of the failed tests, by each of their names
+   * @param listed the traces whose failing step is shown, by {@link SavedExplanation#lessons}
+   * @param first problem 1 in brief
    */
   private record Content(
       String everything,
       List<SavedExplanation> mistakes,
       List<SavedExplanation> lessons,
-      @Nullable String notice,
       @Nullable Extent extent,
       @Nullable Map<String, String> ids,
       @Nullable Map<String, String> listed,
-      @Nullable Map<String, String> proved) {
+      @Nullable String first,
+      @Nullable Tested tested) {
     static Content empty(@Nullable Extent extent) {
-      return new Content("", List.of(), List.of(), null, extent, null, null, null);
+      return new Content("", List.of(), List.of(), extent, null, null, null, null);
     }
 
     String id(String name) {
@@ -71,31 +65,16 @@ public record WhyFile(Path file) {
    * The explanation of a bug, or of one test's failure.
    *
    * @param lessons the ids of the tests that it fails, separated by spaces
-   * @param afterEdit as in {@link Steps}; also null in a file of an earlier version
    * @param shown how many steps the student has seen
    */
   private record SavedExplanation(
-      String lessons, List<String> steps, @Nullable List<String> afterEdit, int shown) {
-    /** Earlier versions saved only the text for an unchanged line, in these words. */
-    List<String> edited() {
-      String replay = "\\.\\s+In\\s+a\\s+replay,\\s+skipping[^.]*\\.";
-      return afterEdit != null
-          ? afterEdit
-          : steps.stream()
-              .map(
-                  step ->
-                      step.replace("\n  Cause       ", "\n  Related code").replaceFirst(replay, ""))
-              .toList();
-    }
-  }
+      String lessons, List<String> steps, @Nullable String brief, int shown) {}
 
-  /**
-   * An explanation as a series of increasingly detailed hints.
-   *
-   * @param afterEdit the hints to show once the confirmed line has changed; null if no line is
-   *     confirmed
-   */
-  public record Steps(List<String> texts, @Nullable List<String> afterEdit) {}
+  /** An explanation as a series of increasingly detailed hints, and the failure in brief. */
+  public record Steps(List<String> texts, String brief) {}
+
+  /** The code that ran. The lab is "" for Paxos. */
+  public record Tested(String lab, String solution, String sha256) {}
 
   /**
    * What the report covers.
@@ -137,33 +116,29 @@ public record WhyFile(Path file) {
         all.add(Mistake.of(result));
       }
     }
+    Map<String, String> traces = new LinkedHashMap<>();
+    for (Mistake bug : all) {
+      report
+          .listed(bug)
+          .ifPresent(file -> traces.put(String.join(" ", bug.lessonIds()), file.toString()));
+    }
+    String lab = ran.isEmpty() ? "" : grading.results().get(0).runs().get(0).trace().header().lab();
     write(
         new Content(
             ran.isEmpty() ? "" : report.everything(grading),
             explanations(report.steps(grading)),
             explanations(lessons),
-            null,
             new Extent(ran, grading.notRun(), process),
             ids,
-            traces(all, report::listed),
-            traces(all, report::proved)));
-  }
-
-  private static Map<String, String> traces(
-      List<Mistake> all, Function<Mistake, Optional<Path>> trace) {
-    Map<String, String> traces = new LinkedHashMap<>();
-    for (Mistake mistake : all) {
-      trace
-          .apply(mistake)
-          .ifPresent(file -> traces.put(String.join(" ", mistake.lessonIds()), file.toString()));
-    }
-    return traces;
+            traces,
+            report.firstProblem(grading),
+            new Tested(lab, grading.solution(), grading.sha256())));
   }
 
   private static List<SavedExplanation> explanations(Map<String, Steps> steps) {
     List<SavedExplanation> explanation = new ArrayList<>();
     steps.forEach(
-        (ids, one) -> explanation.add(new SavedExplanation(ids, one.texts, one.afterEdit, 0)));
+        (ids, one) -> explanation.add(new SavedExplanation(ids, one.texts, one.brief, 0)));
     return explanation;
   }
 
@@ -177,27 +152,21 @@ public record WhyFile(Path file) {
 
   /** The long report: an empty string if the grading never wrote one; absent if none has begun. */
   public Optional<String> everything() throws IOException {
-    return read().map(Content::everything);
+    return read().map(all -> Screen.ending(all.everything, Objects.toString(all.first, ""), ""));
+  }
+
+  public Optional<Tested> tested() throws IOException {
+    return read().map(Content::tested);
   }
 
   /**
    * Returns the hints already shown for a bug, and one more.
    *
    * @param which the bug's number; or a test's id or method name, to explain that test's own run
+   * @param failingStep makes the text that follows the last hint, from the run's trace
    * @return empty if there is no such bug
    */
-  public Optional<String> next(String which) throws IOException {
-    return next(which, trace -> "", trace -> false);
-  }
-
-  /**
-   * The same with the code of the failing step at its end.
-   *
-   * @param failingStep makes that text from the run's trace
-   * @param isEdited tells from the trace whether its proved line has changed since
-   */
-  public Optional<String> next(
-      String which, Function<Path, String> failingStep, Predicate<Path> isEdited)
+  public Optional<String> next(String which, Function<Path, String> failingStep)
       throws IOException {
     Content content = read().orElse(Content.empty(null));
     String id = content.id(which);
@@ -208,30 +177,25 @@ public record WhyFile(Path file) {
       if (numbered || lessons.contains(id)) {
         String head = "Problem %d fails %s\n\n".formatted(i + 1, ScoredBug.named(lessons));
         SavedExplanation explanation = numbered ? mistake : content.lesson(id);
-        String proved = content.proved == null ? null : content.proved.get(explanation.lessons);
-        boolean edited = proved != null && isEdited.test(Path.of(proved));
-        return Optional.of(
-            head + next(content, explanation, edited, failingStep) + (edited ? EDITED : ""));
+        String text = head + next(content, explanation, failingStep);
+        return Optional.of(Screen.ending(text, Objects.toString(explanation.brief, ""), ""));
       }
     }
     return Optional.empty();
   }
 
   private String next(
-      Content content,
-      SavedExplanation explanation,
-      boolean edited,
-      Function<Path, String> failingStep)
+      Content content, SavedExplanation explanation, Function<Path, String> failingStep)
       throws IOException {
     int shown = explanation.shown + 1;
-    List<String> all = edited ? explanation.edited() : explanation.steps;
+    List<String> all = explanation.steps;
     String steps = String.join("", all.subList(0, Math.min(shown, all.size())));
     if (shown >= all.size()) {
       String trace = content.listed == null ? null : content.listed.get(explanation.lessons);
       return trace == null ? steps : steps + failingStep.apply(Path.of(trace));
     }
     SavedExplanation more =
-        new SavedExplanation(explanation.lessons, explanation.steps, explanation.afterEdit, shown);
+        new SavedExplanation(explanation.lessons, explanation.steps, explanation.brief, shown);
     content.mistakes.replaceAll(one -> one == explanation ? more : one);
     content.lessons.replaceAll(one -> one == explanation ? more : one);
     write(content);
@@ -247,7 +211,7 @@ public record WhyFile(Path file) {
   public Optional<String> notice() throws IOException {
     Extent extent = extent().orElse(null);
     if (extent == null || extent.notRun == 0) {
-      return read().map(Content::notice);
+      return Optional.empty();
     }
     int ran = extent.ran.size();
     return Optional.of(

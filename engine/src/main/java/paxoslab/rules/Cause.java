@@ -34,7 +34,8 @@ public enum Cause {
   STATE_EXPIRED,
   WRITTEN_LATE,
   UNWRITTEN,
-  WRITTEN_WRONG,
+  WRITTEN_WRONG(
+      "What did that record hold when {p} last restarted, and what does {p} restore from it?"),
   RECORD_UNREAD(
       "Which records does {p} read from its disk after a restart, and how does it find their names?"),
   HALF_WRITTEN,

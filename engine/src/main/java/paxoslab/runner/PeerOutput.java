@@ -3,6 +3,7 @@ package paxoslab.runner;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Output;
@@ -36,15 +37,20 @@ public final class PeerOutput {
    * Lines that each end with a line feed; empty if there is nothing to add to the report.
    *
    * @param runner repeats a passing run, whose events were not kept
+   * @param command gives the command that runs only the test with this id
    */
-  public String text(Supplier<LessonRunner> runner) {
+  public String text(Supplier<LessonRunner> runner, UnaryOperator<String> command) {
     if (first == null || (tests == 1 && failed)) {
       return "";
     } else if (tests > 1) {
-      String hint =
-          "\nYour code printed %,d line%s, first in %s. To see those of one test:\n"
-              + "./lab test --only %3$s\n";
-      return String.format(Locale.ROOT, hint, lines, lines == 1 ? "" : "s", first.test.id());
+      String hint = "\nYour code printed %,d line%s, first in %s. To see those of one test:\n%s\n";
+      return String.format(
+          Locale.ROOT,
+          hint,
+          lines,
+          lines == 1 ? "" : "s",
+          first.test.id(),
+          command.apply(first.test.id()));
     }
     List<String> all = new Output(runner.get().run(first.test, first.seed).trace()).lines();
     int more = all.size() - MAX_LINES;

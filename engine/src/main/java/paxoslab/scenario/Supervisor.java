@@ -357,6 +357,9 @@ public final class Supervisor implements Consumer<TraceEvent> {
                 // After a long partition, the times of events would seem to contradict the bound.
                 world().now() > 2 * micros ? ", at " + VirtualTime.of(world().now()) : "");
     Finding late = finding(rule, text);
+    if (rule.equals(Rules.DECIDES_AFTER_HEAL.id())) {
+      late = late.headed(awaited.missing());
+    }
     Finding explained =
         inspector()
             .explain(

@@ -145,11 +145,6 @@ public record Finding(
     return summary.symptom().isEmpty() ? text : summary.symptom();
   }
 
-  /** True if the line is proved to be the cause, and still reads as it did when the test ran. */
-  public boolean isCause(@Nullable String lineNow) {
-    return origin.proved() && lineNow != null && lineNow.strip().equals(origin.source());
-  }
-
   /** The same where it costs nothing. */
   public Finding asAdvice() {
     return as(Severity.ADVICE);

@@ -292,36 +292,6 @@ class ExplanationTest {
   }
 
   @Test
-  void blockForOneScreenKeepsTheEvidenceAndDropsTheOtherRows() {
-    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(2, 1, 50);
-    for (int i = 0; i < 20; i++) {
-      run.prepare(0, 2, i);
-    }
-    Trace trace = run.accept(0, 1, 3, "a").trace();
-    Finding broken =
-        Checks.run(trace).stream()
-            .filter(it -> it.rule().equals("promise-kept"))
-            .findFirst()
-            .orElseThrow();
-    Explanation told = Explanation.of(broken, trace, A07).withWholeStory();
-    assertThat(told.text().lines()).hasSizeGreaterThan(26);
-
-    assertThat(told.onOneScreen().text().lines()).hasSizeLessThanOrEqualTo(26);
-    assertThat(told.story()).extracting(Step::id).containsAll(broken.marks());
-  }
-
-  @Test
-  void blockThatFitsOneScreenKeepsItsWholeStory() {
-    TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
-    Trace trace =
-        run.prepare(0, 0, 3).prepare(0, 1, 3).prepare(2, 1, 5).accept(0, 1, 3, "a").trace();
-    Explanation told = Explanation.of(first(trace), trace, A07).withWholeStory();
-    String whole = told.text();
-
-    assertThat(told.onOneScreen().text()).isEqualTo(whole);
-  }
-
-  @Test
   void longStoryKeepsItsBeginningAndItsEnd() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a");
     for (int i = 0; i < 20; i++) {

@@ -273,7 +273,7 @@ class ReportRowsTest {
         Finding.of(Rules.LESSON, "Broken.").at(15, 1).shownBy(all, null).marking(List.of(7, 9));
     Trace trace = new Trace(run.trace().header(), List.of(), events, List.of(finding));
 
-    assertThat(KeyEvents.of(finding, events, trace, KeyEvents.MOST_EVIDENCE))
+    assertThat(KeyEvents.of(finding, events, trace))
         .extracting(TraceEvent::id)
         .contains(6, 7, 8, 9)
         .hasSizeLessThan(events.size());

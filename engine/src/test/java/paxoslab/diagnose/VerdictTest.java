@@ -53,22 +53,23 @@ class VerdictTest {
     assertThat(verdict(fault + ": that must reset its timer.")).isEqualTo(fault);
   }
 
-  @ParameterizedTest
-  @CsvSource({"a, true", "b, false"})
-  void aReadIsContrastedOnlyWithAWriteOfItsKey(String written, boolean contrasted) {
+  @Test
+  void aWrongReadIsContrastedOnlyWithTheResultsThatTheCheckFound() {
     int none = TraceEvent.NONE;
     List<TraceEvent> events =
         List.of(
-            new TraceEvent.Call(0, 0, 1, "put", 0, TraceBuilder.text("new"), written, none),
+            new TraceEvent.Call(0, 0, 1, "put", 0, TraceBuilder.text("new"), "a", none),
             TraceEvent.Result.ofStore(1, 0, 1, "put", 0, null, none),
             new TraceEvent.Call(2, 0, 0, "get", 0, null, "a", none),
             TraceEvent.Result.ofStore(3, 0, 0, "get", 0, TraceBuilder.text(""), none));
     Finding wrong =
         new Finding("linearizable", Severity.HARD, 3, 0, "Wrong.", List.of(0, 1, 2, 3), null);
 
-    String verdict = Verdict.of(wrong, new Trace(TRACE.header(), List.of(), events, List.of()));
+    Trace run = new Trace(TRACE.header(), List.of(), events, List.of());
+    Finding known = wrong.with(wrong.facts().withValues(List.of(), List.of("\"right\"")));
 
-    assertThat(verdict.contains("new")).as(verdict).isEqualTo(contrasted);
+    assertThat(Verdict.of(wrong, run)).contains("linearizable").doesNotContain("new");
+    assertThat(Verdict.of(known, run)).contains("right").doesNotContain("new");
   }
 
   @Test
@@ -91,7 +92,7 @@ class VerdictTest {
     Finding told = late.saying(late.text() + ": p0 learned the decision at 4 ms, but nobody has");
     Trace trace = TraceBuilder.peers(3).trace();
 
-    assertThat(Verdict.of(late, trace)).isEqualTo("A connected peer still lacks a decision");
+    assertThat(Verdict.of(late, trace)).isEqualTo("A peer still lacks a decision");
     assertThat(Verdict.of(told.because(Cause.CHOOSE_UNSENT.id()), trace))
         .isEqualTo("p0 didn't send the decision to every peer");
   }

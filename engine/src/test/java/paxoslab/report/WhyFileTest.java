@@ -53,11 +53,11 @@ class WhyFileTest {
   void allIsToldAtOnceByDefault() throws IOException {
     write(Hints.FULL);
 
-    assertThat(file.next("2").orElseThrow())
+    assertThat(next("2").orElseThrow())
         .startsWith("Problem 2 fails A02\n")
         .contains("p1 changes.", "The rule", "Ask yourself", "Shortest run")
         .doesNotContain("next hint");
-    assertThat(file.next("A02")).isEqualTo(file.next("2"));
+    assertThat(next("A02")).isEqualTo(next("2"));
   }
 
   @Test
@@ -81,25 +81,25 @@ class WhyFileTest {
         failed(lesson("A01", "T", 1), finding("stable", "p1 changes.", "P.java:9")),
         failed(lesson("A02", "T", 1), finding("stable", "p2 changes.", "P.java:9")));
 
-    assertThat(file.next("A02").orElseThrow())
+    assertThat(next("A02").orElseThrow())
         .startsWith("Problem 1 fails A01 A02\n")
         .contains("p2 changes.")
         .doesNotContain("p1 changes.");
-    assertThat(file.next("A01")).isEqualTo(file.next("1"));
+    assertThat(next("A01")).isEqualTo(next("1"));
   }
 
   @Test
   void aStepMoreIsToldEachTimeWhereTheInstructorWantsIt() throws IOException {
     write(Hints.STEPS);
 
-    assertThat(file.next("1").orElseThrow())
+    assertThat(next("1").orElseThrow())
         .contains("The rule", "P.java:1", "next hint")
         .doesNotContain("Ask yourself", "Shortest run");
-    assertThat(file.next("1").orElseThrow())
+    assertThat(next("1").orElseThrow())
         .contains("The rule", "Ask yourself")
         .doesNotContain("Shortest run");
-    assertThat(file.next("1").orElseThrow()).contains("Shortest run").doesNotContain("next hint");
-    assertThat(file.next("2").orElseThrow()).doesNotContain("Ask yourself");
+    assertThat(next("1").orElseThrow()).contains("Shortest run").doesNotContain("next hint");
+    assertThat(next("2").orElseThrow()).doesNotContain("Ask yourself");
   }
 
   @Test
@@ -108,17 +108,17 @@ class WhyFileTest {
     Path report = folder.resolve("why.json");
     FileTime written = Files.getLastModifiedTime(Files.setLastModifiedTime(report, LONG_AGO));
 
-    assertThat(file.next("1")).isPresent();
+    assertThat(next("1")).isPresent();
     assertThat(Files.getLastModifiedTime(report)).isEqualTo(written);
   }
 
   @Test
   void nothingIsToldOfMistakesThatAreNotThere() throws IOException {
     assertThat(file.everything()).isEmpty();
-    assertThat(file.next("1")).isEmpty();
+    assertThat(next("1")).isEmpty();
     write(Hints.FULL);
-    assertThat(file.next("3")).isEmpty();
-    assertThat(file.next("A03")).isEmpty();
+    assertThat(next("3")).isEmpty();
+    assertThat(next("A03")).isEmpty();
   }
 
   @Test
@@ -140,7 +140,7 @@ class WhyFileTest {
   }
 
   @Test
-  void fileOfAnEarlierVersionClaimsNoProofForAnEditedLine() throws IOException {
+  void fileOfAnEarlierVersionIsStillExplained() throws IOException {
     Files.writeString(
         folder.resolve("why.json"),
         """
@@ -150,10 +150,12 @@ class WhyFileTest {
                           or changing this code avoids the violation.\\n"]}]}
         """);
 
-    assertThat(file.next("1", trace -> "", trace -> false).orElseThrow())
-        .contains("Cause", "avoids");
-    assertThat(file.next("1", trace -> "", trace -> true).orElseThrow())
-        .contains("\n  Related code    P.java:1, at event 3\n", "has changed")
-        .doesNotContain("Cause", "avoids");
+    assertThat(next("1").orElseThrow()).contains("P.java:1");
+    assertThat(file.everything()).hasValue("all");
+    assertThat(file.tested()).isEmpty();
+  }
+
+  private Optional<String> next(String which) throws IOException {
+    return file.next(which, trace -> "");
   }
 }

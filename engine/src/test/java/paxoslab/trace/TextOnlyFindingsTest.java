@@ -40,8 +40,8 @@ class TextOnlyFindingsTest {
     Finding proved =
         adapted(Rules.LESSON, "x").shownBy(List.of(), "A.java:1").withSource(" n++; ").proved();
 
-    assertThat(proved.isCause("n++;")).isTrue();
-    assertThat(proved.isCause("n--;")).isFalse();
-    assertThat(proved.shownBy(List.of(), "A.java:2").isCause("n++;")).isFalse();
+    assertThat(proved.origin().proved()).isTrue();
+    assertThat(proved.origin().source()).isEqualTo("n++;");
+    assertThat(proved.shownBy(List.of(), "A.java:2").origin().proved()).isFalse();
   }
 }

@@ -169,13 +169,13 @@ class ReportTest {
             .toArray(LessonResult[]::new);
 
     assertThat(report.text(grading(results)))
-        .startsWith("120 points in 24 tests wait for code that is not written yet. Section 7 of")
+        .contains("120 points in 24 tests wait for code that is not written yet. Section 7 of")
         .containsOnlyOnce("not implemented yet")
         .doesNotContain("problem 1");
   }
 
   @Test
-  void firstScreenFitsASmallTerminalAndCutsNoMoreThanItMust() {
+  void lastScreenFitsASmallTerminalAndCutsNoMoreThanItMust() {
     String sentence =
         "is a long clause with many words that fills a line of the report; ".repeat(3);
     LessonResult[] results =
@@ -187,8 +187,8 @@ class ReportTest {
                         finding("stable", i % 5 + sentence + "End.", "P.java:" + (1 + i % 5))))
             .toArray(LessonResult[]::new);
 
-    assertThat(report.text(grading(results)).lines())
-        .hasSizeBetween(20, 23)
+    assertThat(fromTheHeadline(report.text(grading(results))))
+        .hasSizeLessThan(23)
         .anyMatch(line -> line.matches("5  A04: p0 changed a decision \\(P.java:5\\) +20 points"))
         .noneMatch(line -> line.contains("more problem"));
     assertThat(
@@ -217,6 +217,11 @@ class ReportTest {
                     failed(lesson("A03", "T", 1), finding("stable", "in 3", "P.go, P.java:3")))))
         .isEqualTo(
             """
+            T                                                                        0 / 15
+              FAIL  A01  Lesson A01                                     problem 2     0 / 5
+              FAIL  A02  Lesson A02                                     problem 1     0 / 5
+              FAIL  A03  Lesson A03                                     problem 1     0 / 5
+
             2 problems cost 15 of 15 points in 3 tests. Begin with the first.
 
             1  A02: p0 changed a decision
@@ -228,11 +233,6 @@ class ReportTest {
                It is so.
                Related code: P.java:1  first
                5 points, 1 test                                           more: ./lab why 2
-
-            T                                                                        0 / 15
-              FAIL  A01  Lesson A01                                     problem 2     0 / 5
-              FAIL  A02  Lesson A02                                     problem 1     0 / 5
-              FAIL  A03  Lesson A03                                     problem 1     0 / 5
 
             Total                                               0 of 3 tests passed  0 / 15
             graded      your code
@@ -316,16 +316,13 @@ class ReportTest {
             4  E01: bug 4                                                         10 points
             5  F01: bug 5                                                          5 points
 
-            Topic                     tests        points   lost to problem 1    2    3 more
-            One                    0 of   9       0 /  45                  25   20    .    .
-            Two                    0 of   6       0 /  30                   .    .   15   15
-            Total                  0 of  15       0 /  75                  25   20   15   15
+            Total                                              0 of 15 tests passed  0 / 75
             graded      your code
             """);
   }
 
   @Test
-  void whatDoesNotFitTheFirstScreenIsCounted() {
+  void whatDoesNotFitTheLastScreenIsCounted() {
     LessonResult[] results =
         IntStream.range(10, 50)
             .mapToObj(
@@ -337,7 +334,7 @@ class ReportTest {
 
     String text = report.text(grading(results));
 
-    assertThat(text.lines()).hasSize(23);
+    assertThat(fromTheHeadline(text)).hasSizeBetween(18, 22);
     assertThat(text).containsPattern("\\n\\d+ more problems, \\d+ points: ./lab why\\n");
   }
 
@@ -527,5 +524,9 @@ class ReportTest {
     RunAgain onOthers = new RunAgain(ROOT, ROOT, "skeleton").onPeersOf("reference");
     assertThat(onOthers.debug(ROOT.resolve("t.jsonl")).get(0))
         .isEqualTo("./lab replay t.jsonl --solution skeleton --base reference --debug");
+  }
+
+  private static List<String> fromTheHeadline(String report) {
+    return report.lines().dropWhile(line -> !line.contains("problems cost")).toList();
   }
 }

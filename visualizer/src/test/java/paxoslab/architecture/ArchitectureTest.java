@@ -82,6 +82,7 @@ class ArchitectureTest {
           "course.results.Leaderboard",
           "diagnose.EventText",
           "diagnose.Explanation",
+          "diagnose.OperationHistory",
           "diagnose.Question",
           "diagnose.QuorumSummary",
           "diagnose.Step",

@@ -19,6 +19,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
+import paxoslab.report.Screen;
 import paxoslab.report.TraceFolder;
 import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
@@ -26,6 +27,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
 import paxoslab.store.Part;
+import paxoslab.trace.Trace;
 
 /**
  * Runs extra random schedules, as {@code ./lab explore} does, on a solution that passes all tests.
@@ -96,7 +98,7 @@ public record ExtraSearch(
       return passed(search.checked());
     }
     traces.put(failure.get(), false);
-    return FOUND + report.failure(failure.get()).strip() + "\n";
+    return found(report.failure(failure.get()), failure.get().told().orElseThrow());
   }
 
   private String paxos(
@@ -112,11 +114,16 @@ public record ExtraSearch(
       return passed(CheckedRuns.of(search.coverage()));
     }
     String name = String.valueOf(failing.trace().header().seed());
-    FailingRun broken =
-        FailingRun.write(failing, schedules.shortest(failing), schedules, output, name);
-    return FOUND
-        + new ExploreText(scope, search.coverage(), null, broken).block(broken, again, hints)
-        + "\n";
+    var shortest = schedules.shortest(failing);
+    FailingRun broken = FailingRun.write(failing, shortest, schedules, output, name);
+    return found(
+        new ExploreText(scope, search.coverage(), null, broken).block(broken, again, hints),
+        shortest.trace());
+  }
+
+  private String found(String block, Trace run) {
+    return Screen.ending(
+        FOUND + block.strip() + "\n", Screen.brief(run.failure().orElseThrow(), hints), "");
   }
 
   private String passed(CheckedRuns checked) {

@@ -31,7 +31,7 @@ final class RoundRecord implements AutoCloseable {
   private final Solution solution;
   private final List<String> selected;
   private final Report report;
-  private final FirstFailure firstFailure;
+  private final FirstFailure firstFailure = new FirstFailure();
   private final Surroundings surroundings;
   private final List<LessonResult> results = new ArrayList<>();
   private final Set<List<String>> bugs = new HashSet<>();
@@ -45,13 +45,12 @@ final class RoundRecord implements AutoCloseable {
       Solution solution,
       List<LessonMethod> selected,
       Report report,
-      FirstFailure firstFailure,
       Surroundings surroundings) {
     this.files = files;
     this.solution = solution;
     this.selected = selected.stream().map(LessonMethod::id).toList();
     this.report = report;
-    this.firstFailure = firstFailure;
+
     this.surroundings = surroundings;
   }
 

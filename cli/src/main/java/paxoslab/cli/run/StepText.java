@@ -21,6 +21,7 @@ import paxoslab.debug.Place;
 import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 import paxoslab.debug.Wait;
+import paxoslab.report.Screen;
 import paxoslab.solution.SourceLine;
 import paxoslab.wire.Brief;
 
@@ -103,7 +104,22 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
                         .toList(),
                     MAX_ROWS,
                     "changes");
-    return shown + hidden + others + notices(step.notices());
+    String again = all || focus == null || !focus.equals(named) ? "" : markedAgain(rows, step);
+    return notices(step.notices()) + others + hidden + shown + again;
+  }
+
+  /** Repeats the lines that led to the marked one, if later lines push them off the last screen. */
+  private String markedAgain(List<Row> rows, Step step) {
+    int marked = rows.stream().map(row -> row.line.place()).toList().lastIndexOf(named);
+    int end = end(rows, named);
+    if (marked < 0
+        || marked + 1 == end
+        || rows(rows.subList(Math.max(0, marked - 2), end), step).lines().count()
+            <= Screen.CODE_ROWS) {
+      return "";
+    }
+    return "\nAgain, up to the marked line\n"
+        + rows(rows.subList(Math.max(0, marked - Screen.CODE_ROWS), marked + 1), step);
   }
 
   /** The index after the last row to show. */

@@ -15,6 +15,7 @@ import paxoslab.store.Part;
  * @param offersReference true if the user has the reference base besides their own
  * @param tests all selected tests, in the order of the report
  * @param onlyFailed true to run only those that have failed, if there are any
+ * @param keepsReport true if {@code ./lab why} should still explain the previous round
  */
 record TestRequest(
     String solution,
@@ -27,6 +28,7 @@ record TestRequest(
     int jobs,
     boolean child,
     boolean failFast,
+    boolean keepsReport,
     Output output) {
 
   /** Who reads the results. */
@@ -39,7 +41,7 @@ record TestRequest(
     JSON
   }
 
-  /** False if only the user's own tests run, which leave the last grading as it is. */
+  /** False if only the user's own tests run, which leave the last points as they are. */
   boolean isGraded() {
     return !tests.stream().allMatch(LessonMethod::isOwn);
   }

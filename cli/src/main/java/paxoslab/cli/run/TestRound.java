@@ -30,7 +30,6 @@ import paxoslab.os.HeldFiles;
 import paxoslab.report.BaseComparison;
 import paxoslab.report.CodeLines;
 import paxoslab.report.FailedTests;
-import paxoslab.report.FirstFailure;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
 import paxoslab.report.GradingListener;
@@ -98,6 +97,8 @@ final class TestRound {
     last = new LastResults(surroundings.output().resolve("results.json"));
     if (request.isGraded()) {
       write(last::putAside);
+    }
+    if (!request.keepsReport()) {
       why.add(WhyFile.in(surroundings.output()));
     }
     if (isWatched()) {
@@ -152,9 +153,7 @@ final class TestRound {
    */
   Grading run(BooleanSupplier cancelled) throws IOException {
     why.forEach(file -> write(file::begin));
-    RoundRecord soFar =
-        new RoundRecord(
-            why, solution, request.tests(), report, new FirstFailure(isWatched()), surroundings);
+    RoundRecord soFar = new RoundRecord(why, solution, request.tests(), report, surroundings);
     Progress progress = new Progress(surroundings);
     Listener listener = new Listener(progress, soFar, cancelled);
     try (soFar;
@@ -228,7 +227,10 @@ final class TestRound {
       return json;
     }
     String story = narrated == null ? "" : report.story(narrated);
-    String text = report.text(grading, fell.toString());
+    if (!grading.allPassed()) {
+      return story + report.text(grading, fell + peerOutput().stripLeading());
+    }
+    String text = report.text(grading);
     // Under --watch, only the end of a long output stays on the screen.
     return (isWatched() ? story + text : text + story) + peerOutput();
   }
@@ -238,7 +240,7 @@ final class TestRound {
       return ""; // Such code must not run in this process.
     }
     try (CarrierPool pool = new CarrierPool()) {
-      return printed.text(() -> new LessonRunner(solution, pool));
+      return printed.text(() -> new LessonRunner(solution, pool), report.again()::only);
     }
   }
 

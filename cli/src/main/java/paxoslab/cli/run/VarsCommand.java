@@ -18,6 +18,7 @@ import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
 import paxoslab.diagnose.Hints;
+import paxoslab.report.Screen;
 import paxoslab.report.Shell;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
@@ -151,19 +152,21 @@ public final class VarsCommand extends LabCommand {
     }
     String lines = "";
     String histories = "";
+    String broke = "";
     if (failing != null && failing.at().equals(position)) {
       lines = report.lines(failing);
       histories = report.historiesOf(failing, command());
+      broke = trace.failure().map(failure -> "\n" + Screen.brief(failure, Hints.FULL)).orElse("");
     } else if (failing != null || at != null || trace.failure().isEmpty()) {
       lines = report.lines(position);
     }
     boolean everyNode = failing != null && peer == null && report.madeNoProgress();
-    return head
-        + lines
-        + report.fields(position)
-        + (everyNode ? report.waitsOfAllNodes() : report.waits(position))
-        + histories
-        + report.neighbours(position);
+    String state =
+        report.neighbours(position)
+            + histories
+            + report.fields(position)
+            + (everyNode ? report.waitsOfAllNodes() : report.waits(position));
+    return head + state.stripLeading() + (lines.isEmpty() ? "" : "\n") + lines + broke;
   }
 
   /** This command with the options that choose the code. */

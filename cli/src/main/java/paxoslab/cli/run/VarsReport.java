@@ -98,11 +98,11 @@ final class VarsReport {
     if (step.arbitrary()) {
       return waits;
     }
-    return "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
-        + StepText.notices(debugger.notices())
-        + lines(step)
+    return historiesOf(step, "./lab vars " + file)
         + waits
-        + historiesOf(step, "./lab vars " + file);
+        + "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
+        + StepText.notices(debugger.notices())
+        + lines(step);
   }
 
   /** Offers the history of each field that the failing line read, unless it never changes. */
@@ -121,15 +121,24 @@ final class VarsReport {
             .formatted(step.at().line(), out);
   }
 
-  /** The lines of the failing step, and of the restart or restore that belongs to it. */
+  /**
+   * The lines of the failing step, and of the restart or restore that belongs to it. They end near
+   * the marked line.
+   */
   String lines(FailingStep step) throws DebugException {
     Position restore = step.restore();
+    Position at = step.at();
+    boolean runsMarked =
+        debugger.record(at.node()).step(at.event()).stream()
+            .flatMap(own -> Stream.concat(own.earlier().stream(), own.lines().stream()))
+            .anyMatch(line -> line.place().equals(text.named()));
+    String failing = lines(runsMarked ? new Position(at.node(), at.event(), text.named()) : at);
     if (restore == null) {
-      return lines(step.at());
+      return failing;
     }
-    return restore.event() < step.at().event()
-        ? lines(restore) + "\n" + lines(step.at())
-        : lines(step.at()) + "\n" + lines(restore);
+    return runsMarked || restore.event() < at.event()
+        ? lines(restore) + "\n" + failing
+        : failing + "\n" + lines(restore);
   }
 
   /** True for checks that measure the servers between steps, so the last step is irrelevant. */

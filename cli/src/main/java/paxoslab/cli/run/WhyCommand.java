@@ -19,12 +19,11 @@ import paxoslab.report.WhyFile;
 import paxoslab.runner.AnyOperations;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SolutionName;
-import paxoslab.solution.SourceLine;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
@@ -84,19 +83,22 @@ public final class WhyCommand extends LabCommand {
     String text =
         mistake.isEmpty()
             ? everything
-            : file.next(mistake, code ? this::failingStep : this::offer, this::isEdited)
+            : file.next(mistake, code ? this::failingStep : this::offer)
                 .orElseThrow(() -> unknown(failed, extent));
     String shown = palette().adapted(text);
     print(
         notice
             .map(reason -> reason + (mistake.isEmpty() ? "\n\n" : " ") + shown.stripLeading())
             .orElse(shown));
+    if (file.tested().filter(this::hasChanged).isPresent()) {
+      print(palette().strong("Your code has changed since this run. Run the tests again.") + "\n");
+    }
     return ExitStatus.PASSED;
   }
 
   private String offer(Path trace) {
-    String command = report == null ? "./lab why" : "type why";
-    return "  Your code       %s %s --code\n".formatted(command, Shell.ofProcess().path(mistake));
+
+    return "  Your code       ./lab why %s --code\n".formatted(Shell.ofProcess().path(mistake));
   }
 
   /** The trace names the code, so a submission runs in the sandbox, as it may have in the test. */
@@ -132,31 +134,19 @@ public final class WhyCommand extends LabCommand {
         : run;
   }
 
-  /** True also if the trace or the code is gone, because nothing confirms the line then. */
-  private boolean isEdited(Path file) {
+  /** True also if the sources are gone. */
+  private boolean hasChanged(WhyFile.Tested tested) {
+    SolutionName name = SolutionName.parse(tested.solution());
     try {
-      Trace trace = TraceReader.read(file).trace();
-      Finding failure = trace.failure().orElse(null);
-      if (failure == null || failure.origin().source() == null) {
-        return failure == null;
-      }
-      SolutionName solution = SolutionName.parse(String.valueOf(trace.header().solution()));
-      Sources now =
-          Assignment.of(trace.header(), root())
-              .sources(solution.servers(), solution.base() == null, root());
-      return !failure.isCause(
-          SourceLine.at(String.valueOf(failure.line()), now.quoted()).orElse(null));
-    } catch (IOException | SolutionException gone) {
+      Assignment lab = Assignment.of(tested.lab().isEmpty() ? Part.A.name() : tested.lab(), root());
+      Sources now = lab.sources(name.servers(), name.base() == null, root());
+      return !SolutionFinder.wereIn(now, tested.sha256(), root());
+    } catch (SolutionException gone) {
       return true;
     }
   }
 
   private UserError unknown(boolean failed, WhyFile.@Nullable Extent extent) {
-    if (Part.find(mistake, root()).filter(LessonMethod::isOwn).isPresent()) {
-      return new UserError(
-          "no report of your own tests is kept; ./lab test --only %s runs it again"
-              .formatted(mistake));
-    }
     if (AnyOperations.isExplored(mistake.toLowerCase(Locale.ROOT))) {
       return new UserError(
           "./lab explore made that run, and prints its whole report; ./lab view shows the run");

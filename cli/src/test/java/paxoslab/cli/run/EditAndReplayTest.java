@@ -42,14 +42,16 @@ class EditAndReplayTest {
   }
 
   @Test
-  void provedLineIsTheCauseUntilItIsEdited() throws IOException {
-    Files.writeString(peer, BROKEN + "// an edit elsewhere\n");
+  void whySaysThatTheProvedLineIsFromOlderCode() throws IOException {
+    Files.writeString(peer, BROKEN);
     lab.run("why", "1");
-    assertThat(lab.out()).contains("\n  Cause ", "avoids").doesNotContain("Detected at");
+    assertThat(lab.out())
+        .contains("\n  Cause ", "avoids")
+        .doesNotContain("Detected at", "has changed");
 
     Files.writeString(peer, GoodPeer.source());
     lab.run("why", "1");
-    assertThat(lab.out()).contains("\n  Related code ").doesNotContain("Cause", "avoids");
+    assertThat(lab.out()).containsSubsequence("Cause", "has changed");
   }
 
   @Test

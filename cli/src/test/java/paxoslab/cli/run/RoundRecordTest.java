@@ -18,7 +18,6 @@ import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
-import paxoslab.report.FirstFailure;
 import paxoslab.report.Palette;
 import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
@@ -48,14 +47,13 @@ class RoundRecordTest {
 
   private RoundRecord unfinished() {
     Report report =
-        new Report(Palette.PLAIN, new RunAgain(root, root, "skeleton"), l -> Optional.empty());
+        new Report(new Palette(true), new RunAgain(root, root, "skeleton"), l -> Optional.empty());
     PrintWriter screen = new PrintWriter(err);
     Surroundings surroundings =
         new Surroundings(root, root, screen, screen, false, false, Map.of(), List.of());
     List<LessonMethod> tests =
         Collections.nCopies(104, LessonMethod.in(List.of(Tiny.class)).get(1));
-    return new RoundRecord(
-        List.of(file), peer, tests, report, new FirstFailure(false), surroundings);
+    return new RoundRecord(List.of(file), peer, tests, report, surroundings);
   }
 
   private LessonResult played() {
@@ -78,9 +76,9 @@ class RoundRecordTest {
     assertThat(lab.out())
         .startsWith("Only 1 of 104 tests ran")
         .contains("103 not run", "fails " + failed.lesson().id())
-        .doesNotContain("Total", "points");
+        .doesNotContain("Total", "points", "\033");
     assertThat(lab.run("why", "1")).isZero();
-    assertThat(lab.out()).contains("1 of 104", "What broke");
+    assertThat(lab.out()).contains("1 of 104", "What broke").doesNotContain("\033");
     assertThat(lab.run("why", "G01")).isEqualTo(ExitStatus.CANNOT_RUN);
     assertThat(lab.err()).contains("G01 didn't run");
   }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -217,5 +218,79 @@ class StudentLoopTest {
 
     assertThat(run("test --only A1* --seed 1")).isZero();
     assertThat(lab.out()).contains("A10", "A11").doesNotContain("A09");
+  }
+
+  @Test
+  void whyFollowsTheLatestRunAndNoticesAnEdit() throws IOException {
+    write(SILENT, false);
+    run("test --only A01");
+    run("why 1");
+    assertThat(lab.out()).doesNotContain("has changed");
+
+    write("{", false);
+    for (String command : List.of("why", "why 1", "why A01 --code")) {
+      assertThat(run(command)).isZero();
+      assertThat(lab.out()).contains("A01", "has changed");
+    }
+
+    failOwnTest("cluster.awaitDecided(0, 3);");
+    run("why 1");
+    assertThat(lab.out()).contains("X01").doesNotContain("A01", "has changed");
+  }
+
+  @Test
+  void anOwnTestsFailureNamesItsLineAndTheFaultsInForce() throws IOException {
+    write("{", false);
+
+    failOwnTest("cluster.awaitDecided(0, 3);");
+    assertThat(lab.out())
+        .containsIgnoringWhitespaces("MyLessons.java:8", "p0 | p1 p2")
+        .doesNotContain("connected");
+
+    failOwnTest("cluster.heal(); cluster.expectValue(0, \"b\");");
+    assertThat(lab.out())
+        .contains("MyLessons.java:8", "in force: none")
+        .doesNotContainPattern("Detected at +PaxosPeer");
+  }
+
+  private void failOwnTest(String lineEight) throws IOException {
+    String source =
+        """
+        import paxoslab.junit.*;
+        class MyLessons {
+          @Lesson(id = "X01", title = "Mine")
+          void mine(@Peers(3) Cluster cluster) {
+            cluster.partition("p0 | p1 2");
+            cluster.peer(1).start(0, "a");
+            cluster.awaitDecided(0, 2);
+            %s
+          }
+        }
+        """
+            .formatted(lineEight);
+    lab.solution("lessons/src", Map.of("MyLessons.java", source));
+    assertThat(run("test --only X01")).as(lab.err()).isEqualTo(ExitStatus.FAILED);
+  }
+
+  @Test
+  void theFailureThatIsAnnouncedIsProblemOneThoughAnExceptionFollows() throws IOException {
+    write(SILENT + " if (seq > 0) throw new IllegalStateException();", false);
+
+    run("test --only A01,A04");
+    assertThat(lab.err()).contains("\n1  A01");
+    assertThat(lab.out()).contains("\n1  A01", "\n2  A04");
+    run("why 1");
+    assertThat(lab.out()).contains("fails A01");
+  }
+
+  @Test
+  void aRecordsGeneratedMethodCountsAsItsCallersLine() throws IOException {
+    write(
+        "{\nrecord Box(Object it) {}\nvar all = new java.util.ArrayList<Box>(); all.add(new Box(all)); all.hashCode();\n",
+        false);
+
+    run("test --only A01,A02");
+
+    assertThat(lab.out()).contains("PaxosPeer.java:").doesNotContain("record Box", "java:0");
   }
 }

@@ -165,6 +165,27 @@ class WatchLoopTest {
   }
 
   @Test
+  void runsTheCommandsThatAReportOffers() throws IOException {
+    save(START);
+    student.types(
+        "./lab test --only A03",
+        "1",
+        ".\\lab vars \"target/lab/A03-1.jsonl\"",
+        "./lab replay target/lab/A03-1.jsonl",
+        "",
+        "1",
+        "q");
+
+    watch("A01");
+
+    assertThat(student.screen(1)).contains("FAIL  A03");
+    assertThat(student.screen(2)).contains("fails A03");
+    assertThat(student.screen(3)).contains("Fields of");
+    assertThat(student.screen(4)).contains("same trace");
+    assertThat(student.screen(6)).contains("fails A01");
+  }
+
+  @Test
   void hasHelpAndChangesItsFilter() throws IOException {
     save(START);
     student.types("?", "only A99", "only a02, A03", "QUIT");
@@ -208,9 +229,7 @@ class WatchLoopTest {
 
     assertThat(watch("A01")).isEqualTo(ExitStatus.FAILED);
 
-    assertThat(student.screen(1))
-        .contains("X01 fails", "MyLessons.java:4")
-        .doesNotContain("./lab why");
+    assertThat(student.screen(1)).contains("X01 fails", "MyLessons.java:4");
     assertThat(student.screen(2)).contains("X01", "What broke");
     assertThat(student.screen(3)).contains("X01 passes");
     assertThat(student.screen(4)).contains("A01 fails");

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.check.ballots.Handling;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
@@ -64,15 +65,20 @@ final class ForgottenStays extends Monitor {
       String text =
           "%s was asked to start instance %d, which is below its min() of %d, and sends %s."
               .formatted(name(send.from()), start.seq(), book.min(send.from()), what);
-      report(start.seq(), send, text, book.minAt(send.from()), start.id());
+      Finding proposed = violation(send, text, List.of(book.minAt(send.from()), start.id()), null);
+      report(start.seq(), proposed.headed(name(send.from()) + " proposed in a forgotten instance"));
     }
   }
 
   /** A peer answers about an instance that it had forgotten. */
   void replied(Handling handling) {
     if (handling.isYes()) {
-      String text = ", which is below its min() of %d.".formatted(handling.min);
-      reportYes(handling, text, null, List.of(handling.deliver));
+      String voted = name(handling.peer()) + " " + did(handling.isAccept());
+      String text =
+          "%s ballot %d for instance %d, which is below its min() of %d."
+              .formatted(voted, handling.ballot(), handling.seq(), handling.min);
+      Finding vote = violation(handling.reply(), text, List.of(handling.deliver), null);
+      report(handling.seq(), vote.headed(voted + " in a forgotten instance"));
     }
   }
 }

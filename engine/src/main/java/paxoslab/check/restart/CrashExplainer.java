@@ -293,26 +293,20 @@ public final class CrashExplainer {
   /** Explains a record that survived the crash, but is incomplete or isn't read. */
   private Finding kept(
       Finding finding, String peerName, TraceEvent message, Disk last, int crash, Restart restart) {
+    int lastCrash = disks.crashBefore(disks.latestRestart(finding, restart));
     String spoke =
         message instanceof Reply reply ? "replied to " + receiver(reply) : spoke(message);
     String text =
         " %s %s. Before it %s, it had written %s (%s)."
             .formatted(
                 peerName,
-                crashed(crash),
+                crashed(crash) + (lastCrash == crash ? "" : ", and last at event " + lastCrash),
                 spoke,
                 disks.isOnlyRecord(last) ? "to its disk" : "the record " + last.name(),
                 Brief.allParts(last.value()));
-    // The restart reads the record's last version, which may lack what the first one held.
-    Optional<Disk> newer =
-        disks.writes(message.peer(), message.id(), restart).stream()
-            .filter(write -> write.op() == DiskOp.WRITE && !disks.isLost(write))
-            .filter(write -> Objects.equals(write.name(), last.name()))
-            .reduce((earlier, later) -> later);
-    String overwritten = " The version of that record that survived is from event %d (%s).";
     return with(
         finding.because(Cause.WRITTEN_WRONG.id()),
-        text + newer.map(w -> overwritten.formatted(w.id(), Brief.allParts(w.value()))).orElse(""),
+        text,
         List.of(
             new Step(
                 last.id(),
@@ -321,7 +315,6 @@ public final class CrashExplainer {
             new Step(crash, peerName + " crashed")),
         last.at(),
         last.id(),
-        newer.map(Disk::id).orElse(TraceEvent.NONE),
         message.id(),
         crash,
         restart.id());

@@ -89,10 +89,39 @@ public final class StoreChecks extends AnswerChecks {
     }
   }
 
-  public void end() {
+  /** Prepares the questions about a run's log, without checking its results. */
+  public static StoreChecks after(Header header, List<TraceEvent> run) {
+    StoreChecks store = new StoreChecks(header, new RunIndex(run), finding -> {});
+    run.forEach(store::on);
+    store.groupByKey();
+    return store;
+  }
+
+  /** An instance that chose an operation; {@code again} if a lower one did too. */
+  public record LogEntry(int seq, String operation, boolean again) {}
+
+  /** Where the operations that begin or end at these events were chosen, by instance. */
+  public List<LogEntry> entriesOf(List<TraceEvent> events) {
+    List<LogEntry> entries = new ArrayList<>();
+    for (ClientOperation one : operations()) {
+      if (events.contains(one.call()) || (one.isComplete() && events.contains(one.result()))) {
+        List<Result> all = instancesOf(one);
+        all.forEach(
+            at -> entries.add(new LogEntry(at.seq(), numbered(one), at.seq() > all.get(0).seq())));
+      }
+    }
+    entries.sort(Comparator.comparingInt(LogEntry::seq));
+    return entries;
+  }
+
+  private void groupByKey() {
     List<ClientOperation> all = new ArrayList<>(complete);
     operations().stream().filter(one -> !one.isComplete()).forEach(all::add);
     all.forEach(one -> byKey.computeIfAbsent(key(one), key -> new ArrayList<>()).add(one));
+  }
+
+  public void end() {
+    groupByKey();
     // A string may also appear twice in a correct result: "a", "b" and "ab" make "abab".
     checkResults().map(wrong -> twice().orElse(wrong)).ifPresent(sink);
   }

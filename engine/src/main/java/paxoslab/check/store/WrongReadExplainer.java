@@ -1,6 +1,5 @@
 package paxoslab.check.store;
 
-import static java.util.stream.Collectors.joining;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -186,6 +185,13 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
     return StoreChecks.text(read).contains(StoreChecks.text(write));
   }
 
+  private boolean isRepeatedPut(ClientOperation one, Read read) {
+    return !StoreChecks.isRead(one)
+        && !StoreChecks.isAppend(one)
+        && isShown(one, read.operation)
+        && decidedBy(read.answer, one).size() > 1;
+  }
+
   /** Whether a put took effect between a write and a get, and so overwrote the write. */
   private boolean isHidden(Lost lost, Read read, List<ClientOperation> others) {
     return others.stream()
@@ -200,15 +206,8 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
     String write = store.numbered(lost.write);
     String get = store.numbered(read.operation);
     Call done = log.done(answer, lost.seq());
-    if (read.isRepeated()) {
-      // Where no get shows the write, it may be lost everywhere.
-      return others.stream().anyMatch(one -> StoreChecks.isRead(one) && isShown(lost.write, one))
-          ? repeated(finding, read)
-          : Optional.empty();
-    }
-    Optional<Finding> again = chosenAgain(finding, read, lost, others);
-    if (again.isPresent()) {
-      return again;
+    if (read.isRepeated() || others.stream().anyMatch(one -> isRepeatedPut(one, read))) {
+      return Optional.empty(); // The write may have been applied. The report lists the instances.
     } else if (done != null) {
       String text =
           "%s called done(%d), but its reply to the get doesn't reflect the operation chosen in instance %d:"
@@ -226,39 +225,6 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
       text = text.formatted(store.server(answer), get, read.seq(), lost.seq(), write);
       return withReason(
           finding, answer, text, Cause.READ_TOO_SOON, lost.decision, read.decisions.get(0));
-    }
-    return Optional.empty();
-  }
-
-  /** A put that a get shows because it was chosen before the lost write, and once more after it. */
-  private Optional<Finding> chosenAgain(
-      Finding finding, Read read, Lost lost, List<ClientOperation> others) {
-    for (ClientOperation put : others) {
-      if (StoreChecks.isRead(put)
-          || StoreChecks.isAppend(put)
-          || !StoreChecks.text(read.operation).startsWith(StoreChecks.text(put))) {
-        continue;
-      }
-      List<Result> decisions = decidedBy(read.answer, put);
-      Optional<Result> before = decisions.stream().filter(d -> d.seq() < lost.seq()).findFirst();
-      Optional<Result> after =
-          decisions.stream().filter(d -> d.seq() > lost.seq() && d.seq() < read.seq()).findFirst();
-      if (before.isPresent() && after.isPresent()) {
-        String text =
-            "%s's reply shows %s, which was chosen both before and after %s, in instances %d and"
-                + " %d";
-        text =
-            text.formatted(
-                store.server(read.answer),
-                store.numbered(put),
-                store.numbered(lost.write),
-                before.get().seq(),
-                after.get().seq());
-        Call done = log.done(read.answer, after.get().seq());
-        TraceEvent shows = done == null ? read.answer : done;
-        return withReason(
-            finding, shows, text, Cause.APPLIED_AGAIN, before.get(), lost.decision, after.get());
-      }
     }
     return Optional.empty();
   }
@@ -301,30 +267,6 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
           return text;
         });
     return texts.stream().filter(text -> text.endsWith(end)).findFirst().orElse(null);
-  }
-
-  private Optional<Finding> repeated(Finding finding, Read read) {
-    String instances =
-        read.decisions.stream().map(at -> String.valueOf(at.seq())).collect(joining(" and "));
-    String text =
-        "%s was chosen in %s %s, and %s later returned %s for it"
-            .formatted(
-                store.numbered(read.operation),
-                read.decisions.size() > 1 ? "instances" : "instance",
-                instances,
-                store.server(read.answer),
-                shown(read.operation));
-    Call done = log.doneWith(read.answer);
-    return withReason(
-        finding,
-        done == null ? read.answer : done,
-        text,
-        Cause.REPEATED_READ,
-        read.decisions.toArray(TraceEvent[]::new));
-  }
-
-  private static String shown(ClientOperation read) {
-    return Brief.of(read.result().value());
   }
 
   /** Prefixes the violation with its reason, and adds the event that shows this reason. */

@@ -39,11 +39,6 @@ final class ChosenOperations {
       return decision.seq();
     }
 
-    /** True if the servers agreed on a put although the client requested an append. */
-    boolean isPutInstead() {
-      return isAppend() && OperationMatcher.isPut(Objects.requireNonNull(decision.value()));
-    }
-
     private boolean isAppend() {
       return StoreChecks.isAppend(operation);
     }

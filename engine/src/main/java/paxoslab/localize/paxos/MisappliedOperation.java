@@ -186,9 +186,7 @@ public record MisappliedOperation(
 
   /** Handles a write that was applied with the wrong effect, so that no condition is to blame. */
   private Optional<Finding> miswritten(Finding finding) {
-    if (wrong.isPutInstead()) {
-      return putInstead(finding);
-    }
+
     int turn = firstRead(wrong.seq());
     String value = Brief.of(new Value.Text(Objects.requireNonNull(valueAfter(turn))));
     String right = Brief.of(new Value.Text(get.chosen().valueAfter(wrong.seq())));
@@ -205,22 +203,6 @@ public record MisappliedOperation(
                     at,
                     "",
                     Cause.WRITE_MISAPPLIED));
-  }
-
-  /** Blames the request's handler, because the servers agreed on a put instead of an append. */
-  private Optional<Finding> putInstead(Finding finding) {
-    String text = "To execute %s, the servers agreed on a put. Then %s";
-    return Optional.ofNullable(StoreChecks.answer(wrong.operation()))
-        .filter(reply -> reply.at() != null)
-        .map(
-            reply ->
-                withLine(
-                    finding.saying(text.formatted(operation(), finding.symptom())),
-                    new Finding.Step(
-                        reply.id(), index.name(reply.from()) + " answered " + operation()),
-                    reply.at(),
-                    "",
-                    Cause.APPEND_AS_PUT));
   }
 
   /** The line that applies a write: the first after the read that doesn't also run for the get. */

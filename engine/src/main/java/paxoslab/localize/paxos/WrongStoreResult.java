@@ -181,15 +181,11 @@ public final class WrongStoreResult {
 
   private Finding explained(
       String text, TraceEvent shows, Cause cause, @Nullable String line, TraceEvent more) {
-    List<Integer> evidence =
-        Stream.concat(finding.evidence().stream(), Stream.of(shows.id(), more.id()))
-            .distinct()
-            .sorted()
-            .toList();
+
     return finding
         .saying(text)
         .at(finding.at(), shows.peer())
-        .shownBy(evidence, line)
+        .shownBy(FailedRun.with(finding.evidence(), shows.id(), more.id()), line)
         .because(cause.id())
         .marking(List.of(shows.id(), finding.at()));
   }

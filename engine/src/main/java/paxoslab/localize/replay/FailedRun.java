@@ -78,9 +78,9 @@ public final class FailedRun {
     return turn < 0 ? Optional.empty() : Optional.ofNullable(peer().firstLine(turn));
   }
 
-  /** Returns the event ids with one added, in order. */
-  public static List<Integer> with(List<Integer> events, int event) {
-    return Stream.concat(events.stream(), Stream.of(event)).sorted().distinct().toList();
+  /** Returns the event ids with more added, in order. */
+  public static List<Integer> with(List<Integer> events, Integer... more) {
+    return Stream.concat(events.stream(), Stream.of(more)).sorted().distinct().toList();
   }
 
   /** Returns the violation with the line that led to it. */

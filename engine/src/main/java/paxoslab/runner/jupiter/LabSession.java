@@ -136,7 +136,7 @@ final class LabSession {
   /** Ends the session: no lesson follows. */
   void close() {
     if (replayed == null && pool.isQuiet()) {
-      output.text(() -> runner).lines().forEach(this::show);
+      output.text(() -> runner, "./lab test --only "::concat).lines().forEach(this::show);
     }
     listeners.forEach(LessonListener::allFinished);
     pool.close();

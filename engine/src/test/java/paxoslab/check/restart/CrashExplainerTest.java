@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.SeqReply;
 import paxoslab.check.TraceBuilder;
+import paxoslab.diagnose.Explanation;
+import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Verdict;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
@@ -158,17 +162,38 @@ class CrashExplainerTest {
         .endsWith("Before it replied to p0, it had written the record vote/0 (\"record\").");
   }
 
-  @Test
-  void versionOfARecordThatTheRestartFindsIsEvidence() {
+  @ParameterizedTest
+  @ValueSource(ints = {1, 50})
+  void historyOfARecordShowsTheWriteBetweenAHarmlessCrashAndALaterOne(int writes) {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
-    int handled = run.deliver(accept).last();
-    run.disk(1, DiskOp.WRITE, "state", handled).accepted(accept);
-    int other = run.tick(1).last();
-    int overwrite = run.disk(1, DiskOp.WRITE, "state", other).last();
-    run.kill(1).restart(1).prepare(2, 1, 5);
+    int first = run.disk(1, DiskOp.WRITE, "state", run.deliver(accept).last()).last();
+    int harmless = run.accepted(accept).kill(1).last();
+    run.restart(1).disk(1, DiskOp.WRITE, "other", NONE);
+    for (int i = 0; i < writes; i++) {
+      run.disk(1, DiskOp.WRITE, "state", NONE);
+    }
+    int overwrite = run.last();
+    int sync = run.disk(1, DiskOp.SYNC, null, NONE).last();
+    int lost = run.disk(1, DiskOp.WRITE, "state", NONE).last();
+    int synced = run.disk(1, DiskOp.SYNCED, null, sync).last();
+    int crash = run.kill(1).last();
+    run.disk(1, DiskOp.LOST, "state", lost).restart(1).prepare(2, 1, 5).kill(1);
 
-    assertThat(forgotten(run).evidence()).contains(overwrite);
+    String text = Explanation.of(forgotten(run), run.trace(), new Heading("", "", "", 1)).text();
+    List<String> rows =
+        text.substring(text.indexOf("History"), text.indexOf("Ask yourself"))
+            .strip()
+            .lines()
+            .skip(1)
+            .map(String::strip)
+            .toList();
+
+    assertThat(rows)
+        .map(row -> Integer.valueOf(row.substring(0, row.indexOf(' '))))
+        .containsExactly(first, harmless, overwrite, lost, crash);
+    assertThat(rows.get(2)).contains("synced at " + synced);
+    assertThat(rows.get(3)).contains("lost");
   }
 
   @Test

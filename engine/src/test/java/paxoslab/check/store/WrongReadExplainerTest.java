@@ -17,8 +17,11 @@ import paxoslab.api.PutArgs;
 import paxoslab.api.PutReply;
 import paxoslab.api.Request;
 import paxoslab.check.Checks;
+import paxoslab.diagnose.Explanation;
+import paxoslab.diagnose.Heading;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.wire.Value;
@@ -58,10 +61,9 @@ class WrongReadExplainerTest {
     done(1, 4);
     answers(asked, 1, new GetReply(KvResult.DONE, ""));
 
-    expect(
-        "repeated-read",
-        "c1's get(k) #1 was chosen in instances 2 and 4, and s1 later returned \"\" for it. Then",
-        "Apply.java:9");
+    expect(null, "get(k) returned", "KvServer.java:5");
+    assertThat(history())
+        .containsSubsequence("instance 2", "c1's get", "instance 4", "again", "s1 done");
   }
 
   @Test
@@ -119,11 +121,29 @@ class WrongReadExplainerTest {
     done(0, 3);
     get(C1, 3, "(a)", 0, 4);
 
-    expect(
-        "applied-again",
-        "s0's reply shows c0's put(k, \"(a)\") #1, which was chosen both before and after"
-            + " c1's put(k, \"(b)\") #1, in instances 0 and 3. Then",
-        "Apply.java:9");
+    expect(null, "get(k) returned", "KvServer.java:5");
+    assertThat(history())
+        .containsSubsequence(
+            "instance 0", "(a)", "instance 1", "(b)", "instance 3", "(a)", "again");
+  }
+
+  @Test
+  void putThatSharesABatchWithTheWriteThatItLaterOverwritesIsListedTwice() {
+    int put = calls(C0, new PutArgs("k", "(a)", "c0", 1), 0);
+    int append = calls(C1, new AppendArgs("k", "(b)", "c1", 1), 0);
+    chosen(
+        0, 0, new Value.Sequence(List.of(op("put", "c0", 1, "(a)"), op("append", "c1", 1, "(b)"))));
+    done(0, 0);
+    answers(put, 0, new PutReply(KvResult.DONE));
+    answers(append, 0, new AppendReply(KvResult.DONE));
+    get(C1, 2, "(a)(b)", 0, 1);
+    chosen(0, 2, op("put", "c0", 1, "(a)"));
+    done(0, 2);
+    int applied = id() - 1;
+    get(C1, 3, "(a)", 0, 3);
+
+    expect(null, "get(k) returned", "KvServer.java:5");
+    assertThat(history()).containsPattern("instance 2 .*put.*again.* " + applied);
   }
 
   private void put(int client, String text, int seq) {
@@ -236,8 +256,7 @@ class WrongReadExplainerTest {
     assertThat(OperationMatcher.isPut(new Value.Struct("Write", List.of(flag)))).isFalse();
   }
 
-  /** One finding with this cause, whose sentence begins so. */
-  private void expect(String cause, String text, String where) {
+  private Trace checked() {
     List<Header.Node> nodes = new ArrayList<>();
     servers.forEach(name -> nodes.add(new Header.Node(name, "server")));
     List.of("c0", "c1").forEach(name -> nodes.add(new Header.Node(name, "client")));
@@ -246,8 +265,20 @@ class WrongReadExplainerTest {
     Checks checks = new Checks(header, findings::add);
     events.forEach(checks::on);
     checks.end();
+    return new Trace(header, List.of(), events, findings);
+  }
+
+  private String history() {
+    Trace run = checked();
+    Finding wrong = run.findings().get(run.findings().size() - 1);
+    String text = Explanation.of(wrong, run, new Heading("K00", "", "", 1)).text();
+    return text.substring(text.indexOf("History"));
+  }
+
+  /** One finding with this cause, whose sentence begins so. */
+  private void expect(String cause, String text, String where) {
     // Nobody accepted here what is chosen, which other rules see.
-    assertThat(findings)
+    assertThat(checked().findings())
         .filteredOn(finding -> finding.rule().startsWith("kv-"))
         .singleElement()
         .satisfies(

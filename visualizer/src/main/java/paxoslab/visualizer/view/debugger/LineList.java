@@ -80,7 +80,9 @@ final class LineList extends RowList {
           .forEach(line -> ran.computeIfAbsent(line.place(), any -> new ArrayList<>()).add(line));
     }
     fill();
-    first("pointed", "suspect", "ran", "failing", "line").ifPresent(this::raise);
+    first("pointed", "suspect")
+        .ifPresentOrElse(
+            this::centre, () -> first("ran", "failing", "line").ifPresent(this::raise));
   }
 
   private void fill() {

@@ -103,6 +103,15 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
 
   /** Scrolls a row to near the top. */
   final void raise(int row) {
+    scrollBelow(row, ABOVE);
+  }
+
+  /** Scrolls a row to the middle, so that the rows that led to it are visible. */
+  final void centre(int row) {
+    scrollBelow(row, Math.max(ABOVE, getHeight() / 2));
+  }
+
+  private void scrollBelow(int row, double pixels) {
     // The list only estimates the heights of rows that it hasn't shown, so it takes two attempts.
     for (int attempt = 0; attempt < 2; attempt++) {
       scrollTo(row);
@@ -110,7 +119,7 @@ class RowList extends ListView<Row> implements KeyEvents.Taker {
     }
     if (lookup(".virtual-flow") instanceof VirtualFlow<?> flow
         && flow.getVisibleCell(row) != null) {
-      flow.scrollPixels(Math.min(0, flow.getVisibleCell(row).getLayoutY() - ABOVE));
+      flow.scrollPixels(Math.min(0, flow.getVisibleCell(row).getLayoutY() - pixels));
     }
   }
 

@@ -193,9 +193,9 @@ class EvidenceTest {
     Map<String, String> verdicts =
         Map.of(
             "docs/gallery/03-why-promises", "Two values were reported as chosen",
-            "docs/gallery/16-stale-get", "c1 read \"\" after c0 had written \"a\"",
+            "docs/gallery/16-stale-get", "c1 read \"\", which isn't linearizable",
             "docs/gallery/18-early-reply", "p1 didn't report what it had accepted",
-            "labs/backup/gallery/split-brain", "Stale read: c0 got 5 after c1 had got 6",
+            "labs/backup/gallery/split-brain", "Stale read: c0 got 5 instead of 6",
             "labs/counter/gallery/late-copy",
                 "Results are as if c0's add(5) took effect more than once");
     for (Map.Entry<String, String> one : verdicts.entrySet()) {

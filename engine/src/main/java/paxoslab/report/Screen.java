@@ -1,0 +1,41 @@
+package paxoslab.report;
+
+import paxoslab.diagnose.Hints;
+import paxoslab.trace.Finding;
+import paxoslab.wire.Brief;
+
+/** The budget of a terminal of 80 by 24. A command's last screen shows what broke, and where. */
+public final class Screen {
+  /** The other four rows are for the notes and the prompt that follow a report. */
+  private static final int ROWS = 20;
+
+  /** The rows that a listing of code has on the last screen, above the failure. */
+  public static final int CODE_ROWS = 12;
+
+  /** The lines of a failure's description where it is announced or repeated. */
+  static final int BRIEF_LINES = 3;
+
+  private static final int COLUMNS = 80;
+
+  private Screen() {}
+
+  static boolean fits(String text) {
+    return Palette.PLAIN
+            .adapted(text)
+            .lines()
+            .mapToInt(line -> 1 + (line.length() - 1) / COLUMNS)
+            .sum()
+        <= ROWS;
+  }
+
+  /** Joins a text and its end, and repeats the failure between them if they overflow the screen. */
+  public static String ending(String text, String failure, String end) {
+    return failure.isEmpty() || fits(text + end) ? text + end : text + "\n" + failure + end;
+  }
+
+  /** The brief form of a failure that is no numbered problem. */
+  public static String brief(Finding failure, Hints hints) {
+    String text = Brief.fitWords("What broke: " + hints.permitted(failure), BRIEF_LINES * COLUMNS);
+    return LineWrap.at(2, CodeLines.located(text, failure.line(), hints)) + "\n";
+  }
+}
