@@ -39,7 +39,6 @@ import paxoslab.wire.Value;
  * @param <C> the interface of the clients that students write
  */
 public sealed class Service<C> extends LessonNetwork permits Store {
-
   final Cluster cluster;
   private final String progress;
 

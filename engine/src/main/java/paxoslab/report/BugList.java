@@ -65,7 +65,6 @@ record BugList(
 
   /** The first bugs of an incomplete grading, whose cost in points is unknown. */
   String withoutPoints(Grading grading, int most, int lines) {
-
     List<Mistake> mistakes = grading.mistakes();
     StringBuilder out = new StringBuilder();
     for (int i = 0; i < Math.min(most, mistakes.size()); i++) {
@@ -136,7 +135,16 @@ record BugList(
   }
 
   private String more(List<Mistake> rest) {
-    String what = ScoredBug.counted(rest.size(), "more problem");
+    long count = rest.stream().filter(mistake -> !mistake.isUnwritten()).count();
+    String what;
+    if (count == 0) {
+      what = "Code that is not written yet";
+    } else if (count < rest.size()) {
+      what = ScoredBug.counted(count, "more problem") + ", and code that is not written yet";
+    } else {
+      what = ScoredBug.counted(count, "more problem");
+    }
+
     int lost = rest.stream().mapToInt(Mistake::lost).sum();
     return "%s, %s: %s\n".formatted(what, ScoredBug.counted(lost, "point"), again.why());
   }

@@ -6,7 +6,6 @@ import paxoslab.runner.LessonResult;
 
 /** Picks the failure to show while a grading goes on. It keeps its number in the report. */
 public final class FirstFailure {
-
   private final List<String> shown = new ArrayList<>();
   private boolean shownBug;
 

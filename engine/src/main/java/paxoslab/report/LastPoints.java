@@ -7,8 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.runner.LessonResult;
 import paxoslab.trace.files.WholeFile;
@@ -56,7 +58,7 @@ public record LastPoints(Path file) {
   }
 
   private static String fell(Map<String, Integer> before, Grading grading) {
-    List<String> lost = new ArrayList<>();
+    Set<String> lost = new HashSet<>();
     int sum = 0;
     for (LessonResult result : grading.results()) {
       Integer known = before.get(key(result));
@@ -74,10 +76,20 @@ public record LastPoints(Path file) {
     if (sum <= 0) {
       return "";
     }
+    List<Mistake> mistakes = grading.mistakes();
+    List<String> reasons = new ArrayList<>();
+    for (int i = 0; i < mistakes.size(); i++) {
+      List<String> ids = mistakes.get(i).lessonIds().stream().filter(lost::contains).toList();
+      if (!ids.isEmpty()) {
+        String verb = ids.size() == 1 ? "now fails " : "now fail ";
+        String fail = reasons.isEmpty() ? verb : "";
+        reasons.add("%s %sby problem %d".formatted(ScoredBug.named(ids), fail, i + 1));
+      }
+    }
     String text =
-        ("%s fewer than last time, in %s. Look at your last change first: it broke something, or your"
+        ("%s fewer than last time: %s. Look at your last change first: it broke something, or your"
                 + " code now gets as far as an older bug (handout §8.1).")
-            .formatted(ScoredBug.counted(sum, "point"), ScoredBug.named(lost));
+            .formatted(ScoredBug.counted(sum, "point"), String.join(", ", reasons));
     return String.join("\n", LineWrap.wrap(text, Report.WIDTH)) + "\n";
   }
 }

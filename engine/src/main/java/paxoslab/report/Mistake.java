@@ -106,7 +106,14 @@ record Mistake(
 
   @Override
   public int lost() {
-    return lessons.stream().mapToInt(r -> r.lesson().points() - r.earned()).sum();
+    return lostIn(lessons);
+  }
+
+  int lostIn(List<LessonResult> some) {
+    return lessons.stream()
+        .filter(some::contains)
+        .mapToInt(r -> r.lesson().points() - r.earned())
+        .sum();
   }
 
   @Override

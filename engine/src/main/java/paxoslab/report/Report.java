@@ -270,28 +270,56 @@ public record Report(
     return lessons(grading) + (withTotal ? total("Total", grading) : "");
   }
 
-  /** The tests passed and the points earned, by topic. */
+  /** The points earned by topic, and those that each of the first mistakes costs there. */
   private String topics(Grading grading, boolean withTotal) {
+    List<Mistake> mistakes = grading.mistakes();
     int longest =
         grading.results().stream().mapToInt(r -> r.lesson().topicTitle().length()).max().orElse(0);
-    int width = Math.max(TOPIC_WIDTH, Math.min(longest, WIDTH - POINTS_WIDTH));
-    String head = ("%-" + width + "s%10s %13s").formatted("Topic", "tests", "points");
-    StringBuilder out = new StringBuilder("\n" + palette.faint(head) + "\n");
-    for (List<LessonResult> some : grading.byTopic().values()) {
-      out.append(topic(title(some), width, some)).append('\n');
+    int costs = mistakes.isEmpty() ? 0 : 15 + 5 * Math.min(MOST_MISTAKES + 1, mistakes.size());
+    int width = Math.max(TOPIC_WIDTH, Math.min(longest, WIDTH - POINTS_WIDTH - costs));
+    StringBuilder head =
+        new StringBuilder(("%-" + width + "s%10s %13s").formatted("Topic", "tests", "points"));
+    for (int i = 1; i <= Math.min(MOST_MISTAKES, mistakes.size()); i++) {
+      head.append(i == 1 ? "%20s".formatted("lost to problem 1") : "%5d".formatted(i));
     }
-    return out + (withTotal ? highlighted(topic("Total", width, grading.results()), grading) : "");
+    head.append(mistakes.size() > MOST_MISTAKES ? "%5s".formatted("more") : "");
+    StringBuilder out = new StringBuilder("\n");
+    out.append(palette.faint(head.toString())).append('\n');
+    grading
+        .byTopic()
+        .forEach(
+            (topic, some) -> out.append(topic(title(some), width, some, mistakes)).append('\n'));
+    String total = topic("Total", width, grading.results(), mistakes);
+    return out + (withTotal ? highlighted(total, grading) : "");
   }
 
   private String highlighted(String total, Grading grading) {
     return (grading.allPassed() ? palette.good(total) : palette.strong(total)) + "\n";
   }
 
-  private static String topic(String topic, int width, List<LessonResult> results) {
+  private static String topic(
+      String topic, int width, List<LessonResult> results, List<Mistake> mistakes) {
     Grading part = new Grading("", "", results);
-    return ("%-" + width + "s%3d of %3d %7d / %3d")
-        .formatted(
-            Brief.fit(topic, width), part.passed(), results.size(), part.earned(), part.points());
+    StringBuilder line = new StringBuilder();
+    line.append(
+        ("%-" + width + "s%3d of %3d %7d / %3d")
+            .formatted(
+                Brief.fit(topic, width),
+                part.passed(),
+                results.size(),
+                part.earned(),
+                part.points()));
+    for (int i = 0; i < Math.min(MOST_MISTAKES, mistakes.size()); i++) {
+      line.append(lost(mistakes.subList(i, i + 1), results, i == 0 ? 20 : 5));
+    }
+    return mistakes.size() > MOST_MISTAKES
+        ? line + lost(mistakes.subList(MOST_MISTAKES, mistakes.size()), results, 5)
+        : line.toString();
+  }
+
+  private static String lost(List<Mistake> mistakes, List<LessonResult> results, int width) {
+    int points = mistakes.stream().mapToInt(mistake -> mistake.lostIn(results)).sum();
+    return ("%" + width + "s").formatted(points == 0 ? "." : points);
   }
 
   private static String title(List<LessonResult> topic) {

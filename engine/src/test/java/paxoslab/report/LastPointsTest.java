@@ -26,12 +26,16 @@ class LastPointsTest {
   }
 
   @Test
-  void lessonsThatFailNowAreNamed() throws IOException {
+  void lessonsThatFailNowAreNamedWithTheirMistake() throws IOException {
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.passed(B01)))).isEmpty();
 
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN))))
-        .contains("5 points fewer", "B01")
-        .doesNotContain("A01");
+        .isEqualTo(
+            """
+            5 points fewer than last time: B01 now fails by problem 1. Look at your last
+            change first: it broke something, or your code now gets as far as an older bug
+            (handout §8.1).
+            """);
     assertThat(last.update(Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN)))).isEmpty();
   }
 
@@ -43,7 +47,7 @@ class LastPointsTest {
     assertThat(
             last.update(
                 Runs.grading(Runs.passed(A01), Runs.failed(B01, BROKEN), Runs.failed(B02, BROKEN))))
-        .contains("10 points fewer", "B01 B02");
+        .startsWith("10 points fewer than last time: B01 B02 now fail by problem 1.");
   }
 
   @Test

@@ -319,6 +319,9 @@ class ReportTest {
             Total                                              0 of 15 tests passed  0 / 75
             graded      your code
             """);
+    assertThat(report.text(grading(results.toArray(LessonResult[]::new))))
+        .containsPattern("One .* 45 +25 +20 +\\. +\\.\\n")
+        .containsPattern("Two .* 30 +\\. +\\. +15 +15\\n");
   }
 
   @Test

@@ -50,7 +50,6 @@ final class RoundRecord implements AutoCloseable {
     this.solution = solution;
     this.selected = selected.stream().map(LessonMethod::id).toList();
     this.report = report;
-
     this.surroundings = surroundings;
   }
 

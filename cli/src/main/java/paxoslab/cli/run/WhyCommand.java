@@ -97,7 +97,6 @@ public final class WhyCommand extends LabCommand {
   }
 
   private String offer(Path trace) {
-
     return "  Your code       ./lab why %s --code\n".formatted(Shell.ofProcess().path(mistake));
   }
 

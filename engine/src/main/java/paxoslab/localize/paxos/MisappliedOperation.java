@@ -186,7 +186,6 @@ public record MisappliedOperation(
 
   /** Handles a write that was applied with the wrong effect, so that no condition is to blame. */
   private Optional<Finding> miswritten(Finding finding) {
-
     int turn = firstRead(wrong.seq());
     String value = Brief.of(new Value.Text(Objects.requireNonNull(valueAfter(turn))));
     String right = Brief.of(new Value.Text(get.chosen().valueAfter(wrong.seq())));

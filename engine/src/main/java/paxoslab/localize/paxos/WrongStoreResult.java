@@ -181,7 +181,6 @@ public final class WrongStoreResult {
 
   private Finding explained(
       String text, TraceEvent shows, Cause cause, @Nullable String line, TraceEvent more) {
-
     return finding
         .saying(text)
         .at(finding.at(), shows.peer())
