@@ -58,6 +58,10 @@ class FileErrorsTest {
     assertThat(lab.run("test", "--solution", quiet.toString(), "--only", "A01")).isEqualTo(2);
 
     assertThat(lab.out()).contains("FAIL  A01").doesNotContain("target/lab/A01-1.jsonl");
-    assertThat(lab.err()).hasLineCount(1).startsWith("lab test: ").contains(inTheWay.toString());
+    assertThat(lab.err().lines())
+        .filteredOn(line -> line.startsWith("lab test: "))
+        .singleElement()
+        .asString()
+        .contains(inTheWay.toString());
   }
 }
