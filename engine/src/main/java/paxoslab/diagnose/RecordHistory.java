@@ -68,8 +68,9 @@ record RecordHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceInde
             .findFirst()
             .map(sync -> "synced at " + sync.id())
             .orElse(lost.contains(change.id()) ? "lost in the crash" : "not synced");
+    String line = change.at() == null ? "" : " at " + change.at();
     return change.op() == DiskOp.DELETE
-        ? "deletion, " + fate
-        : "write, %s: %s".formatted(fate, new EventText(index).kept(change));
+        ? "deletion%s, %s".formatted(line, fate)
+        : "write%s, %s: %s".formatted(line, fate, new EventText(index).kept(change));
   }
 }

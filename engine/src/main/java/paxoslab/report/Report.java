@@ -78,7 +78,7 @@ public record Report(
    */
   public String text(Grading grading, String remark) {
     if (!grading.isComplete()) {
-      String several = incomplete(grading, MOST_MISTAKES, Screen.BRIEF_LINES);
+      String several = incomplete(grading, MOST_MISTAKES, MOST_LINES);
       return Screen.fits(several) ? several : incomplete(grading, 1, MOST_LINES);
     }
     List<Mistake> mistakes = grading.mistakes();

@@ -28,13 +28,15 @@ final class BegunLabs {
     if (course.named().isEmpty()) {
       names.addAll(unlisted(root));
     }
+    // Suggest the lab before this one, so that following the suggestions reaches every lab.
+    int earlier = Math.max(0, names.indexOf(tested.name())) - 1;
     names.remove(tested.name());
     if (names.isEmpty()) {
       return "";
     }
     String text =
         "%s, which you have also begun: ./lab test --lab %s"
-            .formatted(String.join(", ", names), names.get(names.size() - 1));
+            .formatted(String.join(", ", names), names.get(Math.floorMod(earlier, names.size())));
     return LABEL + LineWrap.at(LABEL.length(), text) + "\n";
   }
 

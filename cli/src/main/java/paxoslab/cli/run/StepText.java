@@ -32,7 +32,8 @@ import paxoslab.wire.Brief;
  * @param named the line that the report names, which gets a mark
  * @param all true to leave nothing out
  */
-record StepText(Map<String, List<String>> sources, @Nullable Place named, boolean all) {
+record StepText(
+    Map<String, List<String>> sources, @Nullable Place named, boolean all, String command) {
   private static final int WIDTH = 79;
   private static final int MAX_LINES = 70;
 
@@ -90,7 +91,7 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
     String hidden =
         repeats == 0
             ? ""
-            : "  (… hides further executions, %d in all; add --all to ./lab vars TRACE)\n"
+            : "  (… hides further executions, %d in all; --all of ./lab vars shows them)\n"
                 .formatted(repeats);
     List<Change> unplaced =
         step.changes().stream().filter(change -> change.place() == null).toList();
@@ -141,8 +142,8 @@ record StepText(Map<String, List<String>> sources, @Nullable Place named, boolea
     return upToEnd + (end < rows.size() ? moreLines(rows.size() - end) : "");
   }
 
-  private static String moreLines(int count) {
-    return "  … %d more lines; add --all to ./lab vars TRACE\n".formatted(count);
+  private String moreLines(int count) {
+    return "  … %d more lines; add --all to %s\n".formatted(count, command);
   }
 
   /** Hides a line's further executions, unless one has new values among those that count. */

@@ -119,7 +119,7 @@ public final class VarsCommand extends LabCommand {
   }
 
   private String text(Trace trace, int last, Debugger debugger) throws DebugException {
-    VarsReport report = new VarsReport(trace, debugger, all);
+    VarsReport report = new VarsReport(trace, debugger, all, command());
     int named = peer == null ? TraceEvent.NONE : node(trace, peer);
     boolean isChosen = at != null || (name != null && peer != null);
     FailingStep failing = isChosen ? null : debugger.failingStep().orElse(null);

@@ -42,11 +42,11 @@ final class VarsReport {
   private final TraceIndex index;
   private final StepText text;
 
-  VarsReport(Trace trace, Debugger debugger, boolean all) {
+  VarsReport(Trace trace, Debugger debugger, boolean all, String command) {
     this.trace = trace;
     this.debugger = debugger;
     this.index = new TraceIndex(trace);
-    this.text = new StepText(debugger.sources(), debugger.failingLine().orElse(null), all);
+    this.text = new StepText(debugger.sources(), debugger.failingLine().orElse(null), all, command);
   }
 
   /** The node at which an event happens; for an event of the network, the one that failed. */
@@ -74,7 +74,7 @@ final class VarsReport {
    *
    * @param file the trace as an argument of a command
    */
-  String failingStep(String file) throws DebugException {
+  String failingStep() throws DebugException {
     Finding failure = trace.failure().orElse(null);
     if (failure == null || isMeasured(failure) || namesNoStep(failure)) {
       return "";
@@ -98,7 +98,7 @@ final class VarsReport {
     if (step.arbitrary()) {
       return waits;
     }
-    return historiesOf(step, "./lab vars " + file)
+    return historiesOf(step, text.command())
         + waits
         + "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
         + StepText.notices(debugger.notices())

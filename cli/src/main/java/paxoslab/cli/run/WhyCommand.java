@@ -108,9 +108,10 @@ public final class WhyCommand extends LabCommand {
         return "\nThe failing step is not shown, because the run takes long to replay.\n";
       }
       Debuggers.Options asRecorded = new Debuggers.Options(null, null, false, Hints.FULL);
+      String command = "./lab vars " + Shell.ofProcess().path(surroundings().named(file));
       String step =
-          new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false)
-              .failingStep(Shell.ofProcess().path(surroundings().named(file)));
+          new VarsReport(trace, Debuggers.open(trace, asRecorded, root()), false, command)
+              .failingStep();
       return step.isEmpty() ? "\nNo single step of your code shows this failure.\n" : step;
     } catch (DebugException e) {
       return "\n" + StepText.wrap("The failing step is not shown. ", "", e.notice().text());

@@ -22,7 +22,9 @@ class StepTextTest {
     Line last = new Line(new Place("A.java", 4), "a", 0, 0, 0, false, List.of(), List.of());
     Step step = new Step(0, List.of(0), List.of(), List.of(first, last), List.of(), List.of());
 
-    assertThat(new StepText(Map.of("A.java", SOURCE), null, false).lines(step, null))
+    assertThat(
+            new StepText(Map.of("A.java", SOURCE), null, false, "./lab vars t.jsonl")
+                .lines(step, null))
         .contains("ok = term() == 5 && before < commit || isFirst")
         .containsOnlyOnce("isNew");
   }
@@ -36,7 +38,9 @@ class StepTextTest {
             .toList();
     Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
 
-    assertThat(new StepText(Map.of("A.java", SOURCE), null, false).lines(step, null))
+    assertThat(
+            new StepText(Map.of("A.java", SOURCE), null, false, "./lab vars t.jsonl")
+                .lines(step, null))
         .contains("isFirst || isNew();");
   }
 
@@ -52,7 +56,11 @@ class StepTextTest {
             .toList();
     Step step = new Step(0, List.of(0), List.of(), lines, List.of(), List.of());
     StepText text =
-        new StepText(Map.of("A.java", Collections.nCopies(200, "go(term);")), null, false);
+        new StepText(
+            Map.of("A.java", Collections.nCopies(200, "go(term);")),
+            null,
+            false,
+            "./lab vars t.jsonl");
 
     assertThat(text.lines(step, null))
         .containsSubsequence("130 more lines", "A.java", "term = 7")
@@ -73,7 +81,9 @@ class StepTextTest {
     Step step =
         new Step(
             23, List.of(23), lines.subList(0, 10), lines.subList(10, 200), List.of(), List.of());
-    StepText text = new StepText(Map.of("A.java", Collections.nCopies(200, "go();")), null, false);
+    StepText text =
+        new StepText(
+            Map.of("A.java", Collections.nCopies(200, "go();")), null, false, "./lab vars t.jsonl");
 
     assertThat(text.lines(step, null)).containsSubsequence("event 4", "130 more lines", "event 23");
   }
@@ -86,7 +96,7 @@ class StepTextTest {
     List<Line> lines = IntStream.rangeClosed(1, length).mapToObj(n -> plain(n, 0, 9)).toList();
     List<String> source = IntStream.rangeClosed(1, 300).mapToObj(n -> "go(" + n + ");").toList();
     Place place = new Place("A.java", focus);
-    return new StepText(Map.of("A.java", source), place, false)
+    return new StepText(Map.of("A.java", source), place, false, "./lab vars t.jsonl")
         .lines(new Step(9, List.of(9), earlier, lines, List.of(), List.of()), place);
   }
 
@@ -113,7 +123,8 @@ class StepTextTest {
 
   private static String listing(List<Line> earlier, List<Line> lines) {
     Step step = new Step(9, List.of(9), earlier, lines, List.of(), List.of());
-    return new StepText(Map.of("A.java", SOURCE), null, false).lines(step, null);
+    return new StepText(Map.of("A.java", SOURCE), null, false, "./lab vars t.jsonl")
+        .lines(step, null);
   }
 
   @Test
