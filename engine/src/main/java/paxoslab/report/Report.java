@@ -158,7 +158,9 @@ public record Report(
   /** As much of the problems as fits. The remark scrolls away if even the first has no room. */
   private String lastScreen(Grading grading, String remark, String end) {
     int all = grading.mistakes().size();
-    for (int full = Math.min(MOST_MISTAKES, all); full > 0; full--) {
+    // One line says all there is to say about a further stub.
+    int most = grading.mistakes().stream().allMatch(Mistake::isUnwritten) ? 1 : MOST_MISTAKES;
+    for (int full = Math.min(most, all); full > 0; full--) {
       String text = remark + list().text(grading, full, MOST_LINES, all) + end;
       if (Screen.fits(text)) {
         return text;

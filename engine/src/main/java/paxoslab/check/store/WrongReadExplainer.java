@@ -1,6 +1,5 @@
 package paxoslab.check.store;
 
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
