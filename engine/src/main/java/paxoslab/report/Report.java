@@ -36,7 +36,7 @@ public record Report(
   /** Longer lines would not fit a terminal of 80 columns. */
   static final int WIDTH = 79;
 
-  /** The mistakes that the last screen tells in full, and the lines of a sentence there. */
+  /** The problems that the last screen shows in full, and the lines of a sentence there. */
   private static final int MOST_MISTAKES = 3;
 
   private static final int MOST_LINES = 9;
