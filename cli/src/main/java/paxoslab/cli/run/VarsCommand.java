@@ -136,6 +136,9 @@ public final class VarsCommand extends LabCommand {
       position = new Position(position.node(), end, null);
     }
     if (!recording.covers(position.event())) {
+      if (failing != null) {
+        trace.failure().ifPresent(failure -> print(Screen.brief(failure, Hints.FULL)));
+      }
       throw new UserError(recording.notices().get(0).text());
     }
     List<Notice> notices = new ArrayList<>(debugger.notices());
