@@ -126,9 +126,8 @@ public record Bundle(
         problems.addAll(StubCheck.check(path, FileTexts.of(file.getValue())));
       }
     }
-    for (Map.Entry<String, byte[]> file : jars.own().entrySet()) {
-      problems.addAll(leaks.checkInJar(file.getKey(), file.getValue()));
-    }
+    Parallel.map(jars.own().entrySet(), file -> leaks.checkInJar(file.getKey(), file.getValue()))
+        .forEach(problems::addAll);
     return problems;
   }
 

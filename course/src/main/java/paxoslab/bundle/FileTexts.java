@@ -12,8 +12,6 @@ import paxoslab.intake.DecodedText;
 
 /** Decodes files as text, whatever their encoding and line endings. */
 public final class FileTexts {
-  /** Control characters that text has no use for; a PDF may lack them and still be unreadable. */
-  private static final Pattern BINARY = Pattern.compile("[\\x01-\\x07\\x0e-\\x19]|\\A%PDF-");
 
   /**
    * The markup that web pages, notebooks, terminal logs and numbered listings put between words.
@@ -84,6 +82,13 @@ public final class FileTexts {
 
   /** False for an image, a document or an archive, whose text can't be searched. */
   static boolean isText(byte[] content) {
-    return !BINARY.matcher(of(content)).find();
+    String text = of(content);
+    // Text has no use for these control characters; a PDF may lack them and still be unreadable.
+    for (char c : text.toCharArray()) {
+      if (c <= 0x07 || (c >= 0x0e && c <= 0x19)) {
+        return false;
+      }
+    }
+    return !text.startsWith("%PDF-");
   }
 }

@@ -6,13 +6,14 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -32,7 +33,7 @@ final class LeakCheck {
   private static final int MOST_UNPACKED = 64 << 20;
 
   private final StaffTexts staff;
-  private final SortedSet<String> unreadable = new TreeSet<>();
+  private final SortedSet<String> unreadable = new ConcurrentSkipListSet<>();
 
   /**
    * Text that must not occur.
@@ -89,9 +90,12 @@ final class LeakCheck {
               "%s is a hidden test"));
     }
     if (!staff.faults().isEmpty()) {
+      Map<Character, List<String>> names =
+          staff.faults().stream()
+              .collect(Collectors.groupingBy(name -> name.charAt(firstDash(name) - 1)));
       everywhere.add(
           new Forbidden(
-              text -> hasName(text, staff.faults()),
+              text -> hasName(text, names),
               Pattern.compile("(?=[a-z]+-)(?:" + String.join("|", staff.faults()) + ")"),
               "%s is the name of a seeded bug"));
     }
@@ -181,19 +185,23 @@ final class LeakCheck {
     }
   }
 
-  /** True if the text contains one of the names, which is only compared where a dash is. */
-  private static boolean hasName(String text, Collection<String> names) {
+  /** True if the text contains one of the names, which are given by their letter before a dash. */
+  private static boolean hasName(String text, Map<Character, List<String>> names) {
     for (int dash = text.indexOf('-', 1); dash > 0; dash = text.indexOf('-', dash + 1)) {
       if (Character.isLowerCase(text.charAt(dash - 1))) {
-        for (String name : names) {
-          int before = name.indexOf('-');
-          if (text.startsWith(name, dash - (before < 0 ? name.length() : before))) {
+        for (String name : names.getOrDefault(text.charAt(dash - 1), List.of())) {
+          if (text.startsWith(name, dash - firstDash(name))) {
             return true;
           }
         }
       }
     }
     return false;
+  }
+
+  private static int firstDash(String name) {
+    int dash = name.indexOf('-', 1);
+    return dash < 0 ? name.length() : dash;
   }
 
   private static int lineOf(String text, int index) {

@@ -33,17 +33,23 @@ final class PrecompiledLabs {
   static void addTo(Map<String, byte[]> files, String jars) throws IOException {
     Path copy = Files.createTempDirectory("lab-compile-");
     try {
-      for (Path folder : writeLabs(files, copy)) {
-        try {
-          LabClasses classes = new LabClasses(folder);
-          files.put(jars + classes.fileName(), classes.pack(OutputFolder.of(copy)));
-        } catch (SolutionException unfinished) {
-          // Staff may pack a lab that they are still writing. Any command that uses it reports
-          // this.
-        }
+      for (Map<String, byte[]> lab :
+          Parallel.map(writeLabs(files, copy), folder -> compile(folder, copy))) {
+        lab.forEach((name, classes) -> files.put(jars + name, classes));
       }
     } finally {
       Folders.delete(copy);
+    }
+  }
+
+  /** The file with a lab's classes, by its name. */
+  private static Map<String, byte[]> compile(Path folder, Path root) throws IOException {
+    try {
+      LabClasses classes = new LabClasses(folder);
+      return Map.of(classes.fileName(), classes.pack(OutputFolder.of(root)));
+    } catch (SolutionException unfinished) {
+      // Staff may pack a lab that they are still writing. Any command that uses it reports this.
+      return Map.of();
     }
   }
 

@@ -19,9 +19,10 @@ public final class StaffMaterial {
   public static List<Problem> in(Path folder, Path root) throws IOException {
     LeakCheck leaks = new LeakCheck(StaffTexts.of(root));
     List<Problem> problems = new ArrayList<>();
-    for (String path : ProjectFiles.found(folder)) {
-      problems.addAll(leaks.check(path, Files.readAllBytes(folder.resolve(path))));
-    }
+    Parallel.map(
+            ProjectFiles.found(folder),
+            path -> leaks.check(path, Files.readAllBytes(folder.resolve(path))))
+        .forEach(problems::addAll);
     return problems;
   }
 }

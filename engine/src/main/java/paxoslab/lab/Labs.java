@@ -188,6 +188,9 @@ public final class Labs {
 
   /** A lab's declaration, if the lab has been loaded. */
   public static Optional<Lab> declaration(String name) {
+    if (name.isEmpty()) {
+      return Optional.empty();
+    }
     return loaded(name)
         .map(InstalledLab::declaration)
         .or(() -> outline(name).map(LabOutline::declaration));
@@ -203,10 +206,15 @@ public final class Labs {
   }
 
   private static Optional<InstalledLab> loaded(String name) {
-    return LOADED.values().stream()
-        .flatMap(lab -> Stream.concat(Stream.of(lab), Stream.ofNullable(lab.below())))
-        .filter(lab -> lab.name().equals(name))
-        .findFirst();
+    for (InstalledLab lab : LOADED.values()) {
+      InstalledLab below = lab.below();
+      if (lab.name().equals(name)) {
+        return Optional.of(lab);
+      } else if (below != null && below.name().equals(name)) {
+        return Optional.of(below);
+      }
+    }
+    return Optional.empty();
   }
 
   /**

@@ -1,0 +1,58 @@
+package paxoslab.bundle;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Works on files with several processors. A parallel stream would divide their sizes unevenly. */
+public final class Parallel {
+  /** Each thread holds a whole file in several forms. */
+  private static final int MAX_THREADS = 4;
+
+  private Parallel() {}
+
+  /** The work on one item. */
+  public interface Task<T, R> {
+    R apply(T item) throws IOException;
+  }
+
+  /**
+   * The results in the order of the items. If tasks fail, all end before the first failure is
+   * thrown.
+   */
+  public static <T, R> List<R> map(Collection<T> items, Task<T, R> task) throws IOException {
+    ExecutorService threads =
+        Executors.newFixedThreadPool(
+            Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()));
+    List<Callable<R>> tasks = new ArrayList<>();
+    items.forEach(item -> tasks.add(() -> task.apply(item)));
+    try {
+      List<R> results = new ArrayList<>();
+      for (Future<R> result : threads.invokeAll(tasks)) {
+        results.add(result.get());
+      }
+      return results;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted");
+    } catch (ExecutionException e) {
+      if (e.getCause() instanceof IOException cause) {
+        throw cause;
+      } else if (e.getCause() instanceof RuntimeException cause) {
+        throw cause;
+      } else if (e.getCause() instanceof Error cause) {
+        throw cause;
+      }
+      throw new IllegalStateException(e);
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+}
