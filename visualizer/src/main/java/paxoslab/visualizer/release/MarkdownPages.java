@@ -94,7 +94,9 @@ final class MarkdownPages {
         link.setDestination(destination);
         unwrapIfDead(link, destination);
       } else if (node instanceof Image image) {
-        unwrapIfDead(image, follow(file, image.getDestination()));
+        String destination = follow(file, image.getDestination());
+        image.setDestination(destination);
+        unwrapIfDead(image, destination);
       } else if (node instanceof HtmlInline inline) {
         inline.setLiteral(html.safe(inline.getLiteral()));
       } else if (node instanceof HtmlBlock block) {
@@ -125,6 +127,10 @@ final class MarkdownPages {
     }
     if (uri.isAbsolute() || uri.getAuthority() != null || uri.getPath().isEmpty()) {
       return destination;
+    }
+    if (uri.getPath().startsWith("/")) {
+      // As on GitHub, such a link starts at the repository's root.
+      return follow(page, "./" + top(page) + destination.substring(1));
     }
     Path target = page.resolveSibling(uri.getPath()).normalize();
     if (!target.startsWith(from) || !Files.isRegularFile(target)) {

@@ -145,4 +145,17 @@ class MarkdownPagesTest {
   void onlyCommentsAreDropped(String page) throws IOException {
     assertThat(publish(page)).containsOnlyOnce("Work alone").doesNotContain("secret");
   }
+
+  @Test
+  void aLinkThatBeginsWithASlashStartsAtTheRoot() throws IOException {
+    put("staff.md", "For staff.");
+    put("tree/run.svg", "<svg/>");
+    put("tree/docs/a.md", "![run](/run.svg) [top](/README.md#x) [out](/../staff.md)");
+    assertThat(publish("[a](/docs/a.md)")).contains("href=\"./docs/a.html\"");
+    assertThat(folder.resolve("site/docs/a.html"))
+        .content()
+        .contains("src=\"./../run.svg\"", "href=\"./../README.html#x\"")
+        .doesNotContain("staff");
+    assertThat(folder.resolve("site/run.svg")).exists();
+  }
 }
