@@ -19,6 +19,7 @@ class Scenes {
 
   @Lesson(id = "election", title = "An election")
   void election(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+    raft.note("all servers start as followers");
     leaderAfter(0, raft);
   }
 

@@ -9,7 +9,10 @@ import paxoslab.junit.Service;
 import shards.api.AppendArgs;
 import shards.api.ShardedStore;
 
-/** Short runs for a lecture on shards. Each continues until a client reads a wrong value. */
+/**
+ * Short runs for a lecture on shards. With a seeded bug, each continues until a client reads a
+ * wrong value.
+ */
 class Scenes {
   @Lesson(
       id = "append-twice",
@@ -40,6 +43,22 @@ class Scenes {
     store.await();
     store.run(millis(1));
     store.client(0).ask(c -> c.get("b"));
+    store.await();
+  }
+
+  @Lesson(id = "two-groups", title = "A correct move, and a swap between two groups")
+  void twoGroups(@Servers(value = 3, clients = 1) Service<ShardedStore> store) {
+    store.client(0).tell(c -> c.put("a", "1"));
+    store.await();
+    store.client(0).tell(c -> c.put("f", "2"));
+    store.await();
+    store.client(0).ask(c -> c.join(2));
+    store.await();
+    store.run(millis(600));
+    store.client(0).tell(c -> c.swap("a", "f"));
+    store.await();
+    store.run(millis(1));
+    store.client(0).ask(c -> c.get("f"));
     store.await();
   }
 }

@@ -35,6 +35,8 @@ class SiteIT {
       String alternative,
       String parts,
       boolean asks,
+      boolean hidesChoice,
+      boolean namesWhatIf,
       boolean hasFocus,
       boolean hasMessage) {}
 
@@ -50,6 +52,8 @@ class SiteIT {
           alternative: all("[role=img]")[0]?.ariaLabel,
           parts: [...new Set(all("#side > *").map(it => it.tagName + it.className))].sort().join(),
           asks: all("#side button").length > 0,
+          hidesChoice: all("#side button").some(it => it.getBoundingClientRect().bottom > all("footer")[0].getBoundingClientRect().top),
+          namesWhatIf: all("#what-if.named").length > 0,
           hasFocus: document.activeElement !== document.body && document.activeElement.checkVisibility(),
           hasMessage: all("[data-fields]").some(it => it.checkVisibility())
         });
@@ -71,7 +75,7 @@ class SiteIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"1280, 720, dark", "375, 667, light"})
+  @CsvSource({"1280, 720, dark", "375, 550, light"})
   void theKeyboardLeadsFromTheFrontPageThroughEveryLecture(int width, int height, String theme)
       throws IOException {
     try (Browser browser = new Browser(chromedriver, width, height, theme)) {
@@ -87,8 +91,11 @@ class SiteIT {
       assertThat(story.stream().map(View::page).distinct())
           .containsExactly(listed.split(",", -1))
           .allMatch(page -> page.contains("/lectures/A/"));
-      assertThat(story).anyMatch(View::asks).anyMatch(View::hasMessage);
-
+      assertThat(story)
+          .anyMatch(View::asks)
+          .anyMatch(View::hasMessage)
+          .anyMatch(View::namesWhatIf)
+          .noneMatch(View::hidesChoice);
       browser.activate("[href^='handout.html#']");
       browser.assertAccessible();
       browser.activate("[href^='lectures/']");
@@ -119,6 +126,10 @@ class SiteIT {
       if (view.hasMessage && story.stream().noneMatch(View::hasMessage)) {
         openMessage(browser);
       }
+      if (view.namesWhatIf && story.stream().noneMatch(View::namesWhatIf)) {
+        loseTheMessage(browser);
+        assertThat(view(browser)).isEqualTo(view);
+      }
       story.add(view);
       if (view.asks) {
         browser.activate("#side button");
@@ -127,6 +138,22 @@ class SiteIT {
       }
     }
     return story;
+  }
+
+  /** In the first lecture, the other proposer then wins. */
+  private static void loseTheMessage(Browser browser) throws IOException {
+    browser.activate("#what-if");
+    View question = view(browser);
+    browser.assertAccessible();
+    browser.press("2");
+    View outcome = view(browser);
+    assertThat(outcome.shown.get(0)).contains("\"y\" is chosen");
+    assertThat(outcome.spoken).contains(outcome.shown);
+    assertThat(outcome.alternative).isNotEqualTo(question.alternative);
+    browser.assertAccessible();
+    browser.reload();
+    assertThat(view(browser)).isEqualTo(outcome);
+    browser.press(Keys.ARROW_RIGHT);
   }
 
   private static void openMessage(Browser browser) throws IOException {

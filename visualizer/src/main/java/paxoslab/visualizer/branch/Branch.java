@@ -27,8 +27,17 @@ public final class Branch {
   private final MessageChoices offers;
   private @Nullable BitSet needed;
 
+  /** The only messages whose fates are known, if the code is missing; else null. */
+  private final @Nullable List<InFlight> recorded;
+
   /** Creates a branch. The parent and the change are null for the recorded run. */
-  Branch(int number, @Nullable Branch parent, @Nullable Change change, Trace trace) {
+  Branch(
+      int number,
+      @Nullable Branch parent,
+      @Nullable Change change,
+      Trace trace,
+      @Nullable List<InFlight> recorded) {
+    this.recorded = recorded;
     this.number = number;
     this.parent = parent;
     this.change = change;
@@ -103,6 +112,11 @@ public final class Branch {
     return trace().header().scenario().equals(LiveRun.SCENARIO);
   }
 
+  /** True if only the choices that were recorded in advance can be made. */
+  public boolean isPrerecorded() {
+    return recorded != null;
+  }
+
   /** The index of the last event that playback treats as a step. */
   public int lastStep() {
     int last = Math.max(0, timeline.size() - 1);
@@ -114,6 +128,10 @@ public final class Branch {
 
   /** The choices after an event's step; in a manual run, at its end. */
   public Moment at(int index) {
+    if (recorded != null) {
+      return new Moment(
+          offers.at(index).waiting().stream().filter(recorded::contains).toList(), List.of());
+    }
     return isManual() ? offers.atManualEnd(LiveRun.now(trace())) : offers.at(index);
   }
 

@@ -69,7 +69,7 @@ public record Change(
 
   /** The "If ..., " clause that starts the sentence about the outcome. */
   public String condition() {
-    return "If " + subject + " " + fate() + ", ";
+    return "If " + spoken + " " + fate() + ", ";
   }
 
   /** The keyboard key that selects this change. */

@@ -1,5 +1,7 @@
 package paxoslab.visualizer.branch;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -39,5 +41,21 @@ public record InFlight(
   /** False if the user has delayed it, or if nothing depends on it. */
   public boolean isUrgent() {
     return due == 0 && !isIrrelevantReply;
+  }
+
+  /** The fates that it didn't have in the run. */
+  public List<Change> otherFates() {
+    return fates.stream().filter(fate -> !fate.isUnchanged()).toList();
+  }
+
+  /** The fate that the unchanged run's summary is contrasted with. */
+  public Change contrast() {
+    return Collections.max(
+        otherFates(), Comparator.comparing(fate -> fate.kind() == Change.Kind.DROP));
+  }
+
+  /** Asks for its fate. */
+  public String question() {
+    return "What happens to " + spoken + (due > 0 ? ", which is late?" : "?");
   }
 }

@@ -114,6 +114,9 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
     String action = adopts() ? who + " gives up its own " + own : who + " proposes " + value();
     return reporter()
         .map(peer -> "%s's promise has reported %s, so %s".formatted(peer, value(), action))
-        .orElse(reports.isEmpty() ? "No promise has reported a value, so " + action : action);
+        .orElse(
+            reports.isEmpty() && run.hasBallots()
+                ? "No promise has reported a value, so " + action
+                : action);
   }
 }

@@ -43,14 +43,15 @@ public final class WhatIf {
   private final Scenario scenario;
   private final List<Branch> branches = new CopyOnWriteArrayList<>();
 
-  private WhatIf(Scenario scenario, Trace trace) {
+  /** Starts a tree. {@code recorded} limits the choices, unless it is null. */
+  WhatIf(Scenario scenario, Trace trace, @Nullable List<InFlight> recorded) {
     this.scenario = scenario;
-    branches.add(new Branch(0, null, null, trace));
+    branches.add(new Branch(0, null, null, trace, recorded));
   }
 
   /**
-   * True if a run has a message to change, and its test and its unchanged code are at hand. This
-   * doesn't run the code, which may be anybody's.
+   * True if a run has recorded what-ifs, or if it has a message to change, and its test and its
+   * unchanged code are at hand. This doesn't run the code, which may be anybody's.
    *
    * @param spec the solution that the user named, or null
    */
@@ -59,6 +60,8 @@ public final class WhatIf {
     Header header = run.trace().header();
     if (run.arrows().stream().allMatch(Arrow::loopback)) {
       return false;
+    } else if (RecordedWhatIfs.of(run).tree().isPresent()) {
+      return true;
     } else if (spec == null && header.solution() == null) {
       // A lecture was recorded with the reference, which students don't have.
       return SolutionFinder.hasDurable(root);
@@ -121,7 +124,7 @@ public final class WhatIf {
     boolean same = again.events().equals(trace.events());
     List<Finding> findings = same ? trace.findings() : again.findings();
     return new WhatIf(
-        scenario, new Trace(again.header(), again.choices(), again.events(), findings));
+        scenario, new Trace(again.header(), again.choices(), again.events(), findings), null);
   }
 
   public Branch original() {
@@ -159,7 +162,8 @@ public final class WhatIf {
   private Branch keep(Branch from, Change change) {
     Trace trace = replay(change.in(from.trace()));
     synchronized (this) {
-      Branch branch = new Branch(branches.size(), from, change, trace);
+      Branch branch =
+          new Branch(branches.size(), from, change, trace, from.isPrerecorded() ? List.of() : null);
       branches.add(branch);
       return branch;
     }

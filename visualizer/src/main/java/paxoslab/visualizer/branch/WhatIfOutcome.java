@@ -86,7 +86,7 @@ public record WhatIfOutcome(
       texts = runs.hidden(parentViolation, lower);
     } else {
       String result = first.same() ? "nothing changes" : result(before, after);
-      String detail = after.endsLike(before) ? "" : unharmed(was, is, question);
+      String detail = after.endsLike(before) ? "" : unharmed(was, is, instance, question);
       if (after.goal() == null && before.goal() != null) {
         String time = VirtualTime.of(after.took(is.size() - 1));
         detail = "The run ends " + time + " after your choice." + detail;
@@ -298,10 +298,22 @@ public record WhatIfOutcome(
     return path.ahead().stream().limit(NEAR).filter(one -> path.to(one.question()).needsChosen());
   }
 
-  /** A sentence saying that the chosen value is the same although the milestone differs; or "". */
-  private static String unharmed(Timeline was, Timeline is, Milestone.Question question) {
-    Optional<String> chosen = Milestone.chosen(was).filter(any -> was.isPaxosAlone());
-    boolean same = chosen.equals(Milestone.chosen(is)) && question.kind() != Milestone.Kind.CHOSEN;
-    return chosen.filter(any -> same).map(" In both runs, %s."::formatted).orElse("");
+  /** For two correct runs that end differently, a sentence on an instance's chosen value; or "". */
+  private static String unharmed(
+      Timeline was, Timeline is, int instance, Milestone.Question question) {
+    List<String> chosen = chosenIn(is, instance);
+    if (!was.isPaxosAlone() || chosen.size() != 1) {
+      return "";
+    } else if (question.kind() == Milestone.Kind.CHOSEN) {
+      return " Agreement holds: only one value is chosen.";
+    }
+    return chosen.equals(chosenIn(was, instance)) ? " In both runs, " + chosen.get(0) + "." : "";
+  }
+
+  private static List<String> chosenIn(Timeline run, int instance) {
+    return Milestone.decisions(run, 0).stream()
+        .filter(one -> one.question().subject().equals(instance))
+        .map(Milestone::sentence)
+        .toList();
   }
 }

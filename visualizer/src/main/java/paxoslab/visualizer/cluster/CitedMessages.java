@@ -2,7 +2,6 @@ package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Arrow;
@@ -16,10 +15,6 @@ import paxoslab.visualizer.playback.Timeline;
  * @param numbered how many of the events get a number
  */
 record CitedMessages(Timeline run, Moment now, List<Integer> events, int numbered) {
-  /** The message that leaves, arrives or is lost at an event. */
-  private Optional<Arrow> messageAt(int index) {
-    return run.arrows().leaving(index).findFirst().or(() -> run.arrows().ending(index).findFirst());
-  }
 
   /** The cited messages, followed by the others that are in flight or end in the current step. */
   List<Flight> flights() {
@@ -34,7 +29,7 @@ record CitedMessages(Timeline run, Moment now, List<Integer> events, int numbere
                 : Flight.past(it.arrow()).withRoutine(it.routine()));
     List<Flight> flights = new ArrayList<>();
     for (Arrow arrow :
-        events.stream().flatMap(index -> messageAt(index).stream()).distinct().toList()) {
+        events.stream().flatMap(index -> run.arrows().at(index).stream()).distinct().toList()) {
       Flight flight =
           others.stream()
               .filter(it -> it.arrow().equals(arrow))
@@ -72,7 +67,7 @@ record CitedMessages(Timeline run, Moment now, List<Integer> events, int numbere
     int[] discs = new int[run.laneNames().size()];
     for (int i = 0; i < numbered; i++) {
       int lane = run.lane(events.get(i));
-      Arrow arrow = messageAt(events.get(i)).orElse(null);
+      Arrow arrow = run.arrows().at(events.get(i)).orElse(null);
       if (arrow != null) {
         messages.number(arrow, i + 1);
       } else if (ring.has(lane)) {

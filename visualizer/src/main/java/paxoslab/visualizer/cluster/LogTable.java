@@ -1,9 +1,9 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.List;
-import paxoslab.visualizer.drawing.Palette;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.drawing.Palette;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
@@ -24,7 +24,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 /**
  * Draws the messages of a frame. A label travels behind its arrowhead: filled for a request,
  * outlined for a reply. If that place is taken, the label moves aside, then gets shorter. A message
- * that has already ended is a thin dashed trail, with a square, grey label that says so.
+ * that has already ended is a thin trail, with a square, grey label that says so.
  */
 final class MessageMarks {
   /** An arrow's offset to the right of its link, so that the two directions stay apart. */
@@ -313,12 +313,13 @@ final class MessageMarks {
     double size = headSize(flight);
     double angle = message.from().angleTo(message.tip());
     Point neck = Pen.ahead(message.tip(), angle, -size);
-    boolean stopped = flight.isPast() || isCrossedOut(flight);
+
+    double dash = flight.isWaiting(now.micros()) ? 5 : 0;
     double width = flight.routine() || flight.isPast() ? 1.5 : 3;
     if (!message.start().equals(message.from())) {
-      pen.line(message.start(), message.from(), width, stopped ? 5 : 0, ink(flight));
+      pen.line(message.start(), message.from(), width, dash, ink(flight));
     }
-    pen.line(message.from(), neck, width, stopped ? 5 : 0, ink(flight));
+    pen.line(message.from(), neck, width, dash, ink(flight));
     if (!isCrossedOut(flight)) {
       pen.arrowhead(message.tip(), angle, size, ink(flight));
     }

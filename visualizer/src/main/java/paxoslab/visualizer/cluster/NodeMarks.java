@@ -1,12 +1,11 @@
 package paxoslab.visualizer.cluster;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.drawing.Palette;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Cut;
@@ -136,24 +135,42 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
   private void label(int lane, int ink) {
     NodeState node = nodes.get(lane);
     int instance = Protocol.of(run).currentInstance(now.index());
-    List<String> lines = new ArrayList<>(List.of(node.down() ? "crashed" : node.state()));
-    lines.remove("");
-    if (instance >= 0 && node.number() >= 0 && !node.down()) {
-      lines.add("instance " + instance);
-    }
     double radius = ring.radius(lane);
-    Point at = ring.place(lane).plus(0, -0.26 * radius * lines.size());
-    pen.text(run.laneName(lane), at, new Font(0.52 * radius, true), ink, Pen.CENTRE);
-    for (int row = 0; row < lines.size(); row++) {
-      Font font = new Font(0.37 * radius, true);
-      if (row > 0 || pen.width(lines.get(row), font) > 1.7 * radius) {
-        font = new Font(0.315 * radius, false);
-      }
-      double shrink = Math.min(1, 1.9 * radius / pen.width(lines.get(row), font));
-      Point centre = at.plus(0, (0.51 + 0.38 * row) * radius);
+    String state = node.down() ? "crashed" : node.state();
+    String where = instance >= 0 && node.number() >= 0 && !node.down() ? " in #" + instance : "";
+    int lastSpace = state.lastIndexOf(' ');
+    boolean fits = pen.width(state + where, new Font(0.37 * radius, true)) <= 1.7 * radius;
+    if (state.isEmpty()) {
+      labelLine(lane, run.laneName(lane), 0, 0.52, ink);
+    } else if (fits || lastSpace < 0) {
+      labelLine(lane, run.laneName(lane), -0.26, 0.52, ink);
+      labelLine(lane, state, 0.25, 0.37, ink);
+    } else {
+      // The number gets its own line, because the back row needs it more than the word.
+      labelLine(lane, run.laneName(lane), -0.58, 0.48, ink);
       pen.text(
-          lines.get(row), centre, new Font(font.size() * shrink, font.bold()), ink, Pen.CENTRE);
+          state.substring(0, lastSpace),
+          ring.place(lane).plus(0, -0.06 * radius),
+          new Font(0.33 * radius, false),
+          ink,
+          Pen.CENTRE);
+      labelLine(lane, state.substring(lastSpace + 1) + where, 0.45, 0.64, ink);
     }
+  }
+
+  /**
+   * Writes a line that shrinks to fit the circle. Its offset and size are fractions of the radius.
+   */
+  private void labelLine(int lane, String text, double offset, double size, int ink) {
+    double radius = ring.radius(lane);
+    double room = 1.8 * radius * Math.sqrt(1 - offset * offset);
+    double shrink = Math.min(1, room / pen.width(text, new Font(size * radius, true)));
+    pen.text(
+        text,
+        ring.place(lane).plus(0, offset * radius),
+        new Font(size * radius * shrink, true),
+        ink,
+        Pen.CENTRE);
   }
 
   /** An arc counts down to the end of a wait. The caption gives the role, or else the wait. */

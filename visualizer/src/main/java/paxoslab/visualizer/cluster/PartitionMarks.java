@@ -1,6 +1,7 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -101,13 +102,16 @@ final class PartitionMarks {
   private Optional<Border> straight(List<Integer> lanes) {
     Border best = null;
     double widest = NARROWEST_GAP;
+    BitSet tinted = new BitSet();
+    lanes.forEach(lane -> tinted.set(lane, side(lane) > 0));
     for (int degrees = 0; degrees < 360 && sides.size() == 2; degrees += 2) {
-      Border axis = new Border(Math.toRadians(degrees), 0);
+      double angle = Math.toRadians(degrees);
+      Point unit = Pen.ahead(new Point(0, 0), angle, 1);
       double plainEnds = Double.NEGATIVE_INFINITY;
       double tintBegins = Double.POSITIVE_INFINITY;
       for (int lane : lanes) {
-        double along = axis.depth(ring.place(lane));
-        if (side(lane) > 0) {
+        double along = ring.place(lane).x() * unit.x() + ring.place(lane).y() * unit.y();
+        if (tinted.get(lane)) {
           tintBegins = Math.min(tintBegins, along - ring.radius(lane));
         } else {
           plainEnds = Math.max(plainEnds, along + ring.radius(lane));
@@ -115,7 +119,7 @@ final class PartitionMarks {
       }
       if (tintBegins - plainEnds > widest) {
         widest = tintBegins - plainEnds;
-        best = new Border(axis.angle(), (plainEnds + tintBegins) / 2);
+        best = new Border(angle, (plainEnds + tintBegins) / 2);
       }
     }
     return Optional.ofNullable(best);
@@ -179,12 +183,7 @@ final class PartitionMarks {
     boolean back = cuts.stream().anyMatch(cut -> cut.parts(b, a));
     Point from = ring.place(forth ? a : b);
     Point to = ring.place(forth ? b : a);
-    pen.line(
-        from,
-        to,
-        1.5,
-        forth || back ? 6 : 0,
-        pen.theme.faint(pen.theme.muted(), side(a) > 0 ? 0.7 : 0.35));
+    pen.line(from, to, 1.5, 0, pen.theme.faint(pen.theme.muted(), side(a) > 0 ? 0.7 : 0.35));
     if (!forth && !back) {
       return;
     }

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +52,8 @@ public final class RingSlide {
 
   /** The number of marks that have a caption. */
   private final int numbered;
+
+  private final Map<DrawingOptions, Picture> resting = new HashMap<>();
 
   /**
    * The slide at an event, which needn't be a stop.
@@ -108,6 +111,10 @@ public final class RingSlide {
   private record Picture(Drawing drawing, MessageMarks messages, Ring ring, double scale) {}
 
   private Picture atRest(DrawingOptions frame, TextMeasure measure) {
+    return resting.computeIfAbsent(frame, any -> drawAtRest(frame, measure));
+  }
+
+  private Picture drawAtRest(DrawingOptions frame, TextMeasure measure) {
     Moment now = Motion.of(run).restAt(shown);
     List<Integer> cited = new ArrayList<>(marks);
     if (cited.isEmpty() && run.size() > 0 && run.event(index) instanceof TraceEvent.Deliver) {
@@ -184,7 +191,9 @@ public final class RingSlide {
   }
 
   private int longestLog() {
-    return nodes(run.size() - 1).stream().mapToInt(it -> it.log().size()).max().orElse(0);
+    return run.cached(
+        RingSlide.class,
+        () -> nodes(run.size() - 1).stream().mapToInt(it -> it.log().size()).max().orElse(0));
   }
 
   /**

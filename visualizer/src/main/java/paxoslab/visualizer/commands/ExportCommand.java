@@ -19,6 +19,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
 import paxoslab.trace.files.WholeFile;
+import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.cluster.live.PreparedRun;
 import paxoslab.visualizer.drawing.canvas.Theme;
@@ -172,6 +173,9 @@ final class ExportCommand implements Callable<Integer> {
       // First, as this loads the run's lab.
       RunSources code = RunSources.find(file.trace().header());
       Timeline run = new Timeline(file.trace(), notes);
+      if (kind == ExportKind.HTML) {
+        RecordedWhatIfs.of(run).problems().forEach(this::warn);
+      }
       if (cluster) {
         return writeCluster(run, code, options, kind);
       }

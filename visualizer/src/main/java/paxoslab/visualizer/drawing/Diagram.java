@@ -270,7 +270,10 @@ public final class Diagram {
 
   /** For a narrow page: time runs down, each peer is a column, and their state stands above. */
   public Drawing drawColumns(DrawingOptions size, int present, Content wanted) {
-    DrawingOptions frame = wanted instanceof Content.Lecture ? size.scaled(PHONE_SLIDE) : size;
+    DrawingOptions frame =
+        wanted instanceof Content.Lecture || wanted instanceof Content.WhatIf
+            ? size.scaled(PHONE_SLIDE)
+            : size;
     Set<Integer> proof = wanted.equals(Content.Run.PROOF) ? framing.proof(present) : Set.of();
     Content content =
         proof.isEmpty() ? wanted : new Content.Excerpt(Selection.of(timeline).only(proof));

@@ -32,6 +32,7 @@ public final class DiagramLayout {
   public record ArrowHit(int index, List<Point> points) {}
 
   private final Drawing drawing;
+  private final DiagramDescription description;
   private final Viewport view;
   private final IntPredicate clickable;
   private final List<Route> routes;
@@ -42,6 +43,7 @@ public final class DiagramLayout {
 
   DiagramLayout(Drawing drawing, Plan plan) {
     this.drawing = drawing;
+    this.description = new DiagramDescription(plan);
     this.view = plan.view();
     // A step's page has no place for the events between its own.
     this.clickable = index -> !plan.isReplay() || plan.isKept(index);
@@ -51,6 +53,11 @@ public final class DiagramLayout {
 
   public Drawing drawing() {
     return drawing;
+  }
+
+  /** The text alternative of the drawing. */
+  public String description() {
+    return description.text();
   }
 
   /** The middle of an event's column, which may be out of sight. */

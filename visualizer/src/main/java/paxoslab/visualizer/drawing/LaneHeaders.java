@@ -115,7 +115,7 @@ final class LaneHeaders extends Marks {
       return names(sketch, timeline);
     } else if (!table.hasBallots()) {
       return sketch.px(
-              Sizes.INSET + NAME + columns * (table instanceof StateTable.Keys ? KEY : COLUMN))
+              Sizes.INSET + NAME + columns * (table instanceof StateTable.Declared ? COLUMN : KEY))
           + logColumn(sketch, timeline);
     }
     List<TraceEvent> early = timeline.trace().events().subList(0, Math.min(timeline.size(), EARLY));
@@ -167,7 +167,9 @@ final class LaneHeaders extends Marks {
     sketch.box(new Box(0, top, left, height), 0, theme.ground());
     double right = view.area().right() + sketch.px(10);
     sketch.box(new Box(right, top, sketch.frame().width() - right, height), 0, theme.ground());
-    double size = Math.min(sketch.px(20), Math.max(sketch.px(14), view.laneHeight()));
+    // A step's caption may name any lane, so small names are better than missing ones.
+    double smallest = plan.isReplay() ? 8 : sketch.px(14);
+    double size = Math.min(sketch.px(20), Math.max(smallest, view.laneHeight()));
     double free = top;
     boolean first = true;
     for (int lane : view.lanes()) {
@@ -295,7 +297,7 @@ final class LaneHeaders extends Marks {
       sketch.fitted(left, next, width - left, servers, sketch.font(14, false), theme.second());
     } else if (second && !crowded && (crashed || timeline.isClient(lane))) {
       String role = crashed ? "crashed" : "client";
-      sketch.fitted(left, next, room, role, sketch.font(14, false), theme.second());
+      sketch.words(left, next, role, sketch.font(14, false), theme.second());
     }
     if (!cells) {
       return;

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import paxoslab.visualizer.drawing.canvas.Labels;
+import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;

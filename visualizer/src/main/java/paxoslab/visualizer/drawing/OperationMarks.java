@@ -61,7 +61,7 @@ final class OperationMarks extends Marks {
     }
   }
 
-  private Stream<ClientOperation> shown() {
+  Stream<ClientOperation> shown() {
     return Operations.of(timeline).all().stream().filter(this::isShown);
   }
 

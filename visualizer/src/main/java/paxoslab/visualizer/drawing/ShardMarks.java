@@ -60,7 +60,7 @@ final class ShardMarks extends Marks {
     // Draw these lines first, so that they pass behind the strands of other objects.
     parts.effects().stream()
         .filter(effect -> isSeen(effect) && !isWrong(effect))
-        .forEach(e -> sketch.dashed(barAt(e), effectAt(e), 1.5, 3, past(e.index(), theme.muted())));
+        .forEach(e -> sketch.line(barAt(e), effectAt(e), 1.5, past(e.index(), theme.muted())));
     parts.objects().forEach(this::topic);
     parts.moves().forEach(this::name);
     parts.objects().forEach(this::number);
@@ -403,7 +403,13 @@ final class ShardMarks extends Marks {
     if (sketch.isDown()) {
       ShardProofMarks.below(plan, new Point(left, y), text, font, ink);
     } else {
-      labels.over(List.of(before, after, inside), text, font, ink, topic ? Labels.PROOF : 10);
+      boolean cited = words.isEmpty() && plan.cited().contains(move.arrives());
+      labels.over(
+          cited ? List.of(after, before) : List.of(before, after, inside),
+          text,
+          font,
+          ink,
+          topic ? Labels.PROOF : 10);
     }
   }
 }

@@ -10,6 +10,7 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Side;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.narration.ShardCaptions;
@@ -38,6 +39,13 @@ final class ShardProofMarks extends Marks {
     difference.ifPresent(this::prove);
     int proven = difference.map(WrongValue::index).orElse(-1);
     plan.told().keySet().stream().filter(index -> index != proven).forEach(this::read);
+    plan.cited().stream()
+        .sorted()
+        .filter(index -> !plan.isHidden(index) && view.shows(index))
+        .flatMap(index -> timeline.arrows().at(index).stream())
+        .filter(arrow -> timeline.isClient(arrow.to()))
+        .distinct()
+        .forEach(this::drawCitedReply);
     parts
         .evidenceReplies()
         .filter(index -> !plan.isHidden(index) && view.shows(index))
@@ -67,9 +75,7 @@ final class ShardProofMarks extends Marks {
     }
   }
 
-  /**
-   * Draws an arrow from a read value to its operation's bar, if the violation captions that read.
-   */
+  /** Draws an arrow from a read value to its operation's bar. */
   private void read(int index) {
     if (timeline.event(index) instanceof Reply reply
         && timeline.isClient(reply.to())
@@ -80,6 +86,24 @@ final class ShardProofMarks extends Marks {
       sketch.line(from, bar, 1.5, theme.text());
       labels.line(List.of(from, bar));
       sketch.head(bar, -Math.PI / 2, sketch.px(12), Arrow.Kind.REPLY, theme.text());
+    }
+  }
+
+  /** Draws a reply to a client that a lecture points to: its loss, or the value that was read. */
+  private void drawCitedReply(Arrow reply) {
+    Point strand = view.at(reply.start(), reply.from());
+    Font font = sketch.font(15, true);
+    if (reply.isLost()) {
+      Point end = new Point(strand.x() + sketch.px(36), (strand.y() + view.y(reply.to())) / 2);
+      sketch.line(strand, end, 2, theme.text());
+      sketch.add(new Mark.Cross(end, sketch.px(7), sketch.px(3), theme.text()));
+      labels.at(end, sketch.px(10), Side.AFTER, "reply lost", font, theme.text(), Labels.CITED);
+      plan.routes().add(new Route(reply, List.of(strand, end)));
+    } else if (plan.topic().contains(reply.start())
+        && parts.effects().stream().noneMatch(effect -> effect.index() == reply.start())) {
+      read(reply.start());
+      below(plan, strand.plus(0, rows.wide()), "read", font, theme.text());
+      plan.routes().add(new Route(reply, List.of(strand, view.at(reply.start(), reply.to()))));
     }
   }
 

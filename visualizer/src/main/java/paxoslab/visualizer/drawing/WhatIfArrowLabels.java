@@ -63,7 +63,7 @@ final class WhatIfArrowLabels extends Marks {
         manual
             && word.label().kind() == MessageLabel.Kind.PROMISE
             && !word.label().value().isEmpty();
-    boolean fan = word.asks() && (manual || plan.isOutcome());
+    boolean fan = word.asks() && !sketch.isDown() && (manual || plan.isOutcome());
     if (fan && manual && at.y() > view.y(0) && at.y() < way.end().y()) {
       labels.ahead(at, word.text(), font, word.ink(), word.rank());
     } else if (report || fan) {

@@ -2,7 +2,6 @@ package paxoslab.visualizer.gallery;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import paxoslab.cli.common.UserError;
@@ -51,6 +50,7 @@ record CourseGallery(Path root, Consumer<String> warnings) {
     // The image needs the lab's declarations about its servers.
     Labs.use(recorded.header(), root);
     GalleryFolders.write(added, Recorder.anonymized(exhibit, recorded));
+    new WhatIfRecorder(root, warnings).record(added, trace);
     writePage();
     return added;
   }
@@ -65,11 +65,11 @@ record CourseGallery(Path root, Consumer<String> warnings) {
       byEvent.merge(at, new Note(text), (there, more) -> more.and(there));
     } else if (!ask.isEmpty()) {
       Note there = byEvent.getOrDefault(at, new Note(""));
-      if (!there.equals(new Note(there.text()))) {
+      if (!there.ask().isEmpty() || !there.choices().isEmpty()) {
         String clash = "--ask puts its question at event %d, where the run's notes have one;";
         throw new UserError(clash.formatted(at) + " leave out --ask, or change theirs");
       }
-      byEvent.put(at, new Note(there.text(), (text + " " + ask).strip(), List.of(), 0, ""));
+      byEvent.put(at, there.edited(there.text(), (text + " " + ask).strip(), ""));
     }
     return byEvent;
   }

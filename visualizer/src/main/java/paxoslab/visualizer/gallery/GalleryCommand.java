@@ -41,6 +41,9 @@ import picocli.CommandLine.Spec;
       "event. The command looks for a seed with which the test has all of these events",
       "in this order.",
       "",
+      "If a note names a message under \"whatIf\", the runs in which it is lost, late",
+      "or duplicated are recorded too, so that students can try them without code.",
+      "",
       "A run that you add is on the start page, with its notes and without the",
       "lines of the code that produced it. Students get it if git tracks it.",
       "To remove it, delete its files, and its section of the README beside them.",
@@ -129,6 +132,8 @@ public final class GalleryCommand implements Callable<Integer> {
       List<String> failed = new ArrayList<>();
       scripted.recordAll(
           written -> report(written.file(), written.moments().trace(), out), failed::add);
+      progress.now("recording the what-ifs");
+      new WhatIfRecorder(root, failed::add).recordAll();
       progress.clear();
       failed.forEach(why -> err.println("lab gallery: " + why));
       return failed.isEmpty() ? 0 : 1;

@@ -46,7 +46,7 @@ public final class GalleryRuns {
       LiveCluster cluster = LiveSession.cluster(header, root);
       return WhatIf.of(trace, code.solution(), commands -> code.run(cluster, commands));
     } else if (code != null) {
-      return WhatIf.of(trace, code.solution(), code.scenario());
+      return WhatIf.of(trace, code.solution(), code::replay);
     } else if (solution == null
         && header.solution() == null
         && (Labs.names(root).contains(header.lab())

@@ -39,8 +39,13 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
    *     it; empty for the violation, or else the end
    * @param said the note that the class reads there, without its {@link Note#marks}
    * @param marks the selectors of the events that an answer points to
+   * @param whatIf the selector of the message whose other fates are recorded; empty for none
    */
-  record Stop(List<String> event, Note said, List<String> marks) {}
+  record Stop(List<String> event, Note said, List<String> marks, String whatIf) {
+    Stop(List<String> event, Note said, List<String> marks) {
+      this(event, said, marks, "");
+    }
+  }
 
   /**
    * Reads a script.
@@ -66,8 +71,8 @@ record Script(String lesson, String fault, String title, List<Stop> notes) {
   }
 
   private static Stop stop(Fields note) {
-    Note said = Note.of(note, List.of());
-    return new Stop(words(note, "event"), said, words(note, "marks"));
+    Note said = Note.of(note);
+    return new Stop(words(note, "event"), said, words(note, "marks"), text(note, "whatIf"));
   }
 
   private static List<String> words(Fields note, String name) {

@@ -74,12 +74,14 @@ final class ScriptMatch {
       int stopped = last;
       List<Integer> marks =
           stop.marks().stream().map(words -> run.event(near(stopped, words)).id()).toList();
+      Integer message =
+          stop.whatIf().isEmpty() ? null : run.event(near(stopped, stop.whatIf())).id();
       if (missing != null) {
         break;
       }
-      notes.put(run.event(last).id(), stop.said().marking(marks));
+      notes.put(run.event(last).id(), stop.said().pointingTo(marks, message));
       var marked = stop.marks().stream().map(words -> asSelector(words, near(stopped, words)));
-      stops.add(new Stop(event, stop.said(), marked.toList()));
+      stops.add(new Stop(event, stop.said(), marked.toList(), stop.whatIf()));
     }
     resolved = new Script(script.lesson(), script.fault(), script.title(), stops);
   }

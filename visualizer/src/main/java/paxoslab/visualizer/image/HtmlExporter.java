@@ -25,6 +25,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.SavedPage;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
  * Writes a self-contained page that replays a run in a browser, by its steps or by single events.
@@ -50,7 +51,9 @@ record HtmlExporter(
   private static final double LEAST = 540;
 
   /** A lecture has its text above the diagram, which takes the whole width. */
-  private static final double LECTURE = 1320;
+  private static final double LECTURE = 1200;
+
+  private static final double LECTURE_HEIGHT = 470;
 
   private static final double NARROW = 358;
   private static final double TALL = 620;
@@ -83,14 +86,19 @@ record HtmlExporter(
   String page(LectureLinks links, IntConsumer percent) throws IOException {
     boolean lecture = steps.steps().isLecture();
     // The size of the diagram beside the text. A narrow page uses a separate diagram.
-    double more = Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
+    boolean grouped = lecture && ShardHistory.of(timeline).isPresent();
+    double more = grouped ? 1 : Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
     double width = (lecture ? LECTURE : WIDE) * more;
-    double height = Math.max(LEAST, WIDE * options.height() / options.width()) * more;
+    double height =
+        Math.max(lecture ? LECTURE_HEIGHT : LEAST, WIDE * options.height() / options.width())
+            * more;
 
     DrawingOptions wide = new DrawingOptions(width, height, Theme.DARK, 1);
     DrawingOptions narrow = new DrawingOptions(NARROW, lecture ? SLIDE : TALL, Theme.DARK, 1);
-    PageFrames frames = new PageFrames(timeline, steps.steps(), code, wide, narrow);
+    PageParts parts = new PageParts(wide, narrow);
+    PageFrames frames = new PageFrames(timeline, steps.steps(), code, parts);
     frames.add(steps.numbers(), shown.indexes(), percent);
+    List<PageWhatIfs.Offer> whatIfs = lecture ? PageWhatIfs.of(timeline, parts) : List.of();
     Header header = timeline.trace().header();
     // The id and the seed let a student repeat a test, and mean nothing to a class.
     boolean titled = lecture && !header.title().isBlank();
@@ -108,20 +116,22 @@ record HtmlExporter(
             Map.entry("@SCRIPT@", resource("replay.js")),
             Map.entry("@KIND@", lecture ? "lecture" : "run"),
             Map.entry("@FACES@", SvgPainter.FACES),
-            Map.entry("@INKS@", frames.inks.style(".dark{%s}.light{%s}\n")),
+            Map.entry("@INKS@", parts.inks.style(".dark{%s}.light{%s}\n")),
             Map.entry("@PART@", part.map("<p class=\"part\">%s</p>"::formatted).orElse("")),
-            Map.entry("@PAGE@", GSON.toJson(data(frames, links))),
+            Map.entry("@PAGE@", GSON.toJson(data(parts, frames, whatIfs, links))),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code.isStudents())));
     return filled("replay.html", texts);
   }
 
   /** The data for the page's script. */
-  private Map<String, Object> data(PageFrames frames, LectureLinks links) {
+  private Map<String, Object> data(
+      PageParts parts, PageFrames frames, List<PageWhatIfs.Offer> whatIfs, LectureLinks links) {
     List<Integer> indexes = frames.all.stream().map(step -> timeline.indexOf(step.id())).toList();
     Map<String, Object> page = new LinkedHashMap<>();
-    page.put("marks", frames.marks.keySet());
-    page.put("words", frames.words.keySet());
+    page.put("marks", parts.marks.keySet());
+    page.put("words", parts.words.keySet());
     page.put("steps", frames.all);
+    page.put("whatIfs", whatIfs);
     page.put("slides", frames.slides);
     page.put("proof", frames.slides.isEmpty() ? proof(indexes) : Map.of());
     page.put(

@@ -1,25 +1,20 @@
 package paxoslab.visualizer.image;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.cluster.MessageTarget;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
-import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
-import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.playback.LectureStops;
@@ -46,14 +41,15 @@ final class PageFrames {
   private static final int DIAGRAM_FRAMES = 6;
 
   /**
-   * A frame as {@code replay.js} reads it. Texts are positions in {@link #words}, and each list has
-   * an entry for the wide and for the narrow picture.
+   * A frame as {@code replay.js} reads it. Texts are positions in {@link PageParts#words}, and each
+   * list has an entry for the wide and for the narrow picture.
    *
    * @param id the event's id
    * @param slide the number of the lecture's slide, from 1; 0 between two slides
    * @param number the number of the step, or of the next one for a single event
    * @param instance the Paxos instance that the step follows, or -1
    * @param tick the phase of the message that arrives, or ""
+   * @param question the question that the slide answers, or ""
    * @param description the picture's text alternative
    * @param messages the buttons that cover the messages; empty in a diagram
    * @param film the animation from the slide before
@@ -65,6 +61,7 @@ final class PageFrames {
       int instance,
       Slide.Kind kind,
       String tick,
+      int question,
       int head,
       int side,
       int description,
@@ -82,14 +79,7 @@ final class PageFrames {
   /** The sentence or question of each slide. */
   final List<String> slides = new ArrayList<>();
 
-  final Map<String, Integer> words = new LinkedHashMap<>();
-
-  /**
-   * Most shapes and texts recur, so each is written once, and a drawing is a list of their numbers.
-   */
-  final Map<String, Integer> marks = new LinkedHashMap<>();
-
-  final PageColours inks = new PageColours();
+  private final PageParts parts;
 
   private final TextMeasure measure = SvgPainter.measure();
   private final Timeline timeline;
@@ -97,18 +87,14 @@ final class PageFrames {
   private final LectureStops notes;
   private final Diagram diagram;
   private final Steps steps;
-  private final DrawingOptions wide;
-  private final DrawingOptions narrow;
 
   /** The last event that the latest slide showed; -1 before the first slide. */
   private int lastShown = -1;
 
-  PageFrames(
-      Timeline timeline, Steps steps, RunSources code, DrawingOptions wide, DrawingOptions narrow) {
+  PageFrames(Timeline timeline, Steps steps, RunSources code, PageParts parts) {
     this.timeline = timeline;
     this.code = code;
-    this.wide = wide;
-    this.narrow = narrow;
+    this.parts = parts;
     this.notes = LectureStops.of(timeline);
     this.diagram = new Diagram(timeline, measure);
     this.steps = steps;
@@ -159,7 +145,10 @@ final class PageFrames {
     String description = isStop ? text.sentence() : new Captions(timeline).at(index);
     Film film = null;
     if (slide) {
-      description = ring.description();
+      description =
+          onRing
+              ? ring.description()
+              : diagram.layOut(parts.wide, step.shown(), step.diagram()).description();
       if (lastShown >= 0) {
         film = onRing ? ringFilm(ring) : diagramFilm();
       }
@@ -176,13 +165,12 @@ final class PageFrames {
             steps.instance(number),
             text.kind(),
             tick(index),
-            word(
-                PageText.escaped(text.sentence())
-                    + (lecture ? "" : PageText.boxes(text, timeline))),
-            word(side(step, slide)),
-            word(description),
-            onRing ? drawBoth(frame -> ring.draw(frame, measure)) : diagrams(step, isStop),
-            onRing ? List.of(messages(ring, wide), messages(ring, narrow)) : List.of(),
+            parts.word(text.question()),
+            parts.word(PageText.sentence(text) + (lecture ? "" : PageText.boxes(text, timeline))),
+            parts.word(side(step, slide)),
+            parts.word(description),
+            onRing ? parts.drawBoth(frame -> ring.draw(frame, measure)) : diagrams(step, isStop),
+            onRing ? List.of(messages(ring, parts.wide), messages(ring, parts.narrow)) : List.of(),
             film == null || film.frames.isEmpty() ? null : film));
   }
 
@@ -198,28 +186,26 @@ final class PageFrames {
     if (step.text().kind() == Slide.Kind.STATEMENT) {
       side += PageText.line(timeline, code, step.index());
     }
-    return side;
+    return side + step.text().link().map(PageText::link).orElse("");
   }
 
   private List<List<Integer>> diagrams(Step step, boolean isStop) {
     Snippet lines = step.code();
     if (lines != null) {
-      return drawBoth(frame -> CodeDrawing.of(lines, frame, measure));
+      return parts.drawBoth(frame -> CodeDrawing.of(lines, frame, measure));
     }
     boolean between = !all.isEmpty() && !isStop && !notes.notes().containsKey(step.index() - 1);
-    if (between && diagram.isUnchanged(wide, step.index(), step.diagram())) {
+    if (between && diagram.isUnchanged(parts.wide, step.index(), step.diagram())) {
       return all.get(all.size() - 1).drawings;
     }
-    return List.of(
-        draw(wide, frame -> diagram.drawLanes(frame, step.shown(), step.diagram())),
-        draw(narrow, frame -> diagram.drawColumns(frame, step.shown(), step.diagram())));
+    return parts.drawBoth(diagram, step.shown(), step.diagram());
   }
 
   private Film ringFilm(RingSlide ring) {
     List<List<List<Integer>>> frames = new ArrayList<>();
     for (int i = 0; i < ring.secondsFrom(lastShown) * RING_RATE; i++) {
       double second = (double) i / RING_RATE;
-      frames.add(drawBoth(frame -> ring.drawOnTheWay(frame, measure, lastShown, second)));
+      frames.add(parts.drawBoth(frame -> ring.drawOnTheWay(frame, measure, lastShown, second)));
     }
     return new Film(RING_RATE, frames);
   }
@@ -235,28 +221,12 @@ final class PageFrames {
         IntStream.range(0, count).mapToObj(i -> since.get(i * since.size() / count)).toList());
   }
 
-  private List<List<Integer>> drawBoth(Function<DrawingOptions, Drawing> painter) {
-    return List.of(draw(wide, painter), draw(narrow, painter));
-  }
-
-  private List<Integer> draw(DrawingOptions frame, Function<DrawingOptions, Drawing> painter) {
-    Supplier<Drawing> light =
-        () -> painter.apply(new DrawingOptions(frame.width(), frame.height(), Theme.LIGHT, 1));
-    return inks.elements(painter.apply(frame), light).stream()
-        .map(element -> marks.computeIfAbsent(element, any -> marks.size()))
-        .toList();
-  }
-
   private int messages(RingSlide ring, DrawingOptions frame) {
     StringBuilder buttons = new StringBuilder();
     for (MessageTarget message : ring.messages(frame, measure)) {
-      buttons.append(PageText.button(message, word(PageText.fields(message))));
+      buttons.append(PageText.button(message, parts.word(PageText.fields(message))));
     }
-    return word(buttons.toString());
-  }
-
-  private int word(String text) {
-    return words.computeIfAbsent(text, any -> words.size());
+    return parts.word(buttons.toString());
   }
 
   private String tick(int index) {

@@ -1,12 +1,15 @@
 package paxoslab.visualizer.image;
 
 import java.util.Locale;
+import java.util.stream.Collectors;
 import paxoslab.debug.Place;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Markup;
+import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.cluster.MessageTarget;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.FindingCaptions;
 import paxoslab.visualizer.playback.narration.ProofPoint;
@@ -18,6 +21,27 @@ import paxoslab.visualizer.playback.source.Snippet;
 /** Renders the text around a page's diagram as HTML. */
 final class PageText {
   private PageText() {}
+
+  /** A slide's sentence, with the terms that it defines. */
+  static String sentence(Slide slide) {
+    StringBuilder html = new StringBuilder();
+    for (Slide.Span span : slide.spans()) {
+      html.append(span.isTerm() ? element("dfn", span.text()) : escaped(span.text()));
+    }
+    return html.toString();
+  }
+
+  static String link(Note.Link link) {
+    return "<p>Read on: <a href=\"%s\">%s</a></p>"
+        .formatted(escaped(link.url()), escaped(link.title()));
+  }
+
+  /** The numbered steps of a what-if's run. */
+  static String points(RunSummary summary) {
+    return summary.steps().stream()
+        .map(step -> point(step, summary.wrong().contains(step.index())))
+        .collect(Collectors.joining("", "<ol class=\"points\">", "</ol>"));
+  }
 
   /** A slide's numbered points, or its choices: first as buttons, then marked as right or wrong. */
   static String boxes(Slide slide, Timeline run) {
@@ -124,7 +148,7 @@ final class PageText {
     return html + "</ol>";
   }
 
-  private static String element(String name, String text) {
+  static String element(String name, String text) {
     return text.isEmpty() ? "" : "<%1$s>%2$s</%1$s>".formatted(name, escaped(text));
   }
 

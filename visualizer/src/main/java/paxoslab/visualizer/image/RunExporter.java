@@ -160,7 +160,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     int stop =
         asked || stops.notes().isEmpty() ? timeline.indexOf(options.at()) : stops.notes().lastKey();
     if (stops.notes().containsKey(stop) && !timeline.hasBallots()) {
-      // A diagram's table lists ballots.
+      // These lectures come before the space-time diagram is explained.
       return new RingSlide(timeline, stops, stop, false).draw(size, measure);
     } else if (stops.notes().containsKey(stop)) {
       double high = size.height() / size.scale() / timeline.laneNames().size();

@@ -5,9 +5,9 @@
  * no toolkit is started.
  *
  * <p>Imports {@code course.grading}, {@code debug}, {@code diagnose}, {@code rules}, {@code trace},
- * {@code trace.files}, {@code visualizer.cluster}, {@code visualizer.drawing}, {@code
- * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.drawing.panes},
- * {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * {@code trace.files}, {@code visualizer.branch}, {@code visualizer.cluster}, {@code
+ * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code
+ * visualizer.drawing.panes}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
  * visualizer.playback.state}, {@code visualizer.steps}, {@code wire}.

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.RandomAccess;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -126,5 +127,10 @@ public final class Arrows extends AbstractList<Arrow> implements RandomAccess {
     BitSet events = events(requests);
     events.or(events(a -> a.kind() == Kind.REPLY && a.follows(events, timeline)));
     return events;
+  }
+
+  /** The message that leaves, arrives or is lost at an event. */
+  public Optional<Arrow> at(int index) {
+    return leaving(index).findFirst().or(() -> ending(index).findFirst());
   }
 }

@@ -1,7 +1,9 @@
 package paxoslab.visualizer.release;
 
 import com.google.gson.JsonObject;
+import java.io.IOException;
 import java.nio.file.Path;
+import paxoslab.bundle.Parallel;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.LabContents;
 import paxoslab.lab.ConsensusProtocol;
@@ -13,10 +15,13 @@ final class AllLabsCourse {
   private AllLabsCourse() {}
 
   /** The text of its {@code course.json}, for a project that has none. */
-  static String json(Path root) {
+  static String json(Path root) throws IOException {
     JsonObject course = new JsonObject();
     course.addProperty("assignment", "Paxos Lab");
-    course.add("labs", Json.array(LabContents.all(root), lab -> settings(lab.name(), root)));
+    course.add(
+        "labs",
+        Json.array(
+            Parallel.map(LabContents.all(root), lab -> settings(lab.name(), root)), lab -> lab));
     return Json.text(course);
   }
 

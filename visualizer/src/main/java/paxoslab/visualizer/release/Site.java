@@ -6,16 +6,21 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.bundle.Parallel;
 import paxoslab.cli.bundle.BundledCourse;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.TaughtLabs;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.RunExporter;
@@ -78,11 +83,16 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
     MarkdownPages pages = new MarkdownPages(students.folder(), folder, contents.lectures());
     pages.publish(README);
     pages.publish(HANDOUT);
+    Map<Lecture, Timeline> runs = new LinkedHashMap<>();
+    for (Lecture lecture : contents.lectures()) {
+      runs.put(lecture, open(lecture.file()));
+    }
+    Parallel.map(runs.entrySet(), run -> export(run.getKey(), run.getValue(), contents, progress));
     for (Chapter chapter : chapters) {
       if (chapter.handout() != null) {
         pages.publish(chapter.lab().handout());
       }
-      export(chapter, contents, progress);
+      writePreviews(chapter, chapter.lectures().stream().map(runs::get).toList());
     }
     String index =
         new DownloadPage(pages.siteTitle(), students, chapters, course.references()).html();
@@ -120,30 +130,31 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
     return lectures;
   }
 
-  private void export(Chapter chapter, SiteContents contents, Consumer<String> progress)
+  private Path export(
+      Lecture lecture, Timeline run, SiteContents contents, Consumer<String> progress)
       throws IOException {
-    boolean hasPreview = false;
-    for (Lecture lecture : chapter.lectures()) {
-      progress.accept("exporting the lecture " + lecture.file().getFileName());
-      Timeline run = open(lecture.file());
-      Path page = folder.resolve(lecture.page());
-      Files.createDirectories(page.getParent());
-      Files.writeString(
-          page, new RunExporter(run, SnapshotOptions.DEFAULT).page(contents.links(lecture)));
-      if (!hasPreview) {
-        for (Theme theme : List.of(Theme.LIGHT, Theme.DARK)) {
-          SnapshotOptions small =
-              new SnapshotOptions(TraceEvent.NONE, PREVIEW_WIDTH, PREVIEW_HEIGHT, theme);
-          new RunExporter(run, small)
-              .write(
-                  RunSources.NONE,
-                  ExportKind.SVG,
-                  folder.resolve(chapter.preview(theme)),
-                  percent -> {});
-        }
-        // Paxos itself replaces the preview of a protocol that only leads up to it.
-        hasPreview = run.hasBallots();
-      }
+    progress.accept("exporting the lecture " + lecture.file().getFileName());
+    Path page = folder.resolve(lecture.page());
+    Files.createDirectories(page.getParent());
+    return Files.writeString(
+        page, new RunExporter(run, SnapshotOptions.DEFAULT).page(contents.links(lecture)));
+  }
+
+  private void writePreviews(Chapter chapter, List<Timeline> runs) throws IOException {
+    if (runs.isEmpty()) {
+      return;
+    }
+    // Paxos itself is a better preview than a protocol that only leads up to it.
+    Timeline run = runs.stream().filter(Timeline::hasBallots).findFirst().orElse(runs.get(0));
+    for (Theme theme : List.of(Theme.LIGHT, Theme.DARK)) {
+      SnapshotOptions small =
+          new SnapshotOptions(TraceEvent.NONE, PREVIEW_WIDTH, PREVIEW_HEIGHT, theme);
+      new RunExporter(run, small)
+          .write(
+              RunSources.NONE,
+              ExportKind.SVG,
+              folder.resolve(chapter.preview(theme)),
+              percent -> {});
     }
   }
 
@@ -151,10 +162,10 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
     Trace trace = TraceFile.open(file).trace();
     Labs.useToShow(trace.header(), course.root());
     Notes notes = Notes.of(file, trace);
+    Timeline run = new Timeline(trace, notes);
     // The instructor has these files in the project, not in this temporary folder.
-    notes
-        .doubts(trace)
+    Stream.concat(notes.doubts(trace).stream(), RecordedWhatIfs.of(run).problems().stream())
         .forEach(doubt -> warnings.accept(doubt.replace(students.folder() + File.separator, "")));
-    return new Timeline(trace, notes);
+    return run;
   }
 }

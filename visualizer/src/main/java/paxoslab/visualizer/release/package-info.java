@@ -3,9 +3,9 @@
  * is made only from the students' zip, so it shows nothing that students don't get anyway.
  *
  * <p>Imports {@code bundle}, {@code cli}, {@code cli.bundle}, {@code cli.common}, {@code lab},
- * {@code solution}, {@code trace}, {@code trace.files}, {@code visualizer.drawing.canvas}, {@code
- * visualizer.image}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
- * visualizer.playback.source}.
+ * {@code solution}, {@code trace}, {@code trace.files}, {@code visualizer.branch}, {@code
+ * visualizer.drawing.canvas}, {@code visualizer.image}, {@code visualizer.playback}, {@code
+ * visualizer.playback.file}, {@code visualizer.playback.source}.
  *
  * <pre>{@code
  * ./lab release target/release

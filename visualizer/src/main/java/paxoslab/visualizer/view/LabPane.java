@@ -108,6 +108,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
         new Screens(player, lecture, notice, settings, debuggers, branches, remote, this::switched);
     cluster = new ClusterScreen(this, settings);
     screens.slide.pointer.onNode = cluster.slides::showCard;
+    screens.slide.whatIf.setOnMouseClicked(e -> controls.toggleWhatIf());
     top = new TopBar(this, course);
     bar = new PlayerBar(player, this::focus);
 

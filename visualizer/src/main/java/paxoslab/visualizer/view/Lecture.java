@@ -147,7 +147,7 @@ final class Lecture {
     return by != null;
   }
 
-  private Optional<Path> previous() {
+  Optional<Path> previous() {
     return file == null ? Optional.empty() : Chapters.before(file, gallery);
   }
 

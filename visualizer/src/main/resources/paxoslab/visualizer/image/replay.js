@@ -8,11 +8,14 @@ const isLecture = page.slides.length > 0;
 const instances = stops.filter(stop => steps[stop].instance >= 0
   && stop === stops.find(first => steps[first].instance === steps[stop].instance));
 const pictures = [element("diagram"), element("columns")];
-const side = element("side"), slider = element("slider");
+const side = element("side"), fates = element("fates"), slider = element("slider");
 const USUAL_PAUSE = 900;
 // The reader's choice on each slide. The browser's history keeps it through a reload.
 const chosen = history.state ?? {};
 let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE;
+
+// The message whose what-if covers the slide, if one does.
+let offer;
 
 const nextStop = () => stops.find(stop => steps[stop].number >= steps[step].number && stop !== step);
 const previousStop = () => stops.findLast(stop => steps[stop].number < steps[step].number);
@@ -25,6 +28,12 @@ function address(i) {
 }
 
 function showAddress() {
+  const [, number, key] = location.hash.match(/^#what-if-(\d+)(?:-(\d))?$/) ?? [];
+  const wanted = page.whatIfs[number - 1];
+  if (wanted) {
+    show(stops.findLast(stop => steps[stop].id <= wanted.note) ?? page.first);
+    return showWhatIf(wanted, key);
+  }
   const named = steps.findIndex(({id}, i) => [address(i), `#${id}`].includes(location.hash));
   if (named >= 0) show(named);
   else if (location.hash === "#end") keys.End();
@@ -41,13 +50,10 @@ function draw(drawings, messages) {
 function endFilm() {
   cancelAnimationFrame(animation);
   animation = 0;
-  document.body.classList.remove("moving");
   draw(steps[step].drawings, steps[step].messages);
 }
 
-// Only an answer is shown before the messages that lead to it have arrived.
 function playFilm({rate, frames}) {
-  document.body.classList.toggle("moving", steps[step].kind !== "ANSWER");
   let began, drawn;
   const next = now => {
     began ??= now;
@@ -60,17 +66,56 @@ function playFilm({rate, frames}) {
   animation = requestAnimationFrame(next);
 }
 
+function showTexts({head, side: beside, description, question}) {
+  element("asked").textContent = page.words[question] ?? "";
+  element("head").innerHTML = page.words[head];
+  side.innerHTML = page.words[beside];
+  pictures.forEach(picture => picture.firstChild.setAttribute("aria-label", page.words[description]));
+}
+
+// Shows the outcome of the fate with a key, or without one the question.
+function showWhatIf(wanted, key) {
+  stopPlaying();
+  endFilm();
+  offer = wanted;
+  const fate = offer.fates.find(one => one.key === key);
+  const screen = fate?.outcome ?? offer.question;
+  showTexts(screen);
+  draw(screen.drawings, []);
+  fates.replaceChildren(...offer.fates.map(one => fateButton(one, one === fate)));
+  showControls();
+  announce();
+  (fates.querySelector("[aria-pressed=true]") ?? fates.firstChild).focus({preventScroll: true});
+  scrollTo(0, 0);
+  history.replaceState(chosen, "", `#what-if-${page.whatIfs.indexOf(offer) + 1}${fate ? `-${key}` : ""}`);
+}
+
+function fateButton({key, label}, pressed) {
+  const button = document.createElement("button");
+  button.append(Object.assign(document.createElement("kbd"), {textContent: key}), " ", label);
+  button.setAttribute("aria-pressed", pressed);
+  button.onclick = () => showWhatIf(offer, key);
+  return button;
+}
+
+// Opens the message that was named last, or from one message the next.
+function nextWhatIf() {
+  const all = page.whatIfs;
+  const next = offer ? all[all.indexOf(offer) + 1] : all.findLast(({note}) => note <= steps[step].id);
+  if (all.length > 0) showWhatIf(next ?? all[0]);
+}
+
 function show(wanted) {
   const losesFocus = document.activeElement.closest("main");
   step = Math.max(0, Math.min(last, wanted));
   const now = steps[step];
   endFilm();
-  element("head").innerHTML = page.words[now.head];
-  side.innerHTML = page.words[now.side];
+  offer = undefined;
+  fates.replaceChildren();
+  showTexts(now);
   const mine = side.querySelectorAll(".choice")[chosen[now.slide]];
   mine?.classList.add("mine");
   mine?.firstChild.append(" (your choice)");
-  pictures.forEach(picture => picture.firstChild.setAttribute("aria-label", page.words[now.description]));
   showControls();
   announce();
   if (losesFocus) element(isLecture ? "forward" : "next").focus({preventScroll: true});
@@ -79,7 +124,13 @@ function show(wanted) {
 }
 
 function showControls() {
-  const {id, slide, instance} = steps[step];
+  const {id, slide, instance, kind} = steps[step];
+  const whatIf = element("what-if");
+  document.body.classList.toggle("what-if", offer !== undefined);
+  whatIf.hidden = page.whatIfs.length < (offer ? 2 : 1);
+  whatIf.textContent = offer ? "Another message" : "What if?";
+  whatIf.classList.toggle("named", !offer && kind !== "QUESTION" && page.whatIfs.some(({note}) => note === id));
+  element("new-run").hidden = slide !== 1 || !page.previous || offer !== undefined;
   cursor.style.left = position(step);
   slider.value = step;
   element("place").textContent = !isLecture && stops.includes(step)
@@ -93,6 +144,7 @@ function showControls() {
 }
 
 function forwardLabel() {
+  if (offer) return "Back to the lecture";
   if (steps[step].kind === "QUESTION") return "Show answer";
   if (nextStop() !== undefined) return "Next";
   return page.next ? page.nextLabel : "Start again";
@@ -100,12 +152,14 @@ function forwardLabel() {
 
 function announce() {
   const {slide, description} = steps[step];
-  element("caption").textContent = slide
-    ? `Slide ${slide} of ${page.slides.length}. ${element("head").innerText}\n${side.innerText}`
-    : page.words[description];
+  const texts = [element("asked"), element("head"), side].map(part => part.innerText).join("\n").trimStart();
+  const place = offer ? "What if?" : `Slide ${slide} of ${page.slides.length}.`;
+  const newRun = element("new-run").hidden ? "" : " A new run.";
+  element("caption").textContent = slide || offer ? `${place}${newRun} ${texts}` : page.words[description];
 }
 
 function forward() {
+  if (offer) return show(step);
   if (animation) return endFilm();
   if (nextStop() === undefined) {
     if (page.next) location.assign(page.next);
@@ -120,7 +174,8 @@ function forward() {
 }
 
 function backward() {
-  if (previousStop() !== undefined) show(previousStop());
+  if (offer) show(step);
+  else if (previousStop() !== undefined) show(previousStop());
   else if (page.previous) location.assign(page.previous + "#end");
 }
 
@@ -192,6 +247,7 @@ const keys = isLecture ? slideKeys : {...slideKeys, " ": togglePlaying};
 const shortcuts = {
   v: () => show(page.findings.find(at => at > step) ?? page.findings[0] ?? step),
   t: changeTheme,
+  w: nextWhatIf,
   "[": () => pause = Math.min(5000, pause * 1.5),
   "]": () => pause = Math.max(100, pause / 1.5)
 };
@@ -200,9 +256,12 @@ function actionOf({key, shiftKey}) {
   const focused = document.activeElement;
   if (key === " " || key === "Enter") {
     if (focused.dataset.fields) return () => showFields(focused);
-    if (focused.tagName === "BUTTON") return null;
+    if (focused.matches("button, a")) return null;
+  } else if (key === "Escape") {
+    return offer ? backward : null;
   } else if (key.length === 1) {
     if (!element("shortcuts").checked) return null;
+    if (offer?.fates.some(fate => fate.key === key)) return () => showWhatIf(offer, key);
     const choice = side.querySelectorAll("button")[key - 1];
     return choice ? () => choose(choice) : shortcuts[key.toLowerCase()];
   } else if (focused.matches(".code, select")) {
@@ -217,11 +276,12 @@ document.onkeydown = event => {
   event.preventDefault();
   action();
 };
-element("forward").onclick = () => animation || page.next || nextStop() !== undefined ? forward() : keys.Home();
+element("forward").onclick = () => offer || animation || page.next || nextStop() !== undefined ? forward() : keys.Home();
 element("previous").onclick = backward;
 element("back").onclick = isLecture ? previousEvent : backward;
 element("next").onclick = isLecture ? nextEvent : forward;
 element("instance").onchange = ({target}) => target.value && show(Number(target.value));
+element("what-if").onclick = nextWhatIf;
 element("play").onclick = togglePlaying;
 element("theme").onclick = changeTheme;
 element("shortcuts").onchange = ({target}) => setting("shortcuts", target.checked);
@@ -229,9 +289,8 @@ element("open-menu").onclick = () => element("menu").showModal();
 element("outline").onclick = () => element("menu").close();
 element("message").addEventListener("click", ({target}) => target === element("message") && target.close());
 element("show-events").onclick = ({target}) => target.setAttribute("aria-expanded", !element("events").toggleAttribute("hidden"));
-element("picture").onclick = ({target}) => target.dataset.fields ? showFields(target) : forward();
+element("picture").onclick = ({target}) => target.dataset.fields ? showFields(target) : offer || forward();
 side.addEventListener("click", ({target}) => target.tagName === "BUTTON" && choose(target));
-side.addEventListener("focusin", () => animation && endFilm());
 slider.oninput = () => show(Number(slider.value));
 window.onhashchange = showAddress;
 

@@ -34,7 +34,7 @@ class PartitionMarksTest {
     }
 
     long cutLinks() {
-      return drawing.marks(Mark.Line.class).stream().filter(it -> it.dash() > 0).count();
+      return drawing.marks(Mark.Line.class).stream().filter(it -> it.width() > 4).count();
     }
   }
 

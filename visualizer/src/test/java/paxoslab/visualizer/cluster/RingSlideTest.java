@@ -50,8 +50,25 @@ class RingSlideTest {
     return new Timeline(TraceFile.open(file).trace(), Notes.of(file));
   }
 
+  /** Joins a circle's state, whose larger number is centred below its word. */
   private static List<String> words(Drawing drawing) {
-    return drawing.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
+    List<String> words = new ArrayList<>();
+    Mark.Words above = null;
+    for (Mark.Words one : drawing.marks(Mark.Words.class)) {
+      boolean continues =
+          above != null
+              && above.text().matches("promised|ballot|term")
+              && one.text().matches("[\\d?]+( in #\\d+)?")
+              && one.left().y() > above.left().y() + above.font().size();
+      if (continues) {
+        words.addAll(
+            List.of((words.remove(words.size() - 1) + " " + one.text()).split(" (?=in )", -1)));
+      } else {
+        words.add(one.text());
+      }
+      above = one;
+    }
+    return words;
   }
 
   private static List<String> words(String lecture, int event, boolean waits) throws IOException {
@@ -206,7 +223,7 @@ class RingSlideTest {
     assertThat(words("docs/gallery/01-one-proposer", 32, false))
         .noneMatch(it -> it.contains("instance"));
     assertThat(words("docs/gallery/11-out-of-order", 42, false))
-        .containsSequence("p1", "promised 4", "instance 0")
+        .containsSequence("p1", "promised 4", "in #0")
         .contains("\"last\" is chosen in instance 2");
   }
 

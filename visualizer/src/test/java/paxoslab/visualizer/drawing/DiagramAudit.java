@@ -24,6 +24,7 @@ import paxoslab.trace.TraceEvent.Why;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Pause;
@@ -147,7 +148,8 @@ final class DiagramAudit {
       checkBar(event.peer(), sent);
     }
     int request = event instanceof TraceEvent.Reply ? facts.request(sent) : -1;
-    if (request >= 0 && view.shows(sent)) {
+    // A diagram of groups has a client's bar in place of its requests.
+    if (request >= 0 && view.shows(sent) && view.rows() == null) {
       boolean drawn = layout.routes().stream().anyMatch(other -> other.arrow().start() == request);
       require(
           drawn || view.x(request) < layout.left(),

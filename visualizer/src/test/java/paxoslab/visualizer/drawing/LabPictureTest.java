@@ -432,7 +432,7 @@ class LabPictureTest {
     assertThat(texts(drawing)).contains("s0 is cut off", "voted for s0").doesNotContain("c0", "c1");
     assertThat(drawing.marks(Mark.Line.class))
         .as("the sides of one fence")
-        .filteredOn(line -> line.dash() > 0 && line.ink() == THEME.text())
+        .filteredOn(line -> line.ink() == THEME.muted() && line.from().distance(line.to()) > 30)
         .hasSizeBetween(3, 4);
   }
 

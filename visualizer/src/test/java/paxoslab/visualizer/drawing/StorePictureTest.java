@@ -235,7 +235,7 @@ class StorePictureTest {
   }
 
   @Test
-  void clientsHaveDashedLanesAndNamesOfManyDoNotCoverEachOther() {
+  void clientsHaveThinLanesAndNamesOfManyDoNotCoverEachOther() {
     TraceBuilder b = TraceBuilder.store("", "", 3, 20);
     for (int client = 3; client < 23; client++) {
       b.asks(client, "get", 0, "k", null);
@@ -252,7 +252,9 @@ class StorePictureTest {
       double above = names.get(i - 1).left().y();
       assertThat(names.get(i).left().y() - above).isGreaterThanOrEqualTo(14);
     }
-    assertThat(drawing.marks(Mark.Line.class).stream().filter(line -> line.dash() > 0))
+    assertThat(
+            drawing.marks(Mark.Line.class).stream()
+                .filter(line -> line.width() == 1 && line.ink() == Theme.DARK.lane()))
         .hasSizeGreaterThan(10);
   }
 }

@@ -10,24 +10,36 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.cli.common.LabContents;
 import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceReader;
+import paxoslab.visualizer.drawing.Diagram;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.image.SvgPainter;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.narration.Slide;
 
 /** The shipped lectures work for a student who takes them alone. */
 class LecturesTest {
@@ -141,5 +153,43 @@ class LecturesTest {
 
   private static <T> Stream<T> only(Class<T> type, Stream<?> all) {
     return all.filter(type::isInstance).map(type::cast);
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void eachTermIsEmphasizedOnItsSlide(Path lecture) throws IOException {
+    for (Note note : Notes.of(lecture).all().values()) {
+      String words = note.ask().isEmpty() ? note.text() : note.ask() + " " + note.answer();
+      Slide slide = new Slide(words, Slide.Kind.STATEMENT, null, List.of(), 0, note);
+      assertThat(slide.spans())
+          .filteredOn(Slide.Span::isTerm)
+          .as(words)
+          .hasSameSizeAs(note.terms());
+      assertThat(slide.spans().stream().map(Slide.Span::text).collect(Collectors.joining()))
+          .isEqualTo(slide.sentence());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "shards, append-twice, 544, g2 has shard 0",
+    "shards, append-twice, 205, not received",
+    "shards, half-a-swap, 457, From g1 to c1",
+    "design, two-leaders, 62, s2 claims"
+  })
+  void aDiagramAndItsTextAlternativeShowWhatTheCaptionNames(
+      String lab, String name, int event, String fact) throws IOException {
+    Path file = ROOT.resolve("labs/%s/gallery/%s.jsonl".formatted(lab, name));
+    Trace trace = TraceReader.read(file).trace();
+    Labs.useToShow(trace.header(), ROOT);
+    Timeline run = new Timeline(trace, Notes.of(file, trace));
+    LectureStops stops = LectureStops.of(run);
+    int index = run.indexOf(event);
+    Content slide = Content.Lecture.at(stops.notes().get(index), false, stops, run);
+    assertThat(
+            new Diagram(run, SvgPainter.measure())
+                .layOut(DrawingOptions.of(1200, 470, Theme.DARK), index, slide)
+                .description())
+        .contains(fact);
   }
 }

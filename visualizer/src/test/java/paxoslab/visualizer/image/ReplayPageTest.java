@@ -1,6 +1,7 @@
 package paxoslab.visualizer.image;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
@@ -214,7 +215,7 @@ class ReplayPageTest {
     List<String> doms =
         domsAfter(run, "", byHand + click("#picture") + "frame(0); frame(100);", "frame(5000);");
 
-    assertThat(doms.get(0)).contains("class=\"lecture moving\"");
+    assertThat(doms.get(0)).contains("class=\"lecture\"", "id=\"head\">Who?<");
     assertThat(doms.get(1)).contains("class=\"lecture\"", "id=\"head\">Who?<");
     assertThat(picture(doms.get(0))).isNotEqualTo(picture(doms.get(1)));
   }
@@ -303,5 +304,23 @@ class ReplayPageTest {
     assertThat(doms.find()).as(dom).isTrue();
     byte[] json = Base64.getDecoder().decode(doms.group(1));
     return List.of(new Gson().fromJson(new String(json, StandardCharsets.UTF_8), String[].class));
+  }
+
+  @Test
+  void aNotesTermsAndLinkStayTextAndOnlyWebAddressesAreLinked() throws IOException {
+    Path notes = directory.resolve("run.jsonl.notes.json");
+    String json =
+"""
+{"notes": [{"event": 2, "text": "A <i>(x", "terms": ["<i>(x"], "link": {"title": "<u>", "url": "%s"}}]}
+""";
+    Files.writeString(notes, json.formatted("https://example.org/a"));
+    lecture = Notes.of(directory.resolve("run.jsonl"));
+    Slide slide = Slide.at(timeline, 2, lecture.own(2), false);
+    assertThat(PageText.sentence(slide)).isEqualTo("A <dfn>&lt;i&gt;(x</dfn>");
+    assertThat(PageText.link(slide.link().orElseThrow()))
+        .contains("\"https://example.org/a\">&lt;u&gt;<");
+    Files.writeString(notes, json.formatted("javascript:x"));
+    assertThatThrownBy(() -> Notes.of(directory.resolve("run.jsonl")))
+        .hasMessageContaining("https://");
   }
 }

@@ -47,6 +47,7 @@ import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.view.whatif.WhatIfProbe;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 
@@ -109,7 +110,10 @@ class LectureTest {
   }
 
   private static String sentence(LabPane pane) {
-    return ((Text) pane.lookup(".slide .sentence")).getText().replace('\u00a0', ' ');
+    return pane.lookup(".slide .sentence").getParent().getChildrenUnmodifiable().stream()
+        .map(part -> ((Text) part).getText())
+        .collect(Collectors.joining())
+        .replace('\u00a0', ' ');
   }
 
   private static String asShown(String text) {
@@ -146,6 +150,7 @@ class LectureTest {
               assertThat(reasons).noneMatch(told(pane)::contains);
               forward.run();
               assertThat(reasons).isNotEmpty().allMatch(told(pane)::contains);
+              assertThat(told(pane)).contains(note.ask());
             }
             assertThat(sentence(pane))
                 .isEqualTo(asShown(note.ask().isEmpty() ? note.text() : note.answer()));
@@ -246,7 +251,7 @@ class LectureTest {
   }
 
   @Test
-  void aQuestionAppearsOnlyWithItsPictureAndAChosenAnswerPlaysOn() throws Exception {
+  void aQuestionIsShownWhileTheMessagesMoveAndAChosenAnswerPlaysOn() throws Exception {
     inWindow(
         Toolkit.GALLERY.resolve("00a-one-server.jsonl"),
         pane -> {
@@ -255,14 +260,12 @@ class LectureTest {
           stage.show();
           Note question = toQuestion(pane);
           press(pane, KeyCode.PAGE_UP, "");
-          String first = told(pane);
-          press(pane, KeyCode.PAGE_DOWN, "");
-          assertThat(told(pane)).as("while the messages move").isEqualTo(first);
+
           press(pane, KeyCode.PAGE_DOWN, "");
           assertThat(told(pane)).contains(question.ask());
 
           press(pane, KeyCode.DIGIT2, "2");
-          assertThat(told(pane)).contains(asShown(question.answer()));
+          assertThat(sentence(pane)).isEqualTo(asShown(question.answer()));
           assertThat(pane.screens.slide.finish()).as("the rejection is on its way").isTrue();
           stage.hide();
         });
@@ -286,6 +289,7 @@ class LectureTest {
         Toolkit.GALLERY.resolve("12b-whole-algorithm.jsonl"),
         pane -> {
           press(pane, KeyCode.END, "");
+          press(pane, KeyCode.PAGE_UP, "");
           Toolkit.layout(pane);
           assertThat(pane.lecture.note().choices()).hasSizeGreaterThan(3);
           assertThat(pane.screens.slide.lookup(".picture").getLayoutBounds().getHeight())
@@ -482,5 +486,27 @@ class LectureTest {
           press(pane, KeyCode.P, "p");
           assertThat(told(pane)).contains("Who answers first?");
         });
+  }
+
+  @Test
+  void withoutAnyCodeTheRecordedWhatIfsWorkAndForwardReturns() throws Exception {
+    LabPane[] window = new LabPane[1];
+    inWindow(Toolkit.GALLERY.resolve("00b-majority.jsonl"), pane -> window[0] = pane);
+    LabPane pane = window[0];
+    int slide = pane.index();
+    WhatIfProbe whatIf = Toolkit.whatIf(pane);
+    Toolkit.onScreen(() -> press(pane, KeyCode.W, "w"));
+    whatIf.awaitQueued();
+    assertThat(whatIf.heading()).contains("from p0 to p1");
+    Toolkit.onScreen(() -> press(pane, KeyCode.DIGIT2, "2"));
+    Toolkit.await(pane, pane.branches::hasChosen);
+    assertThat(whatIf.heading()).contains("\"y\" is chosen");
+    Toolkit.onScreen(() -> press(pane, KeyCode.RIGHT, ""));
+    whatIf.awaitQueued();
+    assertThat(whatIf.heading()).contains("from p1 to p0");
+    Toolkit.onScreen(() -> press(pane, KeyCode.PAGE_DOWN, ""));
+    whatIf.awaitQueued();
+    assertThat(pane.screen()).isSameAs(pane.screens.slide);
+    assertThat(pane.index()).isEqualTo(slide);
   }
 }

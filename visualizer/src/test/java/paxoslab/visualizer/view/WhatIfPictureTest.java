@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.visualizer.branch.RunSummary;
+import paxoslab.visualizer.branch.WhatIfEvents;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.gallery.GalleryRuns;
@@ -32,7 +33,6 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.whatif.Branches;
-import paxoslab.visualizer.view.whatif.WhatIfEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** The pictures of a question and of its outcome, at the end of a lecture. */

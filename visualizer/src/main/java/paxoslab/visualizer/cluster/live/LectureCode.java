@@ -31,6 +31,20 @@ public record LectureCode(
   /** In the header of a live run, the title of the lecture whose code it runs. */
   public static final String PARAMETER = "lecture";
 
+  /** Runs the lecture's schedule with other choices. */
+  public Trace replay(Trace choices) {
+    Trace run = scenario.run(choices);
+    if (params.isEmpty()) {
+      return run;
+    }
+    // A simpler protocol has no ballots, and Paxos's rules don't apply to it.
+    return new Trace(
+        run.header().with(title, params),
+        run.choices(),
+        run.events(),
+        run.failure().stream().toList());
+  }
+
   /** Runs a live cluster. Its trace names the lecture, so that the code can be found again. */
   public Trace run(LiveCluster cluster, Trace commands) {
     Trace run = Scenario.of(cluster.test(tolerated), solution).run(commands);

@@ -5,7 +5,8 @@
  * paxoslab.visualizer.drawing.canvas.Labels} finds free places for texts. The result is a {@link
  * paxoslab.visualizer.drawing.canvas.Drawing}, which the visualizer and the exports paint.
  *
- * <p>Imports {@code visualizer.playback}, {@code visualizer.playback.state}, {@code wire}.
+ * <p>Imports {@code visualizer.playback}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * Sketch sketch = new Sketch(DrawingOptions.of(1280, 720, Theme.DARK), measure);

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile.Fields;
@@ -24,6 +23,9 @@ import paxoslab.report.ResultsFile;
  * @param marks the ids of the events that the answer points to; a class then sees only what led to
  *     them and to this event
  * @param view what the slides show from this note on; null keeps the view of the note before
+ * @param whatIf the id of an event of the message whose other fates a class can try; null for none
+ * @param terms the terms that the note defines, which are emphasized
+ * @param link further reading; null for none
  */
 public record Note(
     String text,
@@ -33,15 +35,20 @@ public record Note(
     List<String> why,
     String answer,
     List<Integer> marks,
-    @Nullable View view) {
+    @Nullable View view,
+    @Nullable Integer whatIf,
+    List<String> terms,
+    @Nullable Link link) {
   /** The JSON keys of a note. */
   private static final Set<String> FIELDS =
-      Set.of("event", "text", "ask", "choices", "right", "why", "answer", "marks", "view");
+      Set.of(
+          "event", "text", "ask", "choices", "right", "why", "answer", "marks", "view", "whatIf",
+          "terms", "link");
 
   private static final String TEXT = "use some text in quotes";
 
   /** Empty values, which are omitted from the file. */
-  private static final Set<String> EMPTY = Set.of("\"\"", "[]", "0");
+  private static final Set<String> EMPTY = Set.of("\"\"", "[]", "null");
 
   /** A way to draw a slide. */
   public enum View {
@@ -55,10 +62,36 @@ public record Note(
     }
   }
 
+  /** A paper or another page on the web. */
+  public record Link(String title, String url) {
+    private static Link of(Fields link) {
+      link.with("title", "url").only(Set.of("title", "url"));
+      String url =
+          link.value(
+              "url",
+              "use an address that begins with https://",
+              text -> Optional.of(text).filter(address -> address.matches("https?://\\S+")));
+      return new Link(stringField(link, "title"), Objects.requireNonNullElse(url, ""));
+    }
+  }
+
   public Note {
     choices = List.copyOf(choices);
     why = List.copyOf(why);
     marks = List.copyOf(marks);
+    terms = List.copyOf(terms);
+  }
+
+  public Note(
+      String text,
+      String ask,
+      List<String> choices,
+      int right,
+      List<String> why,
+      String answer,
+      List<Integer> marks,
+      @Nullable View view) {
+    this(text, ask, choices, right, why, answer, marks, view, null, List.of(), null);
   }
 
   public Note(String text, String ask, List<String> choices, int right, String answer) {
@@ -90,7 +123,10 @@ public record Note(
         withQuestion.why,
         withQuestion.answer,
         withQuestion.marks,
-        other.view == null ? view : other.view);
+        other.view == null ? view : other.view,
+        other.whatIf == null ? whatIf : other.whatIf,
+        Stream.concat(terms.stream(), other.terms.stream()).toList(),
+        other.link == null ? link : other.link);
   }
 
   /**
@@ -99,13 +135,15 @@ public record Note(
    */
   public Note edited(String newText, String newAsk, String newAnswer) {
     return newAsk.isEmpty() == ask.isEmpty()
-        ? new Note(newText, newAsk, choices, right, why, newAnswer, marks, view)
-        : new Note(newText, newAsk, List.of(), 0, List.of(), newAnswer, marks, view);
+        ? new Note(
+            newText, newAsk, choices, right, why, newAnswer, marks, view, whatIf, terms, link)
+        : new Note(
+            newText, newAsk, List.of(), 0, List.of(), newAnswer, marks, view, whatIf, terms, link);
   }
 
   /** This note, pointing to other events. */
-  public Note marking(List<Integer> events) {
-    return new Note(text, ask, choices, right, why, answer, events, view);
+  public Note pointingTo(List<Integer> events, @Nullable Integer message) {
+    return new Note(text, ask, choices, right, why, answer, events, view, message, terms, link);
   }
 
   /** True if the note has no question and uses its choices as labels for its marks. */
@@ -113,8 +151,8 @@ public record Note(
     return ask.isEmpty() && !choices.isEmpty();
   }
 
-  /** Parses a note from its JSON fields, with the given marked events. */
-  public static Note of(Fields note, List<Integer> marks) {
+  /** Parses a note from its JSON fields, except those that name events. */
+  public static Note of(Fields note) {
     note.only(FIELDS);
     List<String> choices = note.values("choices", TEXT, Optional::of);
     int right = Objects.requireNonNullElse(note.whole("right", 0), 0);
@@ -135,8 +173,11 @@ public record Note(
         right,
         reasons,
         stringField(note, "answer"),
-        marks,
-        note.value("view", "write cluster or diagram", View::named));
+        List.of(),
+        note.value("view", "write cluster or diagram", View::named),
+        null,
+        note.values("terms", TEXT, term -> Optional.of(term).filter(word -> !word.isBlank())),
+        note.has("link") ? Link.of(note.object("link")) : null);
   }
 
   /** The note as JSON, without empty fields. */
@@ -144,11 +185,10 @@ public record Note(
     JsonObject note = new JsonObject();
     note.add("event", ResultsFile.GSON.toJsonTree(event));
     ResultsFile.GSON.toJsonTree(this).getAsJsonObject().asMap().forEach(note::add);
-    if (view == null) {
-      note.remove("view");
+    if (right == 0) {
+      note.remove("right");
     }
-    Predicate<String> stays = name -> name.equals("event") && event instanceof Integer;
-    note.keySet().removeIf(stays.negate().and(name -> EMPTY.contains(note.get(name).toString())));
+    note.keySet().removeIf(name -> EMPTY.contains(note.get(name).toString()));
     return note;
   }
 

@@ -38,6 +38,7 @@ public final class Notes {
 
   private static final String EVENT = "use the number of an event, as the visualizer shows it";
 
+  private final Path trace;
   private final Path file;
   private final TreeMap<Integer, Note> notes = new TreeMap<>();
 
@@ -61,7 +62,8 @@ public final class Notes {
   /** The read-only notes that ship with Paxos Lab, or null. */
   private @Nullable Notes lecture;
 
-  private Notes(Path file) {
+  private Notes(Path trace, Path file) {
+    this.trace = trace;
     this.file = file;
   }
 
@@ -78,11 +80,11 @@ public final class Notes {
    * @throws IOException with one line per error, giving the file, the position and the remedy
    */
   public static Notes of(Path trace) throws IOException {
-    Notes notes = read(trace.resolveSibling(trace.getFileName() + ".notes.json"));
+    Notes notes = read(trace, ".notes.json");
     if (!notes.isLecture) {
       return notes;
     }
-    Notes own = read(trace.resolveSibling(trace.getFileName() + ".own-notes.json"));
+    Notes own = read(trace, ".own-notes.json");
     own.lecture = notes;
     return own;
   }
@@ -101,7 +103,11 @@ public final class Notes {
     unsure.addAll(lecture == null ? anchors.keySet() : lines.keySet());
     unsure.removeAll(found.keySet());
     anchors.putAll(found);
-    notes.replaceAll((id, note) -> note.marking(note.marks().stream().map(ids).toList()));
+    notes.replaceAll(
+        (id, note) ->
+            note.pointingTo(
+                note.marks().stream().map(ids).toList(),
+                Optional.ofNullable(note.whatIf()).map(ids).orElse(null)));
     renumber(notes, ids);
     renumber(anchors, ids);
     renumber(lines, ids);
@@ -113,8 +119,9 @@ public final class Notes {
     before.forEach((id, value) -> byId.put(ids.apply(id), value));
   }
 
-  private static Notes read(Path file) throws IOException {
-    Notes notes = new Notes(file);
+  private static Notes read(Path trace, String suffix) throws IOException {
+    Path file = trace.resolveSibling(trace.getFileName() + suffix);
+    Notes notes = new Notes(trace, file);
     if (!Files.exists(file)) {
       return notes;
     }
@@ -146,7 +153,12 @@ public final class Notes {
   }
 
   private void add(Fields note) {
-    Note read = Note.of(note.with("event"), note.values("marks", EVENT, Notes::event));
+    Integer message = note.value("whatIf", EVENT, Notes::event);
+    Note read =
+        Note.of(note.with("event")).pointingTo(note.values("marks", EVENT, Notes::event), message);
+    if (message != null) {
+      lines.put(message, note.line("whatIf"));
+    }
     Integer event = note.value("event", EVENT, Notes::event);
     read.marks().forEach(mark -> lines.put(mark, note.line("marks")));
     if (event != null) {
@@ -200,9 +212,15 @@ public final class Notes {
     return words.isEmpty() ? "a bookmark" : '"' + words.replaceFirst("^(.{30}).+", "$1...") + '"';
   }
 
-  /** A note's event and its marks. */
+  /** A note's event, and those that it points to. */
   private static Stream<Integer> named(int event, Note note) {
-    return Stream.concat(Stream.of(event), note.marks().stream());
+    return Stream.of(Stream.of(event), note.marks().stream(), Stream.ofNullable(note.whatIf()))
+        .flatMap(ids -> ids);
+  }
+
+  /** The file of the run that the notes are on. */
+  public Path trace() {
+    return trace;
   }
 
   /** The file that receives the lecturer's edits. */

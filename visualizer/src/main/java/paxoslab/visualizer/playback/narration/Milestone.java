@@ -222,7 +222,8 @@ public record Milestone(
     for (Majorities.Reached it : Acceptors.choices(run)) {
       int i = run.indexOf(it.event());
       String who = Names.listed(it.members().stream().map(run::laneName).toList());
-      String how = ": " + who + " accepted it at ballot " + it.ballot();
+      String how =
+          ": " + who + " accepted it" + (run.hasBallots() ? " at ballot " + it.ballot() : "");
       all.add(decision(it.instance(), Objects.requireNonNull(it.value()), how, i, run, usual));
     }
     for (int i = 0; i < run.size(); i++) {

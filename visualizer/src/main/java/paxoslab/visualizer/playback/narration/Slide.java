@@ -1,9 +1,12 @@
 package paxoslab.visualizer.playback.narration;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
@@ -18,7 +21,7 @@ import paxoslab.visualizer.playback.file.Note;
  * @param sentence without a full stop, unless there are several sentences
  * @param violation the violation that the sentence describes; null for none
  * @param right the number of the correct choice once it is revealed; else 0
- * @param why once the answer is revealed, why each choice is wrong, as in {@link Note#why}
+ * @param note the note that it shows; null outside a lecture
  */
 public record Slide(
     String sentence,
@@ -26,7 +29,7 @@ public record Slide(
     @Nullable Finding violation,
     List<ProofPoint> boxes,
     int right,
-    List<String> why) {
+    @Nullable Note note) {
   /** A slide makes a statement, asks a question, or answers it. */
   public enum Kind {
     STATEMENT,
@@ -40,12 +43,53 @@ public record Slide(
 
   public Slide(
       String sentence, Kind kind, @Nullable Finding violation, List<ProofPoint> boxes, int right) {
-    this(sentence, kind, violation, boxes, right, List.of());
+    this(sentence, kind, violation, boxes, right, null);
   }
 
   /** Why a choice is wrong; empty if it is right, or if the slide doesn't say. */
   public String why(ProofPoint choice) {
-    return why.isEmpty() ? "" : why.get(choice.number() - 1);
+    if (kind != Kind.ANSWER || note == null || note.why().isEmpty()) {
+      return "";
+    }
+    return note.why().get(choice.number() - 1);
+  }
+
+  /** The question that this slide answers; else empty. */
+  public String question() {
+    return kind == Kind.ANSWER && note != null ? note.ask() : "";
+  }
+
+  /** Further reading, which is hidden while a question is open. */
+  public Optional<Note.Link> link() {
+    return note == null || kind == Kind.QUESTION
+        ? Optional.empty()
+        : Optional.ofNullable(note.link());
+  }
+
+  /** A part of the sentence. */
+  public record Span(String text, boolean isTerm) {}
+
+  /**
+   * The sentence in parts, so that the first use of each term that it defines can be emphasized.
+   */
+  public List<Span> spans() {
+    BitSet inTerm = new BitSet();
+    for (String term : note == null ? List.<String>of() : note.terms()) {
+      Matcher use =
+          Pattern.compile("(?iU)(?<!\\w)" + Pattern.quote(term) + "(?!\\w)").matcher(sentence);
+      if (use.find()) {
+        inTerm.set(use.start(), use.end());
+      }
+    }
+    List<Span> spans = new ArrayList<>();
+    int start = 0;
+    for (int end = 1; end <= sentence.length(); end++) {
+      if (end == sentence.length() || inTerm.get(end) != inTerm.get(start)) {
+        spans.add(new Span(sentence.substring(start, end), inTerm.get(start)));
+        start = end;
+      }
+    }
+    return spans;
   }
 
   /** A slide without boxes. */
@@ -88,14 +132,15 @@ public record Slide(
           Kind.STATEMENT,
           breaks ? plain.violation : null,
           proof ? plain.boxes : choices,
-          0);
+          0,
+          note);
     }
     if (waits) {
-      return new Slide(note.ask(), Kind.QUESTION, null, choices, 0);
+      return new Slide(note.ask(), Kind.QUESTION, null, choices, 0, note);
     }
     String answer = note.answer().isEmpty() ? note.text() : note.answer();
     String sentence = answer.isEmpty() ? plain.sentence : answer;
-    return new Slide(sentence, Kind.ANSWER, null, choices, note.right(), note.why());
+    return new Slide(sentence, Kind.ANSWER, null, choices, note.right(), note);
   }
 
   /** The slides of all stops, before and after each answer. */

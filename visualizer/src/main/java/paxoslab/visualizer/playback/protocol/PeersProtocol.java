@@ -28,6 +28,9 @@ final class PeersProtocol extends PaxosProtocol {
 
   @Override
   public StateTable holdings(int instance, int present) {
+    if (!run.hasBallots()) {
+      return new StateTable.PlainVotes(run, instance);
+    }
     return ForgettingTracker.of(run).isTopic(present)
         ? new StateTable.DoneAndMin(run, instance)
         : new StateTable.Votes(run, instance);

@@ -309,7 +309,9 @@ public final class Selection {
 
   private BitSet ofLecture(Collection<Integer> focusEvents, int last, int room) {
     if (fixedEvents.isPresent()) {
-      return all();
+      BitSet events = all();
+      focusEvents.stream().filter(timeline::answersClient).forEach(events::set);
+      return events;
     }
     BitSet whole = effects.get(0, last + 1);
     List<Integer> heard =

@@ -69,6 +69,25 @@ public sealed interface StateTable {
     }
   }
 
+  /** The vote of each acceptor in a protocol without ballots. */
+  record PlainVotes(Timeline timeline, int instance) implements StateTable {
+    @Override
+    public List<String> heads() {
+      return List.of("accepted");
+    }
+
+    @Override
+    public String source() {
+      return "implied by replies";
+    }
+
+    @Override
+    public String at(int index, int lane, int column) {
+      Object vote = Acceptors.of(timeline).at(index, instance, lane).va();
+      return vote == null ? NOTHING : ValueLabel.of(vote, Wording.LABEL_VALUE, timeline);
+    }
+  }
+
   /** Each Paxos peer's done() and min() values. */
   record DoneAndMin(Timeline timeline, int instance) implements StateTable {
     @Override

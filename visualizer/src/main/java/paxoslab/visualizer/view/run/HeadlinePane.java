@@ -1,5 +1,6 @@
 package paxoslab.visualizer.view.run;
 
+import java.util.List;
 import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -21,8 +22,6 @@ public final class HeadlinePane extends VBox {
 
   /** At a desk, a longer sentence would take a second line. */
   private static final int WIDE = 85;
-
-  private static final double DIMMED = 0.3;
 
   private final Text words = Styles.styled(new Text(), "words", "sentence");
   private final Text condition = Styles.styled(new Text(), "words", "condition");
@@ -72,17 +71,9 @@ public final class HeadlinePane extends VBox {
     sentence.getParent().toBack();
   }
 
-  /** Fades the sentence and the boxes, which then take no clicks; or restores them. */
-  public void dim(boolean dimmed) {
-    sentence.getParent().setOpacity(dimmed ? DIMMED : 1);
-    boxes.setOpacity(dimmed ? DIMMED : 1);
-    boxes.setMouseTransparent(dimmed);
-  }
-
   /** Shows a slide's sentence, in red for a violation, and a detail line. */
   public void say(Slide slide, String more) {
-    // A unit stays with its number.
-    words.setText(slide.sentence().replaceAll("(?<=\\d) (?=m?s\\b)", "\u00a0"));
+    showSpans(slide.spans());
     int letters = slide.sentence().length();
     String length = "short";
     if (letters > LONG) {
@@ -99,5 +90,20 @@ public final class HeadlinePane extends VBox {
     sentence.getParent().toBack();
     detail.setText(more);
     Styles.shown(detail, !more.isEmpty());
+  }
+
+  private void showSpans(List<Slide.Span> spans) {
+    sentence.getChildren().setAll(condition, words);
+    words.setText("");
+    for (int i = 0; i < spans.size(); i++) {
+      Text part = words;
+      if (i > 0) {
+        part = Styles.styled(new Text(), "words", "sentence");
+        sentence.getChildren().add(part);
+      }
+      // A unit stays with its number.
+      part.setText(spans.get(i).text().replaceAll("(?<=\\d) (?=m?s\\b)", "\u00a0"));
+      part.setUnderline(spans.get(i).isTerm());
+    }
   }
 }

@@ -28,9 +28,12 @@ import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.DisabledRule;
+import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.branch.NoWhatIfException;
+import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.KeyEvents;
@@ -159,10 +162,18 @@ public final class Branches {
   }
 
   private void open() {
-    Trace trace = window.recorded().timeline().trace();
+    Timeline run = window.recorded().timeline();
     left = window.run().index();
-    runner.submit(
-        "What if: replaying the run …", () -> opener.open(trace), tree -> ready(tree, null));
+    runner.submit("What if: replaying the run …", () -> treeOf(run), tree -> ready(tree, null));
+  }
+
+  /** The run's code allows any choice, and without it there may be recorded ones. */
+  private WhatIf treeOf(Timeline run) throws NoWhatIfException, IOException {
+    try {
+      return opener.open(run.trace());
+    } catch (NoWhatIfException e) {
+      return RecordedWhatIfs.of(run).tree().orElseThrow(() -> e);
+    }
   }
 
   /**
@@ -170,7 +181,9 @@ public final class Branches {
    */
   private void ready(WhatIf tree, @Nullable TwoClusters two) {
     Branch first = tree.original();
-    WhatIfSession begun = new WhatIfSession(tree, two, first);
+    List<NamedMessage> named =
+        first.isManual() ? List.of() : NamedMessage.in(window.recorded().timeline(), first);
+    WhatIfSession begun = new WhatIfSession(tree, two, first, named);
     show(begun, first, first.isManual() ? first.lastStep() : lastChoice(begun));
     window.say("");
   }
@@ -317,15 +330,16 @@ public final class Branches {
   /** The menu of further commands, and of the runs so far. */
   List<MenuItem> offered() {
     WhatIfSession now = now();
+    boolean simulated = now.shown().number() > 0 && !now.shown().isPrerecorded();
     List<MenuItem> items = new ArrayList<>();
     if (now.isManual()) {
       items.add(Styles.item("Start any value or instance (S)", tools::ask));
       items.add(Styles.item("Let time pass (J)", this::passToNextTimeout));
       items.addAll(tools.network(now.shown(), prompt.asked()));
-    } else if (now.shown().number() > 0 && !prompt.compares) {
+    } else if (simulated && !prompt.compares) {
       items.add(Styles.item("Keep this choice, and make another (Tab)", prompt::further));
     }
-    if (now.shown().number() > 0) {
+    if (simulated) {
       items.add(Styles.item("Save this run (Ctrl+S)", this::save));
     }
     items.add(new SeparatorMenuItem());
@@ -338,7 +352,7 @@ public final class Branches {
 
   void save() {
     Branch run = now().shown();
-    if (run.number() > 0) {
+    if (run.number() > 0 && !run.isPrerecorded()) {
       Header header = run.trace().header();
       String name = header.scenario() + "-" + header.seed() + "-" + run.number();
       SaveDialog.ask(view, "Save this run", name + ".jsonl").ifPresent(this::save);

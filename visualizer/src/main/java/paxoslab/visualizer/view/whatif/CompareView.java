@@ -14,23 +14,17 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.branch.Change;
-import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.RunSummary;
+import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
-import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.LectureStops;
-import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.FirstDifference;
-import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.selection.Selection;
-import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.view.run.Boxes;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
@@ -52,9 +46,6 @@ final class CompareView extends BorderPane {
 
   /** The summaries take this fraction of the width. */
   private static final double WORDS = 0.3;
-
-  /** In a manual run, the columns that a ballot takes until all peers have learned its value. */
-  private static final double BALLOT = 6.5;
 
   final HeadlinePane headline = new HeadlinePane();
   private final RunSummaryView above = new RunSummaryView();
@@ -207,57 +198,10 @@ final class CompareView extends BorderPane {
    * @param message the send index of the message whose fate is or was chosen
    */
   void draw(int message, WhatIfLayout.Choice choice) {
-    boolean byHand = choice.manual();
-    Timeline timeline = run.timeline();
-    WhatIfEvents excerpt = new WhatIfEvents(timeline, message, timeline.size(), RunSummary.NONE);
-    Set<Integer> proof = Set.copyOf(Evidence.of(timeline).steps().values());
-    // Keep the steps of a student's violation visible during the question.
-    boolean own = !byHand && LectureStops.of(timeline).notes().isEmpty();
-    List<Integer> past = proof.stream().sorted().filter(i -> own && i <= run.index()).toList();
-    BitSet all = byHand ? manualRunEvents(timeline) : excerpt.before(run.index(), past);
-    BitSet kept = all.get(0, run.index() + 1);
     int steps = getScene().getWidth() < LanesView.HAND ? 12 : 14;
-    Columns columns = new Columns(timeline, kept, proof, choice);
-    Axis axis = byHand ? columns.last(steps) : columns.axis();
-    double place = timeline.size() == 0 ? 0 : axis.at(run.index());
-    double free = place;
-    if (choice.asks()) {
-      // After a long run, the question still needs room for its label.
-      double least = byHand ? 0 : Math.min(1.6, place / 6);
-      double ahead = timeline.arrows().leaving(message).findFirst().map(columns::ahead).orElse(0.0);
-      if (byHand && axis.at(message) + 2 < place) {
-        ahead += 1; // It overtakes those just sent.
-      }
-      // After a violation, an older message waits until it has passed the violation's symbol.
-      boolean waits = showsViolation && axis.at(message) < place;
-      place = Math.max(place + ahead, axis.at(message) + (waits ? BALLOT / 2 : least));
-      free = Math.max(place + (byHand ? 1 : 0.5), free + 1.5 + 1.5 * least);
-    }
-    double length = Math.max(byHand ? BALLOT : axis.length(), free);
-
-    // Numbers in the diagram need captions that explain them.
-    boolean proves = showsViolation || (timeline.trace().failure().isPresent() && !choice.asks());
-
-    Map<Integer, String> words = own ? FindingText.told(timeline, timeline.size()) : Map.of();
-    Map<Integer, String> turns = ManualRunCaptions.turningPoints(timeline);
-    var red = Findings.main(timeline.trace()).map(f -> ProofPoint.wrong(f, timeline));
-    Set<Integer> wrong = Set.copyOf(past.stream().filter(red.orElse(i -> true)).toList());
-    var stepHints = new WhatIfLayout.Steps(wrong, words, turns);
-    WhatIfLayout strip =
-        new WhatIfLayout(axis.until(length), place, message, choice, -1, stepHints);
-    lower.strip(run, run.index(), new Content.WhatIf(kept, proves ? null : past, strip));
-  }
-
-  /**
-   * The events drawn in a manual run: all messages, except that a vote after the majority is a
-   * stub.
-   */
-  private static BitSet manualRunEvents(Timeline timeline) {
-    BitSet all = Selection.of(timeline).all();
-    all.or(timeline.arrows().events(arrow -> !arrow.loopback()));
-    var heard = timeline.arrows().stream().filter(reply -> reply.isHeard() && !reply.rejected());
-    heard.filter(yes -> Round.isSurplusReply(timeline, yes)).forEach(yes -> all.clear(yes.end()));
-    return all;
+    WhatIfDiagram diagram =
+        WhatIfDiagram.upTo(run.timeline(), run.index(), message, choice, steps, showsViolation);
+    lower.strip(run, diagram.last(), diagram.content());
   }
 
   /** Draws two clusters that get the same messages, each with its captioned steps. */
@@ -277,41 +221,24 @@ final class CompareView extends BorderPane {
         of,
         of.timeline().size() - 1,
         new Content.WhatIf(
-            manualRunEvents(of.timeline()),
+            WhatIfDiagram.manualRunEvents(of.timeline()),
             summary.events(),
-            new WhatIfLayout(axis, 0, -1, choice, fork(), steps)));
+            new WhatIfLayout(
+                axis,
+                0,
+                -1,
+                choice,
+                WhatIfDiagram.fork(run.timeline(), divergence.index()),
+                steps)));
   }
 
-  /**
-   * Draws the run that a what-if choice leads to, or the run without it, with its steps.
-   *
-   * @param message the send index of the chosen message; else -1
-   */
-  void drawOutcome(int message, Change.Kind choice, WhatIfOutcome outcome, boolean before) {
-    int first = divergence.index();
-    WhatIfEvents own = new WhatIfEvents(run.timeline(), message, first, outcome.after());
-    WhatIfEvents their =
-        new WhatIfEvents(
-            compared().timeline(), message < first ? message : -1, first, outcome.before());
-    WhatIfEvents shown = before ? their : own;
-    boolean clients = own.needsClients() || their.needsClients();
-    BitSet events = shown.around(clients);
-    // Both runs begin with the same events, unless an invariant's proof selects them.
-    int shared = Selection.of(shown.run()).steps().isPresent() ? 0 : first;
-    events.or((before ? own : their).around(clients).get(0, shared));
-    Axis axis = new Columns(shown.run(), events, Set.copyOf(shown.numberedEvents()), null).axis();
-    WhatIfLayout.Steps stepHints = shown.steps(their.run(), before ? Change.Kind.DELIVER : choice);
-    axis = axis.until(axis.length() + (stepHints.fate() == WhatIfLayout.Fate.LAST ? 1 : 0));
-    WhatIfLayout strip = new WhatIfLayout(axis, 0, shown.message(), null, fork(), stepHints);
-    Content content = new Content.WhatIf(events, shown.numberedEvents(), strip);
-    lower.strip(before ? compared() : run, shown.last(events), content);
-    steps.show(Boxes.of(shown.summary()));
+  /** Draws the run that a what-if choice leads to, or the run without it, with its steps. */
+  void drawOutcome(Change change, WhatIfOutcome outcome, boolean before) {
+    WhatIfDiagram diagram =
+        WhatIfDiagram.outcome(compared().timeline(), run.timeline(), change, outcome, before);
+    lower.strip(before ? compared() : run, diagram.last(), diagram.content());
+    steps.show(Boxes.of(outcome.summary(before)));
     Styles.toggle(this, "result", true);
-  }
-
-  /** The index of the first event of the step in which the two runs diverge. */
-  private int fork() {
-    return run.timeline().firstOfStep(Math.min(divergence.index(), run.timeline().size() - 1));
   }
 
   /**
@@ -320,7 +247,7 @@ final class CompareView extends BorderPane {
   private Axis axis(Timeline of, RunSummary summary, RunSummary other, WhatIfLayout.Choice choice) {
     Set<Integer> marked = new HashSet<>(summary.events());
     other.events().stream().filter(index -> index < divergence.index()).forEach(marked::add);
-    return new Columns(of, manualRunEvents(of), marked, choice).axis();
+    return new Columns(of, WhatIfDiagram.manualRunEvents(of), marked, choice).axis();
   }
 
   /** Zooms both runs, so that they keep the same columns. */

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view.whatif;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -10,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.WeakHashMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import javafx.scene.Node;
 import javafx.scene.control.ButtonBase;
 import javafx.scene.input.KeyEvent;
@@ -21,11 +19,11 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
-import paxoslab.visualizer.branch.Change.Kind;
 import paxoslab.visualizer.branch.DisabledRule;
 import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.ManualRunCaptions;
 import paxoslab.visualizer.branch.Moment;
+import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
@@ -201,8 +199,7 @@ final class MessageFatePrompt {
    */
   private void showUnchanged(InFlight message) {
     unchanged = true;
-    Stream<Change> others = message.fates().stream().filter(end -> !end.isUnchanged());
-    others.max(Comparator.comparing(end -> end.kind() == Kind.DROP)).ifPresent(branches::advance);
+    branches.advance(message.contrast());
   }
 
   /** A box that runs an action on a click or on its key. */
@@ -232,8 +229,7 @@ final class MessageFatePrompt {
     Branch shown = now.shown();
     TwoClusters two = now.two();
     boolean end = run.index() >= shown.lastStep();
-    String late = message != null && message.due() > 0 ? ", which is late" : "";
-    String question = message == null ? "" : "What happens to " + message.spoken() + late + "?";
+    String question = message == null ? "" : message.question();
     String verdict = violation == null ? "" : Evidence.of(violation, run.timeline()).verdict();
     boolean over = violation != null || now.upcoming().isEmpty();
     if (two != null
@@ -257,6 +253,10 @@ final class MessageFatePrompt {
     }
     if (message == null) {
       return new Texts(violation == null ? run.caption() : "As it ran: " + verdict, NO_CHOICE);
+    }
+    if (shown.isPrerecorded()) {
+      return new Texts(
+          question, RecordedWhatIfs.INVITATION + (now.named().size() > 1 ? " " + OTHERS : ""));
     }
     String stays = "Your choice to " + shown.title() + " stays; Ctrl+Z takes it back.";
     return new Texts(question, shown.number() > 0 ? stays : CHOOSE);
@@ -333,7 +333,7 @@ final class MessageFatePrompt {
 
   /** Asks about the next message of the run that a choice has led to. */
   void further() {
-    if (!compares) {
+    if (!compares && !branches.now().shown().isPrerecorded()) {
       branches.window.goTo(branches.now().back() + 1);
     }
     if (compares || moment.waiting().isEmpty()) {

@@ -53,6 +53,6 @@ record OutcomeScreen(
     view.showTexts(texts, run.timeline().trace().failure().orElse(null), boxes);
     view.headline.stress(before ? "" : change.condition(), outcome.summary(before).outcome() >= 0);
     Styles.toggle(view.headline, "hides", outcome.summary(before).isHidden());
-    view.drawOutcome(shown.timeline().indexOf(change.message()), change.kind(), outcome, before);
+    view.drawOutcome(change, outcome, before);
   }
 }

@@ -13,6 +13,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.InFlight;
+import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Arrow;
@@ -28,8 +29,10 @@ import paxoslab.visualizer.view.run.RunScreen;
  *
  * @param two the cluster to compare with, if the peers lack a rule
  * @param shown the branch on screen
+ * @param named the messages that the lecture's notes offer
  */
-record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
+record WhatIfSession(
+    WhatIf tree, @Nullable TwoClusters two, Branch shown, List<NamedMessage> named) {
   /**
    * The age, in virtual microseconds, beyond which a message is no longer relevant at a lecture's
    * stop.
@@ -40,7 +43,7 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
   private static final int NEAR = 60;
 
   WhatIfSession showing(Branch run) {
-    return new WhatIfSession(tree, two, run);
+    return new WhatIfSession(tree, two, run, named);
   }
 
   boolean isManual() {
@@ -66,8 +69,16 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
     return two == null ? "" : two.upcoming(shown).orElse("");
   }
 
-  /** The message that a prepared schedule decides next, or else the most instructive one. */
+  /**
+   * The message that a note names or a prepared schedule decides next, or else the most instructive
+   * one.
+   */
   InFlight first(List<InFlight> waiting) {
+    for (NamedMessage one : named) {
+      if (waiting.contains(one.message())) {
+        return one.message();
+      }
+    }
     Timeline run = shown.timeline();
     String next = upcoming();
     int proposed = run.where(TraceEvent.Call.class::isInstance).length();
@@ -115,6 +126,9 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
    *     message
    */
   int lastChoice(int index, boolean stop) {
+    if (shown.isPrerecorded() || (stop && named.stream().anyMatch(one -> one.note() == index))) {
+      return NamedMessage.offeredAt(index, named).moment();
+    }
     Timeline run = shown.timeline();
     // Where a request has just arrived, that is the one to ask about.
     TraceEvent here = index < run.size() ? run.event(index) : null;
@@ -140,6 +154,12 @@ record WhatIfSession(WhatIf tree, @Nullable TwoClusters two, Branch shown) {
 
   /** The end of the next step, backwards if negative, that asks about another message. */
   Optional<Integer> other(int from, int by, int message) {
+    if (shown.isPrerecorded()) {
+      return named.stream()
+          .map(NamedMessage::moment)
+          .filter(moment -> (moment - from) * by > 0)
+          .min(Comparator.comparingInt(moment -> moment * by));
+    }
     Predicate<InFlight> other = one -> one.message() != message;
     return nearest(from, by, other.and(this::isAboutLogs)).or(() -> nearest(from, by, other));
   }

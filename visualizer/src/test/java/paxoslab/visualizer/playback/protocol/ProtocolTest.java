@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.Palette;
+import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Notes;

@@ -1,7 +1,5 @@
-package paxoslab.visualizer.drawing;
+package paxoslab.visualizer.drawing.canvas;
 
-import paxoslab.visualizer.drawing.canvas.TermColours;
-import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;

@@ -1,4 +1,4 @@
-package paxoslab.visualizer.view.whatif;
+package paxoslab.visualizer.branch;
 
 import java.util.BitSet;
 import java.util.HashMap;
@@ -11,8 +11,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Change.Kind;
-import paxoslab.visualizer.branch.ManualRunCaptions;
-import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout.Fate;
 import paxoslab.visualizer.playback.Arrow;

@@ -1,0 +1,75 @@
+package paxoslab.visualizer.branch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * A message that a lecture's note offers for a what-if.
+ *
+ * @param note the index of the note's event
+ * @param message its fates, at the last moment at which they are open
+ */
+public record NamedMessage(int note, InFlight message) {
+  /** The messages in the order of their notes, without those that have no other fate. */
+  public static List<NamedMessage> in(Timeline lecture, Branch original) {
+    List<NamedMessage> named = new ArrayList<>();
+    events(lecture)
+        .forEach(
+            (note, event) ->
+                at(event, original)
+                    .ifPresent(message -> named.add(new NamedMessage(note, message))));
+    return named;
+  }
+
+  /** By the index of each note that names a message, the id of the event that it gives. */
+  public static Map<Integer, Integer> events(Timeline lecture) {
+    Map<Integer, Integer> events = new TreeMap<>();
+    LectureStops.of(lecture)
+        .noted()
+        .forEach(
+            (index, note) -> {
+              Integer event = note.whatIf();
+              if (event != null) {
+                events.put(index, event);
+              }
+            });
+    return events;
+  }
+
+  /** The message that is sent, delivered or dropped at the event with an id. */
+  static Optional<InFlight> at(int event, Branch original) {
+    Timeline run = original.timeline();
+    int index = run.indexOf(event);
+    Arrow arrow = index < 0 ? null : run.arrows().at(index).orElse(null);
+    if (arrow == null) {
+      return Optional.empty();
+    }
+    // At an earlier moment, a duplicate would also arrive sooner, which is a second change.
+    for (int moment = Math.max(arrow.start(), arrow.end()); moment >= arrow.start(); moment--) {
+      for (InFlight message : original.at(moment).waiting()) {
+        if (message.message() == run.event(arrow.start()).id()) {
+          return Optional.of(message);
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The message that a slide offers: the last one that was named by then, or else the first. */
+  public static NamedMessage offeredAt(int index, List<NamedMessage> named) {
+    return named.stream()
+        .filter(one -> one.note <= index)
+        .reduce(named.get(0), (earlier, later) -> later);
+  }
+
+  /** The index of the event after which its fate is chosen. */
+  public int moment() {
+    return message.fates().get(0).after();
+  }
+}

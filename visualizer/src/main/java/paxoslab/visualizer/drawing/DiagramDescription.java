@@ -1,0 +1,120 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import paxoslab.diagnose.Names;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.narration.Captions;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.ClientOperation;
+import paxoslab.visualizer.playback.state.ObjectHistory;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.StateTable;
+
+/** Puts a diagram that has been drawn into sentences, for screen readers. */
+record DiagramDescription(Plan plan) {
+  /** Earlier messages and operations were described on earlier slides. */
+  private static final int LATEST = 6;
+
+  String text() {
+    Timeline run = plan.timeline();
+    Viewport view = plan.view();
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
+        "A diagram over time of " + Names.listed(view.lanes().stream().map(view::name).toList()));
+    GroupRows groups = view.rows();
+    sentences.addAll(groups == null ? servers() : shards(groups.parts()));
+    Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
+    sentences.addAll(latest(new OperationMarks(plan).shown().map(this::operation).toList()));
+    sentences.addAll(
+        latest(
+            plan.routes().stream()
+                .map(Route::arrow)
+                .sorted(Comparator.comparingInt(Arrow::start))
+                .map(this::message)
+                .toList()));
+    plan.topic().stream()
+        .sorted()
+        .filter(index -> !plan.isHidden(index) && !plan.content().asks())
+        .forEach(index -> sentences.add("Marked: " + new Captions(run).clause(index)));
+    return String.join(". ", sentences) + ".";
+  }
+
+  private static List<String> latest(List<String> all) {
+    return all.subList(Math.max(0, all.size() - LATEST), all.size());
+  }
+
+  private List<String> servers() {
+    Timeline run = plan.timeline();
+    StateTable table = plan.holdings();
+    List<String> sentences = new ArrayList<>();
+    for (int lane : run.peerLanes()) {
+      List<String> facts = new ArrayList<>();
+      if (Protocol.of(run).isDown(plan.present(), lane)) {
+        facts.add("crashed");
+      } else if (Roles.of(run).at(plan.present(), lane).leads()) {
+        facts.add("leads");
+      }
+      for (int column = 0; column < table.heads().size(); column++) {
+        String cell = table.at(plan.present(), lane, column);
+        if (!cell.isEmpty() && !cell.equals(StateTable.NOTHING)) {
+          facts.add(table.heads().get(column) + " " + cell);
+        }
+      }
+      if (!facts.isEmpty() && !plan.view().isFolded(lane)) {
+        sentences.add(run.laneName(lane) + ": " + String.join(", ", facts));
+      }
+    }
+    return sentences;
+  }
+
+  private List<String> shards(ShardHistory history) {
+    List<String> sentences = new ArrayList<>();
+    history.moves().stream()
+        .filter(move -> move.arrives() <= plan.present())
+        .forEach(move -> sentences.add(move.caption()));
+    for (String object : history.objects()) {
+      int owner =
+          history
+              .arrived(object, plan.present())
+              .map(ShardHistory.Move::to)
+              .orElse(history.first());
+      sentences.add(
+          "%s has %s %d, where %s is \"%s\""
+              .formatted(
+                  history.groups().get(owner).name(),
+                  history.declared().word(),
+                  history.part(object),
+                  object,
+                  history.value(object, plan.present())));
+    }
+    return sentences;
+  }
+
+  private String operation(ClientOperation operation) {
+    String call =
+        plan.timeline().laneName(operation.client()) + "'s " + operation.text(Wording.LABEL_VALUE);
+    if (operation.isPending() || operation.result() > plan.present()) {
+      return call + " is waiting";
+    }
+    String result = ObjectHistory.answer(plan.timeline(), operation);
+    return call + (result.equals(StateTable.NOTHING) ? " is complete" : " has returned " + result);
+  }
+
+  private String message(Arrow arrow) {
+    String fate = "in flight";
+    if (arrow.end() >= 0
+        && arrow.end() <= plan.present()
+        && !(plan.isChosen(arrow) && !plan.isOutcome())) {
+      fate = arrow.isHeard() ? "arrived" : "not received";
+    }
+    return "From %s to %s, %s: %s"
+        .formatted(
+            plan.view().name(arrow.from()), plan.view().name(arrow.to()), fate, plan.label(arrow));
+  }
+}

@@ -1,0 +1,67 @@
+package paxoslab.visualizer.gallery;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import paxoslab.cli.common.LabContents;
+import paxoslab.lab.Labs;
+import paxoslab.trace.Trace;
+import paxoslab.visualizer.branch.NamedMessage;
+import paxoslab.visualizer.branch.NoWhatIfException;
+import paxoslab.visualizer.branch.RecordedWhatIfs;
+import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Notes;
+import paxoslab.visualizer.playback.file.TraceFile;
+
+/**
+ * Records the what-ifs that lectures' notes name.
+ *
+ * @param failed receives the reason for each that can't be recorded
+ */
+record WhatIfRecorder(Path root, Consumer<String> failed) {
+  void recordAll() throws IOException {
+    List<Path> lectures = new ArrayList<>(GalleryFolders.of(null, root).runFiles());
+    LabContents.all(root).forEach(lab -> lectures.addAll(lab.runs(root)));
+    for (Path lecture : lectures) {
+      record(lecture, lecture);
+    }
+  }
+
+  /**
+   * Records those of one lecture.
+   *
+   * @param source the trace that it was made from, which may still name its test and its code
+   */
+  void record(Path file, Path source) throws IOException {
+    Timeline lecture = open(file);
+    if (NamedMessage.events(lecture).isEmpty()) {
+      return;
+    }
+    Labs.useToShow(lecture.trace().header(), root);
+    Timeline original = open(source);
+    WhatIf tree;
+    try {
+      tree = GalleryRuns.whatIf(original.trace(), null, root);
+    } catch (NoWhatIfException e) {
+      // An added run has no code any more, so it keeps its recordings.
+      RecordedWhatIfs earlier = RecordedWhatIfs.of(original);
+      if (!earlier.problems().isEmpty()) {
+        failed.accept(
+            "%s: its what-ifs can't be recorded, because no code here reproduces the run; run the test again, name the message in the new trace's notes, and add that with --add"
+                .formatted(source));
+        return;
+      }
+      tree = earlier.tree().orElseThrow();
+    }
+    RecordedWhatIfs.write(lecture, tree, run -> Recorder.anonymized(run, ""));
+    RecordedWhatIfs.of(lecture).problems().forEach(failed);
+  }
+
+  private static Timeline open(Path file) throws IOException {
+    Trace trace = TraceFile.open(file).trace();
+    return new Timeline(trace, Notes.of(file, trace));
+  }
+}
