@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -41,7 +42,9 @@ public final class FileTexts {
   static List<String> readings(byte[] content) {
     // A shell may append text in another encoding, so the first bytes don't settle the encoding.
     String bytewise = new String(content, StandardCharsets.ISO_8859_1).replace("\0", "");
-    return Stream.of(of(content), bytewise)
+    String decoded = of(content);
+    boolean onlyUtf8 = Arrays.equals(decoded.getBytes(StandardCharsets.UTF_8), content);
+    return Stream.of(decoded, onlyUtf8 ? decoded : bytewise)
         .distinct()
         .flatMap(text -> Stream.of(text, withoutMarkup(text), withoutEscapedMarkup(text)))
         .distinct()

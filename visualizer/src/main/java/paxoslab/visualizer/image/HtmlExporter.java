@@ -1,6 +1,7 @@
 package paxoslab.visualizer.image;
 
 import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -44,8 +45,7 @@ record HtmlExporter(
 
   private static final Pattern PLACE = Pattern.compile("@[A-Z]+@");
 
-  /** Escapes angle brackets, so that no student's text can close the script element. */
-  private static final Gson GSON = new Gson();
+  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
   private static final double WIDE = 840;
   private static final double LEAST = 540;
@@ -118,7 +118,9 @@ record HtmlExporter(
             Map.entry("@FACES@", SvgPainter.FACES),
             Map.entry("@INKS@", parts.inks.style(".dark{%s}.light{%s}\n")),
             Map.entry("@PART@", part.map("<p class=\"part\">%s</p>"::formatted).orElse("")),
-            Map.entry("@PAGE@", GSON.toJson(data(parts, frames, whatIfs, links))),
+            // No student's text may close the script element.
+            Map.entry(
+                "@PAGE@", GSON.toJson(data(parts, frames, whatIfs, links)).replace("<", "\\u003c")),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code.isStudents())));
     return filled("replay.html", texts);
   }

@@ -34,7 +34,9 @@ class PartitionMarksTest {
     }
 
     long cutLinks() {
-      return drawing.marks(Mark.Line.class).stream().filter(it -> it.width() > 4).count();
+      return drawing.marks(Mark.Line.class).stream()
+          .filter(it -> it.ink() == Theme.LIGHT.muted())
+          .count();
     }
   }
 
