@@ -51,7 +51,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     String every = "all schedules of 2 proposers, 1 ballot, 3 acceptors";
     String small = "such small schedules, checked, the JVM's warm-up and all";
     return List.of(
-        watch.figure(every, all.traces(), "schedules", "all of them in 20 CPU-s"),
+        watch.figure(every, all.traces(), "schedules", ""),
         watch.figure(small, perSecond, "a CPU second", "10,000 a second"));
   }
 

@@ -63,6 +63,9 @@ class CourseBundleTest {
         .filteredOn(path -> path.endsWith("MyRaftLessons.java"))
         .containsExactly("lessons/src/MyRaftLessons.java");
     assertThat(files.get("labs/kv/handout.md")).contains(Base.OWN.inWords("Raft"));
+    assertThat(files.get("CHANGELOG.md"))
+        .contains("(labs/shards/handout.md)")
+        .doesNotContain("(labs/snapshots/handout.md)");
     assertNothingNames(files, PAXOS + "|part [A-D]\\b|docs/(author|instructor)");
   }
 
