@@ -28,7 +28,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
  */
 public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
   public static final String INVITATION =
-      "Time runs along the lines, away from the names. Choose, and see how the run continues.";
+      "Choose one. Time runs along the lines, away from the names.";
 
   /** The header's parameter with a checksum of the lecture, which may have changed since. */
   private static final String ORIGINAL = "whatIfOf";

@@ -80,7 +80,7 @@ final class Legend extends Marks {
         line("phase 1, prepare", theme.phase(Phase.PREPARE), 0);
       }
       if (both || seen.contains(Phase.ACCEPT)) {
-        line("phase 2, accept", theme.phase(Phase.ACCEPT), 0);
+        line(timeline.hasBallots() ? "phase 2, accept" : "accept", theme.phase(Phase.ACCEPT), 0);
       }
       if (decided) {
         line(plan.isBranch() ? "decision" : "decided", theme.decided(), 0);
