@@ -17,59 +17,55 @@
     <module>cli</module>
     <module>lessons</module>
     <module>visualizer</module>
+    <module>reference-solution</module>
+    <module>labs</module>
+    <module>cli/own-project</module>
+    <module>end-to-end</module>
   </modules>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <!-- The harness's own tests are compiled and run by staff only. -->
-    <lab.skipHarnessTests>true</lab.skipHarnessTests>
-    <!-- Sources of the student's part that are not compiled: none. -->
-    <lab.leaveOut>none</lab.leaveOut>
-    <!-- The tests that a solution has of its own. To play one recorded run again, under a debugger
-         perhaps, only the lessons matter. -->
-    <lab.skipOwnTests>false</lab.skipOwnTests>
-    <!-- -DskipTests skips the slow tests too. -->
-    <skipTests>false</skipTests>
-    <skipITs>${skipTests}</skipITs>
+    <junit.version>5.14.4</junit.version>
+    <google-java-format.version>1.28.0</google-java-format.version>
+    <lab.root>${maven.multiModuleProjectDirectory}</lab.root>
+    <!-- The build of JavaFX. The profiles for Linux and macOS replace it. -->
+    <lab.javafx>win</lab.javafx>
     <!-- How javac compiles "+" of strings. The modules of the program use "inline", with which a
          JVM starts faster. Solutions keep javac's default, as in the grader. -->
     <lab.stringConcat>indyWithConstants</lab.stringConcat>
-    <!-- How many JVMs share out the test classes. -->
-    <lab.forks>1</lab.forks>
-    <!-- Whether a JVM runs two test classes at a time. A module whose tests allow it sets
-         lab.parallel to this. The visualizer's tests don't allow it. -->
-    <lab.parallelModules>true</lab.parallelModules>
-    <lab.parallel>false</lab.parallel>
-    <!-- When a JVM of tests is given up, in seconds; 0: never, so that a student can debug. -->
-    <lab.testSeconds>0</lab.testSeconds>
-    <!-- Tests are over before the optimizing compiler pays: with it they take twice the CPU time.
-         Values that leaked are found by a walk through what a peer holds, the JDK's collections too;
-         and a library of the harness's tests would say that it has nowhere to log to.
-         The report explains a thread that the system refuses, so the JVM needn't warn. -->
-    <lab.jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:os+thread=off -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
-    <!-- More of them for the staff's tests. -->
-    <lab.staffJvmArguments></lab.staffJvmArguments>
-    <lab.hugePages></lab.hugePages>
-    <lab.headless></lab.headless>
-    <!-- A file with more arguments for the JVMs of tests; only Windows needs one. -->
-    <lab.lineFeed></lab.lineFeed>
-    <!-- How many random runs each correct peer of the harness's tests plays. -->
-    <lab.random.runs>25</lab.random.runs>
-    <!-- How many cases the tests run; see TestLevel. -->
-    <lab.ci>false</lab.ci>
-    <lab.nightly>false</lab.nightly>
+
     <!-- JUnit tag expressions: "mvn test" runs the first with Surefire, and "mvn verify" adds the
          second with Failsafe. -->
     <lab.quickTests>!slow &amp; !ci</lab.quickTests>
     <lab.slowTests>slow &amp; !ci</lab.slowTests>
-    <lab.root>${maven.multiModuleProjectDirectory}</lab.root>
-    <junit.version>5.14.4</junit.version>
-    <asm.version>9.11.1</asm.version>
-    <javafx.version>21.0.12</javafx.version>
-    <!-- Which build of JavaFX: that for Windows, unless a profile knows better. -->
-    <lab.javafx>win</lab.javafx>
+    <!-- -DskipTests skips the slow tests too. -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
+    <!-- How many cases the tests run (see TestLevel), and how many random runs a correct peer gets. -->
+    <lab.ci>false</lab.ci>
+    <lab.nightly>false</lab.nightly>
+    <lab.random.runs>25</lab.random.runs>
+    <!-- Whether a JVM runs two test classes at a time. A module whose tests allow it sets
+         lab.parallel to lab.parallelModules. -->
+    <lab.parallelModules>true</lab.parallelModules>
+    <lab.parallel>false</lab.parallel>
+    <!-- The time limit of a test JVM; 0 means none. -->
+    <lab.testSeconds>1800</lab.testSeconds>
+
+    <!-- The arguments of every test JVM; "./lab bundle" copies them into the students' pom.
+         Tests end before the optimizing compiler pays off, and it would double their CPU time.
+         The search for leaked values looks into the JDK's collections. The report explains a
+         thread that the system rejects, so the JVM needn't warn, nor SLF4J of its missing logger. -->
+    <lab.jvmArguments>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xlog:os+thread=off -Dslf4j.internal.verbosity=ERROR --add-opens java.base/java.util=ALL-UNNAMED --add-opens java.base/java.util.concurrent=ALL-UNNAMED</lab.jvmArguments>
+    <!-- The project's own tests load hundreds of solutions. These would overflow the default code
+         cache, and cause a full collection each time the metaspace or the young generation grows.
+         An object that outlives two collections is usually cached, and not worth copying again. -->
+    <lab.jvmTuning>-XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=15 -Xms768m -Xmn256m -XX:MaxTenuringThreshold=2 "-Dlab.compileCache=${lab.root}/target/compile-cache"</lab.jvmTuning>
+    <!-- Further arguments for one operating system, and for one module. -->
+    <lab.osJvmArguments></lab.osJvmArguments>
+    <lab.moduleJvmArguments></lab.moduleJvmArguments>
   </properties>
 
   <dependencyManagement>
@@ -99,7 +95,7 @@
         <artifactId>cli</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <!-- Says where null is meant: the staff's build checks it (NullAway). -->
+      <!-- @Nullable, which NullAway checks in the profile "ci". -->
       <dependency>
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
@@ -135,34 +131,6 @@
         <groupId>com.tngtech.archunit</groupId>
         <artifactId>archunit</artifactId>
         <version>1.5.0</version>
-      </dependency>
-      <dependency>
-        <groupId>org.testfx</groupId>
-        <artifactId>testfx-junit5</artifactId>
-        <version>4.0.18</version>
-        <exclusions>
-          <!-- It would bring older ones. -->
-          <exclusion>
-            <groupId>org.assertj</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-          <exclusion>
-            <groupId>org.osgi</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
-      </dependency>
-      <dependency>
-        <groupId>org.testfx</groupId>
-        <artifactId>openjfx-monocle</artifactId>
-        <version>17.0.10</version>
-        <exclusions>
-          <!-- It would bring an older toolkit beside the one above. -->
-          <exclusion>
-            <groupId>org.openjfx</groupId>
-            <artifactId>*</artifactId>
-          </exclusion>
-        </exclusions>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -204,8 +172,7 @@
           <version>3.6.1</version>
           <configuration>
             <groups>${lab.quickTests}</groups>
-            <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} ${lab.headless}</argLine>
-            <forkCount>${lab.forks}</forkCount>
+            <argLine>${lab.jvmArguments} ${lab.jvmTuning} ${lab.osJvmArguments} ${lab.moduleJvmArguments}</argLine>
             <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
@@ -236,8 +203,7 @@
               <include>**/*IT.java</include>
             </includes>
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-            <argLine>${lab.lineFeed} ${lab.jvmArguments} ${lab.staffJvmArguments} ${lab.headless}</argLine>
-            <forkCount>${lab.forks}</forkCount>
+            <argLine>${lab.jvmArguments} ${lab.jvmTuning} ${lab.osJvmArguments} ${lab.moduleJvmArguments}</argLine>
             <forkedProcessTimeoutInSeconds>${lab.testSeconds}</forkedProcessTimeoutInSeconds>
             <properties>
               <configurationParameters>
@@ -275,7 +241,7 @@
           <version>3.5.1</version>
         </plugin>
         <plugin>
-          <!-- Other projects' editors show them. -->
+          <!-- Source jars, for the IDE of a course's own project. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
@@ -307,6 +273,29 @@
             <outputDirectory>${lab.root}/target/lab/lib</outputDirectory>
           </configuration>
         </plugin>
+        <plugin>
+          <!-- "mvn spotless:apply" formats the code, and the profile "ci" checks it. -->
+          <groupId>com.diffplug.spotless</groupId>
+          <artifactId>spotless-maven-plugin</artifactId>
+          <version>3.11.0</version>
+          <configuration>
+            <java>
+              <includes>
+                <include>src/main/java/**/*.java</include>
+                <include>src/test/java/**/*.java</include>
+                <include>src/test/peers/**/*.java</include>
+                <include>src/test/generated/*.java</include>
+              </includes>
+              <excludes>
+                <exclude>src/main/java/paxoslab/student/**</exclude>
+                <exclude>src/test/java/paxoslab/student/**</exclude>
+              </excludes>
+              <googleJavaFormat>
+                <version>${google-java-format.version}</version>
+              </googleJavaFormat>
+            </java>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -327,146 +316,13 @@
 
   <profiles>
     <profile>
-      <id>line-feed</id>
-      <activation>
-        <os>
-          <family>windows</family>
-        </os>
-      </activation>
-      <properties>
-        <lab.lineFeed>"@${lab.root}/engine/src/test/line-feed.args"</lab.lineFeed>
-      </properties>
-    </profile>
-    <profile>
-      <!-- Saves the staff's tests about 5 % of their CPU time. Only Linux has the option. -->
-      <id>huge-pages</id>
-      <activation>
-        <os>
-          <name>linux</name>
-        </os>
-      </activation>
-      <properties>
-        <lab.hugePages>-XX:+UseTransparentHugePages</lab.hugePages>
-      </properties>
-    </profile>
-    <profile>
-      <id>javafx-linux</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>amd64</arch>
-        </os>
-      </activation>
-      <properties>
-        <lab.javafx>linux</lab.javafx>
-      </properties>
-    </profile>
-    <profile>
-      <id>javafx-linux-aarch64</id>
-      <activation>
-        <os>
-          <name>linux</name>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <lab.javafx>linux-aarch64</lab.javafx>
-      </properties>
-    </profile>
-    <profile>
-      <id>javafx-mac</id>
-      <activation>
-        <os>
-          <family>mac</family>
-          <arch>x86_64</arch>
-        </os>
-      </activation>
-      <properties>
-        <lab.javafx>mac</lab.javafx>
-      </properties>
-    </profile>
-    <profile>
-      <id>javafx-mac-aarch64</id>
-      <activation>
-        <os>
-          <family>mac</family>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <lab.javafx>mac-aarch64</lab.javafx>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The staff tree holds the reference solution; a student's tree does not. -->
-      <id>reference</id>
-      <activation>
-        <file>
-          <exists>${maven.multiModuleProjectDirectory}/reference-solution/pom.xml</exists>
-        </file>
-      </activation>
-      <modules>
-        <module>reference-solution</module>
-        <module>labs</module>
-        <module>cli/own-project</module>
-        <module>end-to-end</module>
-      </modules>
-    </profile>
-    <profile>
-      <!-- Staff run the harness's own tests; in a student's tree they need -Pstaff. -->
-      <id>staff</id>
-      <activation>
-        <file>
-          <exists>${maven.multiModuleProjectDirectory}/reference-solution/pom.xml</exists>
-        </file>
-      </activation>
-      <properties>
-        <lab.skipHarnessTests>false</lab.skipHarnessTests>
-        <lab.testSeconds>1800</lab.testSeconds>
-        <!-- Without the optimizing compiler the code cache has only 48 MB. Hundreds of solutions
-             overflow it, and the JVM would keep discarding and recompiling the same code.
-             Their classes would also cause a full collection each time the metaspace grows.
-             A young generation that grew would look like a full heap, and cause one between runs.
-             What outlives two collections is mostly a cache, and not worth copying again. -->
-        <lab.staffJvmArguments>${lab.hugePages} -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=200m -XX:SweeperThreshold=15 -Xms768m -Xmn256m -XX:MaxTenuringThreshold=2 "-Dlab.compileCache=${lab.root}/target/compile-cache"</lab.staffJvmArguments>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <!-- One format for all that staff write; a student's own files are left alone. To check
-                 it takes as long as to compile: the profile "ci" does. -->
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
-            <configuration>
-              <java>
-                <includes>
-                  <include>src/main/java/**/*.java</include>
-                  <include>src/test/java/**/*.java</include>
-                  <include>src/test/peers/**/*.java</include>
-                  <include>src/test/generated/*.java</include>
-                </includes>
-                <excludes>
-                  <exclude>src/main/java/paxoslab/student/**</exclude>
-                  <exclude>src/test/java/paxoslab/student/**</exclude>
-                </excludes>
-                <googleJavaFormat>
-                  <version>${lab.googleJavaFormat}</version>
-                </googleJavaFormat>
-              </java>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
       <!-- The tests of "ci" with all their cases, and without the linters. -->
       <id>nightly</id>
       <properties>
         <lab.ci>true</lab.ci>
         <lab.nightly>true</lab.nightly>
         <lab.slowTests>slow | ci</lab.slowTests>
-        <lab.forks>2</lab.forks>
+        <forkCount>2</forkCount>
         <lab.parallelModules>false</lab.parallelModules>
         <lab.random.runs>1000</lab.random.runs>
         <lab.testSeconds>0</lab.testSeconds>
@@ -479,7 +335,7 @@
         <lab.ci>true</lab.ci>
         <lab.slowTests>slow | ci</lab.slowTests>
         <!-- These tests run long enough to pay for a second JVM, and need a heap each. -->
-        <lab.forks>2</lab.forks>
+        <forkCount>2</forkCount>
         <lab.parallelModules>false</lab.parallelModules>
         <lab.random.runs>100</lab.random.runs>
         <lab.testSeconds>4500</lab.testSeconds>
@@ -505,10 +361,8 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Error Prone and NullAway read along: that takes three times as long as to compile. A
-                 warning fails the build too, and a student's own files are left alone.
-                 They need the compiler's insides, which only a compiler in a JVM of its own can be
-                 given. -->
+            <!-- Error Prone and NullAway triple the compile time, so only this profile runs them.
+                 They use javac's internal packages, which only a forked compiler can open. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
@@ -594,26 +448,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- No version of google-java-format runs on every JDK from 17 up. -->
-      <id>format-before-21</id>
-      <activation>
-        <jdk>[17,21)</jdk>
-      </activation>
-      <properties>
-        <lab.googleJavaFormat>1.28.0</lab.googleJavaFormat>
-      </properties>
-    </profile>
-    <profile>
-      <id>format-from-21</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <lab.googleJavaFormat>1.30.0</lab.googleJavaFormat>
-      </properties>
-    </profile>
-    <profile>
-      <!-- To play one recorded run again, only the lessons matter. -->
+      <!-- Only one recorded run: mvn test "-Dlab.trace=FILE". -->
       <id>replay</id>
       <activation>
         <property>
@@ -621,8 +456,7 @@
         </property>
       </activation>
       <properties>
-        <lab.skipHarnessTests>true</lab.skipHarnessTests>
-        <lab.skipOwnTests>true</lab.skipOwnTests>
+        <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
     <profile>
@@ -634,8 +468,7 @@
         </property>
       </activation>
       <properties>
-        <lab.skipHarnessTests>true</lab.skipHarnessTests>
-        <lab.skipOwnTests>true</lab.skipOwnTests>
+        <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
     <profile>
@@ -647,8 +480,78 @@
         </property>
       </activation>
       <properties>
-        <lab.skipHarnessTests>true</lab.skipHarnessTests>
-        <lab.skipOwnTests>true</lab.skipOwnTests>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+
+    <!-- The computer activates the rest. A later profile overrides an earlier one. -->
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+        </os>
+      </activation>
+      <properties>
+        <lab.osJvmArguments>"@${lab.root}/engine/src/test/line-feed.args"</lab.osJvmArguments>
+      </properties>
+    </profile>
+    <profile>
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <lab.javafx>linux</lab.javafx>
+        <!-- Saves about 5 % of the tests' CPU time. -->
+        <lab.osJvmArguments>-XX:+UseTransparentHugePages</lab.osJvmArguments>
+      </properties>
+    </profile>
+    <profile>
+      <id>linux-aarch64</id>
+      <activation>
+        <os>
+          <name>linux</name>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <lab.javafx>linux-aarch64</lab.javafx>
+      </properties>
+    </profile>
+    <profile>
+      <id>mac</id>
+      <activation>
+        <os>
+          <family>mac</family>
+        </os>
+      </activation>
+      <properties>
+        <lab.javafx>mac</lab.javafx>
+      </properties>
+    </profile>
+    <profile>
+      <id>mac-aarch64</id>
+      <activation>
+        <os>
+          <family>mac</family>
+          <arch>aarch64</arch>
+        </os>
+      </activation>
+      <properties>
+        <lab.javafx>mac-aarch64</lab.javafx>
+      </properties>
+    </profile>
+    <profile>
+      <!-- No version of google-java-format runs on every JDK from 17 up. -->
+      <id>jdk-21</id>
+      <activation>
+        <jdk>[21,)</jdk>
+      </activation>
+      <properties>
+        <google-java-format.version>1.30.0</google-java-format.version>
       </properties>
     </profile>
   </profiles>

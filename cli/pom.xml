@@ -8,11 +8,9 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>cli</artifactId>
-  <name>Paxos Lab: the command line</name>
+  <name>Command line</name>
 
   <properties>
-    <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
-    <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
     <lab.parallel>${lab.parallelModules}</lab.parallel>
     <!-- The stub, which the API's jar lacks: the handout's examples use it. -->
@@ -41,6 +39,28 @@
       <artifactId>junit-platform-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Helpers of other modules' tests. -->
+    <dependency>
+      <groupId>paxoslab</groupId>
+      <artifactId>engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>paxoslab</groupId>
+      <artifactId>graded-tests</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>paxoslab</groupId>
+      <artifactId>course</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -66,39 +86,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Helpers of other modules' tests. In a profile, because the launchers compile no tests. -->
-      <id>staff</id>
-      <activation>
-        <file>
-          <exists>src/test/java</exists>
-        </file>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>paxoslab</groupId>
-          <artifactId>engine</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>paxoslab</groupId>
-          <artifactId>graded-tests</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>paxoslab</groupId>
-          <artifactId>course</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -8,11 +8,9 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>course</artifactId>
-  <name>Paxos Lab: grading a class and handing out</name>
+  <name>Course tools</name>
 
   <properties>
-    <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
-    <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
     <lab.parallel>${lab.parallelModules}</lab.parallel>
   </properties>
@@ -36,6 +34,21 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Helpers of other modules' tests. -->
+    <dependency>
+      <groupId>paxoslab</groupId>
+      <artifactId>engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>paxoslab</groupId>
+      <artifactId>graded-tests</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -63,32 +76,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Helpers of other modules' tests. In a profile, because the launchers compile no tests. -->
-      <id>staff</id>
-      <activation>
-        <file>
-          <exists>src/test/java</exists>
-        </file>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>paxoslab</groupId>
-          <artifactId>engine</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-        <dependency>
-          <groupId>paxoslab</groupId>
-          <artifactId>graded-tests</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

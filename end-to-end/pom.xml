@@ -8,13 +8,12 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>end-to-end</artifactId>
-  <name>Paxos Lab: end-to-end tests</name>
+  <name>End-to-end tests</name>
 
   <properties>
-    <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <maven.install.skip>true</maven.install.skip>
     <!-- Each JVM would build its own copy of the project, so one runs two courses at a time. -->
-    <lab.forks>1</lab.forks>
+    <forkCount>1</forkCount>
     <lab.parallel>true</lab.parallel>
   </properties>
 

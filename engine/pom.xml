@@ -8,11 +8,9 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>engine</artifactId>
-  <name>Paxos Lab: simulator, invariants and reports</name>
+  <name>Engine</name>
 
   <properties>
-    <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
-    <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
     <lab.parallel>${lab.parallelModules}</lab.parallel>
   </properties>
@@ -46,7 +44,7 @@
     <dependency>
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm-commons</artifactId>
-      <version>${asm.version}</version>
+      <version>9.11.1</version>
     </dependency>
     <!-- Reads submissions: tars, of which the JDK knows nothing, and zips with what their central
          directory says of each entry (links, encryption, duplicates, modes), which the JDK hides. -->

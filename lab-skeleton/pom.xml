@@ -8,11 +8,11 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>lab-skeleton</artifactId>
-  <name>Paxos Lab: the student's part</name>
+  <name>Student API and stub</name>
 
   <properties>
-    <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
-    <skipTests>${lab.skipOwnTests}</skipTests>
+    <!-- The launcher builds without the student's classes if they don't compile. -->
+    <lab.leaveOut>none</lab.leaveOut>
   </properties>
 
   <dependencies>
@@ -43,7 +43,6 @@
           <execution>
             <id>default-compile</id>
             <configuration>
-              <!-- The launcher builds without the student's classes if they don't compile. -->
               <excludes>
                 <exclude>${lab.leaveOut}</exclude>
               </excludes>

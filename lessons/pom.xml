@@ -8,9 +8,11 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>lessons</artifactId>
-  <name>Paxos Lab: lessons, one's own and the graded ones</name>
+  <name>Grade report</name>
 
   <properties>
+    <!-- The profiles "grade", "only" and "replay" skip the tests of all other modules. -->
+    <maven.test.skip>false</maven.test.skip>
     <maven.install.skip>true</maven.install.skip>
     <lab.tests>**/CourseLessons.java</lab.tests>
     <!-- These tests have no tags. -->

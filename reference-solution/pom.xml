@@ -8,14 +8,12 @@
     <version>0.1.0</version>
   </parent>
   <artifactId>reference-solution</artifactId>
-  <name>Paxos Lab: the staff's solution</name>
+  <name>Reference solution</name>
 
   <properties>
-    <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
-    <skipTests>${lab.skipOwnTests}</skipTests>
     <!-- These tests run beside those of other modules, so a second JVM would save no time,
          even in CI. -->
-    <lab.forks>1</lab.forks>
+    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>
@@ -52,7 +50,7 @@
         <lab.testSeconds>0</lab.testSeconds>
         <!-- These runs are long enough for the optimizing compiler, but an exception must keep its line.
              No mutant is compiled twice, so there is no cache. -->
-        <lab.staffJvmArguments>-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=50 -XX:-OmitStackTraceInFastThrow -XX:MetaspaceSize=256m -Xms768m -Xmx1g</lab.staffJvmArguments>
+        <lab.jvmTuning>-XX:TieredStopAtLevel=4 -XX:FreqInlineSize=50 -XX:-OmitStackTraceInFastThrow -XX:MetaspaceSize=256m -Xms768m -Xmx1g</lab.jvmTuning>
       </properties>
       <dependencies>
         <!-- Makes the mutants. As a library: peers are loaded from class files, which PIT's own

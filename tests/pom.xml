@@ -9,11 +9,9 @@
   </parent>
   <!-- Not "tests": courses depend on that name for the whole harness (cli/own-project). -->
   <artifactId>graded-tests</artifactId>
-  <name>Paxos Lab: the graded tests of Paxos</name>
+  <name>Graded Paxos tests</name>
 
   <properties>
-    <!-- As a property, which the command line may replace: -DskipTests works as in any project. -->
-    <maven.test.skip>${lab.skipHarnessTests}</maven.test.skip>
     <lab.stringConcat>inline</lab.stringConcat>
     <lab.parallel>${lab.parallelModules}</lab.parallel>
   </properties>
@@ -32,6 +30,14 @@
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Helpers of other modules' tests. -->
+    <dependency>
+      <groupId>paxoslab</groupId>
+      <artifactId>engine</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -59,25 +65,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Helpers of other modules' tests. In a profile, because the launchers compile no tests. -->
-      <id>staff</id>
-      <activation>
-        <file>
-          <exists>src/test/java</exists>
-        </file>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>paxoslab</groupId>
-          <artifactId>engine</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

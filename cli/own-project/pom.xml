@@ -11,7 +11,7 @@
   <!-- No code: a course's own project depends on this name (docs/instructor/own-project.md), and
        gets the engine, the graded tests and the report. -->
   <artifactId>tests</artifactId>
-  <name>Paxos Lab: the dependency for a course's own project</name>
+  <name>Dependency for course projects</name>
 
   <dependencies>
     <dependency>

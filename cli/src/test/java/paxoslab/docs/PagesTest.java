@@ -218,7 +218,7 @@ class PagesTest {
             "LAB_SECRET_SEED=\"$(cat secret.txt)\" ./lab grade \"in/$N\" --out r > \"log$N\"",
             "./lab export x.jsonl --to y.png",
             "mvn -o -q test -Dlab.trace=target/lab/B03-4.jsonl",
-            "mvn test -pl tests -am -Pstaff -Dtest=PagesTest");
+            "mvn test -pl tests -am -Pci -Dtest=PagesTest");
     assertThat(right).allSatisfy(line -> assertThat(COMMANDS.problem(line)).isEmpty());
   }
 

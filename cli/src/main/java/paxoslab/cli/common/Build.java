@@ -44,8 +44,9 @@ public final class Build {
               MODULES.stream().skip(1).flatMap(m -> Stream.of(m + "/pom.xml", m + "/src/main")))
           .toList();
 
+  /** No tests are compiled, but Maven resolves the modules' test jars only after that phase. */
   private static final String COMPILE =
-      "-pl visualizer -am -DskipTests compile dependency:copy-dependencies"
+      "-pl visualizer -am -Dmaven.test.skip test-compile dependency:copy-dependencies"
           + " -DincludeScope=runtime -DexcludeGroupIds=paxoslab";
 
   /** The fallback if the student's code doesn't compile; the grader reports those errors itself. */
@@ -289,10 +290,8 @@ public final class Build {
 
   private boolean succeeds(Path maven, String arguments)
       throws Failure, IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    // Without the staff's profile, whose checks of the code are for "mvn verify".
-    command.addAll(
-        List.of(maven.toString(), "-B", "-q", "-ntp", "-Dstyle.color=never", "-P!staff"));
+    List<String> command =
+        new ArrayList<>(List.of(maven.toString(), "-B", "-q", "-ntp", "-Dstyle.color=never"));
     for (String more :
         List.of(
             environment.getOrDefault("MAVEN_ARGS", ""),
