@@ -10,8 +10,7 @@ import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult.Measure;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -23,11 +22,11 @@ import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.ResultsFile;
 import paxoslab.report.ScoredBug;
+import paxoslab.wire.Place;
 
 /** Formats one grade for an autograding platform: Gradescope, GitHub Classroom or Autolab. */
 record PlatformResults(CourseRubric rubric) {
   private static final Gson ONE_LINE = new GsonBuilder().serializeNulls().create();
-  private static final Pattern LOCATION = Pattern.compile("([^\\s(]+\\.java):(\\d{1,7})\\D*$");
 
   /**
    * Gradescope's results.json, according to its autograder specification.
@@ -168,10 +167,9 @@ record PlatformResults(CourseRubric rubric) {
     String message = part.wasRun() ? GradeText.inFull(part, rubric.hints()) : notes(grade);
     test.addProperty("message", part.passed() ? null : message);
     test.addProperty("test_code", "./lab test --only " + part.lesson());
-    Matcher location = LOCATION.matcher(permittedLocation(part));
-    boolean isLocated = location.find();
-    test.addProperty("filename", isLocated ? location.group(1) : "");
-    test.addProperty("line_no", isLocated ? Integer.parseInt(location.group(2)) : 0);
+    Optional<Place> place = Place.of(permittedLocation(part));
+    test.addProperty("filename", place.map(Place::file).orElse(""));
+    test.addProperty("line_no", place.map(Place::line).orElse(0));
     test.addProperty("execution_time", 0);
     return test;
   }

@@ -113,10 +113,10 @@ public final class EventText {
           : "%s returns %s = %s".formatted(who, asked(r), answer(r));
     } else if (event instanceof TraceEvent.Timer) {
       return inReport ? "a timer fires on " + who : who + "'s timer ends";
-    } else if (event instanceof TraceEvent.Partition cut) {
+    } else if (event instanceof TraceEvent.Partition partition) {
       return inReport
-          ? index.partition(cut.groups())
-          : "the network is cut: " + index.groups(cut.groups());
+          ? index.partition(partition.cut())
+          : "the network is cut: " + index.groups(partition.cut());
     } else if (event instanceof TraceEvent.Heal) {
       return "the network is healed";
     } else if (event instanceof TraceEvent.Deaf d) {

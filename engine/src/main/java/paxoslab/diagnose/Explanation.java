@@ -19,6 +19,7 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
@@ -211,7 +212,7 @@ public final class Explanation {
     return lost == TraceEvent.NONE || line == null
         ? steps
         : steps.stream()
-            .map(step -> step.id() == lost ? step.at("← " + line.replaceFirst(".*, ", "")) : step)
+            .map(step -> step.id() == lost ? step.at("← " + Place.withoutMethod(line)) : step)
             .toList();
   }
 

@@ -2,10 +2,10 @@ package paxoslab.diagnose;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
+import paxoslab.wire.Place;
 
 /** How much a failure report reveals. An instructor may want students to find bugs themselves. */
 public enum Hints {
@@ -22,11 +22,6 @@ public enum Hints {
 
   /** The names of all levels, for use in messages. */
   public static final String NAMES = "none, rule, steps, full";
-
-  /** Matches a source location in the student's code, with or without its method. */
-  private static final Pattern LINE =
-      Pattern.compile(
-          "(?:(?:[\\w$]+\\.[\\w$<>]+|the \\w+(?: \\w+)? of [\\w$.]+), )?[\\w$]+\\.java:\\d+");
 
   /** Returns the level with this name, such as {@code rule}. */
   public static Optional<Hints> named(String name) {
@@ -45,7 +40,7 @@ public enum Hints {
   public String permitted(String rule, String sentence) {
     boolean puzzle =
         !rule.equals(HostRules.NOT_IMPLEMENTED.id()) && !rule.equals(HostRules.REFUSED.id());
-    return this == NONE && puzzle ? LINE.matcher(sentence).replaceAll("[line hidden]") : sentence;
+    return this == NONE && puzzle ? Place.replaceAll(sentence, "[line hidden]") : sentence;
   }
 
   /** Returns the name used on the command line. */

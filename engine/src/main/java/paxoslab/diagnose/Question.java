@@ -6,6 +6,7 @@ import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
 
 /**
  * Builds the question that guides a student from a violation to its cause, using the run's names
@@ -33,7 +34,7 @@ public final class Question {
   private static String place(Finding finding) {
     String line = finding.line();
     if (line != null) {
-      return line.replaceFirst(".*, ", "");
+      return Place.withoutMethod(line);
     }
     return finding.at() == TraceEvent.NONE ? "the violation" : "event " + finding.at();
   }

@@ -3,10 +3,9 @@ package paxoslab.diagnose;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 
@@ -19,6 +18,9 @@ public final class Reachability {
 
   /** The current partition, or null. One-way cuts are ignored, as peers may route around them. */
   private TraceEvent.@Nullable Partition partition;
+
+  /** The sides of that partition, while there is one. */
+  private NetworkCut sides = new NetworkCut.Sides(List.of());
 
   /**
    * Creates the state before the first event.
@@ -40,8 +42,12 @@ public final class Reachability {
       dead.put(kill.peer(), kill);
     } else if (event instanceof TraceEvent.Restart restart) {
       dead.remove(restart.peer());
-    } else if (event instanceof TraceEvent.Partition cut) {
-      partition = cut.groups().contains(">") ? partition : cut;
+    } else if (event instanceof TraceEvent.Partition next) {
+      NetworkCut cut = next.cut();
+      if (!(cut instanceof NetworkCut.OneWay)) {
+        partition = next;
+        sides = cut;
+      }
     } else if (event instanceof TraceEvent.Heal) {
       partition = null;
     }
@@ -56,26 +62,19 @@ public final class Reachability {
    * and an unlisted client reaches every node.
    */
   public boolean join(int one, int other) {
-    Optional<String> here = group(one);
-    Optional<String> there = group(other);
+    int here = sides.groupOf(one);
+    int there = sides.groupOf(other);
     return partition == null
         || one == other
-        || (one >= peers && here.isEmpty())
-        || (other >= peers && there.isEmpty())
-        || (here.isPresent() && here.equals(there));
+        || (one >= peers && here < 0)
+        || (other >= peers && there < 0)
+        || (here >= 0 && here == there);
   }
 
   /** Returns the kill or partition that keeps a client from reaching a server, or null. */
   public @Nullable TraceEvent parted(int client, int server) {
     TraceEvent killed = dead.get(server);
     return killed == null && !join(client, server) ? partition : killed;
-  }
-
-  private Optional<String> group(int peer) {
-    return Stream.ofNullable(partition)
-        .flatMap(cut -> Stream.of(cut.groups().split("\\|")))
-        .filter(group -> List.of(group.strip().split("\\s+")).contains(String.valueOf(peer)))
-        .findFirst();
   }
 
   /** The number of live peers that a peer reaches, itself included. */

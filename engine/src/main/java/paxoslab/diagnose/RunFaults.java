@@ -3,6 +3,7 @@ package paxoslab.diagnose;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -67,7 +68,7 @@ public final class RunFaults {
     if (fault instanceof Kill) {
       return event instanceof TraceEvent.Restart && event.peer() == fault.peer();
     } else if (event instanceof TraceEvent.Partition next) {
-      return fault instanceof TraceEvent.Partition && !next.groups().contains(">");
+      return fault instanceof TraceEvent.Partition && !(next.cut() instanceof NetworkCut.OneWay);
     }
     return event instanceof TraceEvent.Heal
         || (event instanceof TraceEvent.Deaf && event.peer() == fault.peer());

@@ -1,21 +1,17 @@
 package paxoslab.diagnose;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /** The account of a run with the names of those who take part. */
 public final class TraceIndex extends RunIndex {
-  private static final Pattern NUMBER = Pattern.compile("\\d{1,6}");
-
   final Header header;
   private final Trace trace;
   private @Nullable ReplicatedCommands commands;
@@ -45,37 +41,38 @@ public final class TraceIndex extends RunIndex {
     return node >= 0 && node < header.nodes().size() ? header.nodes().get(node).name() : "p" + node;
   }
 
-  /** The groups of a cut by name, without empty ones: a lesson may write a side where nobody is. */
-  public String groups(String numbers) {
-    return Arrays.stream(numbers.split("\\|"))
-        .map(String::strip)
-        .filter(group -> !group.isEmpty())
-        .map(group -> NUMBER.matcher(group).replaceAll(n -> nameOf(n.group())))
+  /** The nodes of a cut by name, such as {@code p0 p2 | p1} or {@code p0 > p1}. */
+  public String groups(NetworkCut cut) {
+    if (cut instanceof NetworkCut.OneWay link) {
+      return name(link.from()) + " > " + name(link.to());
+    } else if (cut instanceof NetworkCut.Unknown unknown) {
+      return unknown.text();
+    }
+    return cut.groups().stream()
+        .map(group -> group.stream().map(this::name).collect(Collectors.joining(" ")))
         .collect(Collectors.joining(" | "));
   }
 
+  public String groups(String numbers) {
+    return groups(NetworkCut.parse(numbers));
+  }
+
   /** A partition in words, with the nodes that it doesn't name: the network has rules for them. */
-  String partition(String numbers) {
-    if (numbers.contains(">")) {
-      return groups(numbers).replace(" > ", " can no longer reach ");
+  String partition(NetworkCut cut) {
+    if (cut instanceof NetworkCut.OneWay link) {
+      return name(link.from()) + " can no longer reach " + name(link.to());
     }
-    List<String> named = List.of(numbers.split("[\\s|]+"));
-    StringBuilder sides = new StringBuilder(numbers);
+    List<Integer> servers = new ArrayList<>();
     List<String> free = new ArrayList<>();
     for (int node = 0; node < header.nodes().size(); node++) {
-      if (named.contains(String.valueOf(node))) {
-        continue;
-      } else if (header.nodes().get(node).isPeer()) {
-        sides.append('|').append(node);
-      } else {
+      if (header.nodes().get(node).isPeer()) {
+        servers.add(node);
+      } else if (cut.groupOf(node) < 0) {
         free.add(name(node));
       }
     }
     String except = free.isEmpty() ? "" : ", except for " + Names.listed(free);
-    return "the network is partitioned: " + groups(sides.toString()) + except;
-  }
-
-  private String nameOf(String number) {
-    return Matcher.quoteReplacement(name(Integer.parseInt(number)));
+    NetworkCut all = cut instanceof NetworkCut.Sides sides ? sides.withLone(servers) : cut;
+    return "the network is partitioned: " + groups(all) + except;
   }
 }

@@ -12,6 +12,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Kind;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.Summary;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent.Result;
@@ -148,8 +149,6 @@ public final class Verdict {
   private static final Set<String> MISTAKEN =
       Set.of(Cause.NUMBER_REUSED.id(), Cause.TAKEN_FOR_ANOTHER.id());
 
-  private static final String FULL_STOP = "(?<!\\.)\\.$";
-
   private Verdict() {}
 
   /** Returns the headline for a violation, on one line and without a full stop. */
@@ -174,10 +173,7 @@ public final class Verdict {
    * a full stop; "" if there is none.
    */
   public static String detail(Finding finding, Trace trace) {
-    return finding
-        .summary()
-        .after(inFull(finding, trace), finding.text())
-        .replaceFirst(FULL_STOP, "");
+    return Sentence.of(finding.summary().after(inFull(finding, trace), finding.text())).words();
   }
 
   private static String verdict(Finding finding, Trace trace) {
@@ -191,7 +187,7 @@ public final class Verdict {
         words(CAUSES, finding.cause(), finding, index)
             .or(() -> words(BY_RULE, cause, finding, index));
     Anomaly anomaly = finding.facts().anomaly();
-    String symptom = finding.symptom().replaceFirst(FULL_STOP, "");
+    String symptom = Sentence.of(finding.symptom()).words();
     return words(BY_RULE, rule, finding, index)
         .map(brief::orElse)
         .or(

@@ -83,7 +83,7 @@ record WrongResultText(AnswerChecks checks, ClientOperation misfit) {
     String others = last == 0 ? "" : String.join(", ", names.subList(0, last)) + " and ";
     String time = VirtualTime.exact(OperationText.rounded(crashes.get(0).t()));
     return finding
-        .saying("%s %s crashed at %s.".formatted(finding.text(), others + names.get(last), time))
+        .saying(finding.sentence().then(others + names.get(last) + " crashed at " + time).closed())
         .shownBy(
             Stream.concat(finding.evidence().stream(), crashes.stream().map(Kill::id))
                 .sorted()

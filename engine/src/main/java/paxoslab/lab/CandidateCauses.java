@@ -115,7 +115,8 @@ final class CandidateCauses {
       // The trace shows only that the exception came later, not that it came from that reply.
       int shown = Math.max(deed.at(), finding.at());
       Finding.Step escapes = new Finding.Step(shown, "Then an index is out of bounds");
-      return deed.extended(deed.text() + " Then " + finding.text() + ".", escapes)
+      return deed.withSteps(escapes)
+          .followedBy("Then " + finding.sentence().words())
           .at(shown, deed.peer())
           .shownBy(deed.evidence(), finding.where())
           .because(deed.rule());

@@ -47,7 +47,7 @@ record LawViolations(Header header, RunIndex index) {
     Finding described =
         violating.asStep().isPresent() || steps.isEmpty()
             ? plain.saying(text, steps)
-            : plain.extended(text, steps.toArray(Finding.Step[]::new));
+            : plain.withSteps(steps.toArray(Finding.Step[]::new));
     // If the cause has no line, the symptom's would be shown as if it belonged to the cause.
     TraceEvent cause =
         described

@@ -8,6 +8,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -51,7 +52,6 @@ public record RejectionContext(String text, List<Moment> evidence) {
             .sorted()
             .distinct()
             .toList();
-    String before = finding.text().endsWith(".") ? finding.text() : finding.text() + ".";
-    return finding.saying(before + " " + text, finding.steps()).shownBy(proof, finding.where());
+    return finding.followedBy(Sentence.of(text).words()).shownBy(proof, finding.where());
   }
 }

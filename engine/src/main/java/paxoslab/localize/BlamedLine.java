@@ -15,6 +15,7 @@ import paxoslab.solution.LineNames;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /**
  * Finds the line of the step that a {@code Law} blames. A run records only the line that sent a
@@ -90,7 +91,7 @@ final class BlamedLine {
 
   private Optional<String> named(Stream<String> lines) {
     return lines
-        .map(PeerReplay::placeOf)
+        .map(Place::withoutMethod)
         .filter(line -> clue.names().stream().anyMatch(name -> names.has(line, name)))
         .findFirst();
   }
@@ -109,7 +110,7 @@ final class BlamedLine {
             .toList();
     Optional<Effect.Located> last = deciding.stream().reduce((earlier, later) -> later);
     return named(deciding.stream().flatMap(here -> here.stack().stream()))
-        .or(() -> last.map(Effect.Located::at).map(PeerReplay::placeOf));
+        .or(() -> last.map(Effect.Located::at).map(Place::withoutMethod));
   }
 
   /** The effects of the last turn, and of the turns that complete its disk syncs. */

@@ -5,10 +5,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
+import paxoslab.wire.Place;
 
 /** Computes a key that groups violations caused by the same bug. */
 public final class BugKey {
@@ -47,7 +47,7 @@ public final class BugKey {
             || Cause.VOTE_SWAYED.id().equals(finding.cause())
             || Cause.STATE_UNSTORED.id().equals(finding.cause()))) {
       // One method that clears a peer's state violates several rules, at several of its lines.
-      return List.of(finding.cause(), PeerReplay.methodOf(finding.where()));
+      return List.of(finding.cause(), Place.methodOf(String.valueOf(finding.where())));
     }
     if (finding.severity() == Severity.BOUND && finding.cause() != null) {
       return List.of(finding.rule(), finding.cause());

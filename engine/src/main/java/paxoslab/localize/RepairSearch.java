@@ -64,12 +64,8 @@ final class RepairSearch {
       // The line was found in another test. It still groups this failure with that one.
       return Optional.of(finding.shownBy(finding.evidence(), line));
     }
-    String repair = " With a change at %s, this test passes with this seed.".formatted(line);
-    Finding found =
-        finding
-            .saying(finding.text() + repair, finding.steps())
-            .withAside(repair)
-            .shownBy(finding.evidence(), line);
+    String repair = "With a change at %s, this test passes with this seed".formatted(line);
+    Finding found = finding.followedByAside(repair).shownBy(finding.evidence(), line);
     return Optional.of(lines.size() == 1 ? found.proved() : found);
   }
 

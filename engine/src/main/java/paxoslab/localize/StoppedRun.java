@@ -251,9 +251,10 @@ final class StoppedRun {
                 finding
                     .at(noticed.at(), noticed.peer())
                     .saying(
-                        "%s Later, %s."
-                            .formatted(
-                                noticed.text().replaceFirst("(?<!\\.)$", "."), suspected().text()),
+                        noticed
+                            .sentence()
+                            .then("Later, " + suspected().sentence().words())
+                            .closed(),
                         noticed.steps())
                     .shownBy(noticed.evidence(), noticed.where())
                     .because(noticed.rule()));

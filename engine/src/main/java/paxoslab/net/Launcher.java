@@ -25,6 +25,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.sim.Journal;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Header;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.files.Folders;
@@ -234,11 +235,11 @@ public final class Launcher implements AutoCloseable {
    * @return all groups in the same format, with a warning if none is a majority
    */
   public synchronized String cut(String groups) throws IOException {
-    String[] sides = groups.split("\\|");
+    List<List<String>> sides = NetworkCut.names(groups);
     int[] group = new int[servers.size()];
-    Arrays.fill(group, sides.length);
-    for (int i = 0; i < sides.length; i++) {
-      for (String name : sides[i].strip().split("\\s+")) {
+    Arrays.fill(group, sides.size());
+    for (int i = 0; i < sides.size(); i++) {
+      for (String name : sides.get(i)) {
         group[server(name).node] = i;
       }
     }

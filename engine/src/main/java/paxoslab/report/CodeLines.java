@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Hints;
 import paxoslab.solution.SourceLine;
+import paxoslab.wire.Place;
 
 /**
  * Looks up lines in a solution's source files, for quoting in reports.
@@ -25,7 +26,7 @@ public record CodeLines(Map<String, String> files) {
     if (where == null || hints == Hints.NONE) {
       return text;
     }
-    String line = where.substring(where.lastIndexOf(' ') + 1);
+    String line = Place.withoutMethod(where);
     boolean isNamed = Pattern.compile(Pattern.quote(line) + "(?!\\d)").matcher(text).find();
     return isNamed ? text : text + " (" + where + ")";
   }

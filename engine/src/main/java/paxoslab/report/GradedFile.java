@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.wire.Place;
 
 /**
  * Names the graded solution in a report. For unimplemented code it names the exact file, because
@@ -25,8 +26,6 @@ import paxoslab.solution.SolutionFinder;
  * @param code the graded sources
  */
 record GradedFile(RunAgain again, CodeLines code) {
-  private static final Pattern FILE = Pattern.compile("\\(([\\w$]+\\.java):\\d+\\)");
-
   /** The interface that the class of a file implements. */
   private static final Pattern INTERFACE = Pattern.compile("\\bimplements\\s+([\\w$.]+)");
 
@@ -63,15 +62,14 @@ record GradedFile(RunAgain again, CodeLines code) {
   /**
    * Lines that each end with a line feed; empty if the file isn't known.
    *
-   * @param unwritten the message about the unimplemented code, which names the file and a line
+   * @param unwritten the line that reached unimplemented code
    */
-  String remark(String unwritten) {
-    Matcher named = FILE.matcher(unwritten);
+  String remark(Place unwritten) {
     Path folder = folder();
-    if (folder == null || !named.find()) {
+    if (folder == null) {
       return "";
     }
-    String name = named.group(1);
+    String name = unwritten.file();
     String text = code.files().getOrDefault(name, "");
     if (Files.isRegularFile(folder)) {
       return GRADED + folder + "\n";

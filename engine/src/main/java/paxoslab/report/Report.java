@@ -16,6 +16,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Place;
 
 /**
  * A grading in words: the mistakes and what each costs, and a table of the points.
@@ -87,7 +88,8 @@ public record Report(
       return refusals(mistakes) + graded.solution();
     }
     boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
-    String file = unwritten ? graded.remark(mistakes.get(0).finding().text()) : "";
+    String file =
+        unwritten ? Place.of(mistakes.get(0).finding().where()).map(graded::remark).orElse("") : "";
     String solution = file.isEmpty() ? graded.solution() : file;
     return text(grading, mistakes, partialCredit(grading.results()) + remark, solution);
   }

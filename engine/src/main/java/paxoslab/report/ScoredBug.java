@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import paxoslab.diagnose.Hints;
 import paxoslab.rules.HostRules;
 import paxoslab.trace.Finding;
+import paxoslab.wire.Place;
 
 /**
  * A bug in a solution, with the points that it costs. The report of {@code ./lab test} and a
@@ -49,9 +50,7 @@ public interface ScoredBug {
    */
   default String line(Hints hints) {
     String where = finding().line();
-    return where == null || hints == Hints.NONE || isUnwritten()
-        ? ""
-        : where.substring(where.lastIndexOf(' ') + 1);
+    return where == null || hints == Hints.NONE || isUnwritten() ? "" : Place.withoutMethod(where);
   }
 
   /**

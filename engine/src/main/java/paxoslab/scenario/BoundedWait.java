@@ -89,7 +89,10 @@ record BoundedWait(
             .formatted(
                 awaited.missing(),
                 VirtualTime.of(MICROSECONDS.convert(waited)),
-                supervisor.lastAttempts(rule, awaited).map(" "::concat).orElse(""));
+                supervisor
+                    .lastAttempts(rule, awaited)
+                    .map(attempts -> " " + attempts.closed())
+                    .orElse(""));
     RuleEntry warning =
         RuleEntry.ofLab(
             Severity.ADVICE,

@@ -36,6 +36,7 @@ import paxoslab.sim.World;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TextOnlyFindings;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
@@ -300,9 +301,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     Duration now = Duration.ofNanos(world().now() * 1_000);
     Finding late = late(Rules.DECIDES_AFTER_HEAL.id(), now, awaited, 0, false);
     String reason = RejectedRounds.in(events, seq, this::name).orElseThrow();
-    String end = late.text().endsWith(".") ? "" : ".";
-    String stopped = " The simulator stopped the run early, because " + reason + ".";
-    return late.saying(late.text() + end + stopped, late.steps()).withAside(stopped);
+    return late.followedByAside("The simulator stopped the run early, because " + reason);
   }
 
   /** Ends the run: checks that judge a whole run report now. */
@@ -374,14 +373,14 @@ public final class Supervisor implements Consumer<TraceEvent> {
                 awaited.instance(),
                 awaited.node(),
                 busy ? began : TraceEvent.NONE);
-    String before = explained.text() + (explained.text().endsWith(".") ? " " : ". ");
     return lastAttempts(rule, awaited)
-        .map(attempts -> explained.saying(before + attempts, explained.steps()))
+        .map(Sentence::words)
+        .map(explained::followedBy)
         .orElse(explained);
   }
 
   /** What the last calls of a waiting client ran into, as a sentence. */
-  Optional<String> lastAttempts(String rule, WaitCondition awaited) {
+  Optional<Sentence> lastAttempts(String rule, WaitCondition awaited) {
     boolean ofClient =
         rule.equals(LabRules.PROGRESS.id()) || rule.equals(StoreRules.KV_PROGRESS.id());
     return ofClient && awaited.node() != TraceEvent.NONE

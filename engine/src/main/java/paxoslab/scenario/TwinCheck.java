@@ -78,10 +78,12 @@ public record TwinCheck(World world, Supervisor supervisor) {
       if (found.isPresent()) {
         supervisor.findings().removeIf(other -> other.severity() != Severity.ADVICE);
         String then =
-            " In this run %s restored a snapshot, which may be why the rule %s was violated."
+            "In this run %s restored a snapshot, which may be why the rule %s was violated"
                 .formatted(supervisor.name(server), failure.rule());
         Finding twins = found.get();
-        return twins.saying(twins.text() + then).shownBy(failure.evidence(), twins.where());
+        return twins
+            .saying(twins.sentence().then(then).closed())
+            .shownBy(failure.evidence(), twins.where());
       }
     }
     return failure;

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
+import paxoslab.trace.NetworkCut;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.LabRequest;
 
@@ -85,16 +86,14 @@ public final class Network {
     // A peer that is not named is in a group of its own.
     Arrays.setAll(groupOf, node -> -1 - node);
     int group = 0;
-    for (String members : groups.split("\\|", -1)) {
-      for (String member : members.trim().split("\\s+", -1)) {
-        if (!member.isEmpty()) {
-          int node = node(member, groups);
-          if (groupOf[node] >= 0) {
-            throw new IllegalArgumentException(
-                "partition \"" + groups + "\" names " + node + " twice");
-          }
-          groupOf[node] = group;
+    for (List<String> members : NetworkCut.names(groups)) {
+      for (String member : members) {
+        int node = node(member, groups);
+        if (groupOf[node] >= 0) {
+          throw new IllegalArgumentException(
+              "partition \"" + groups + "\" names " + node + " twice");
         }
+        groupOf[node] = group;
       }
       group++;
     }

@@ -4,14 +4,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import paxoslab.wire.Place;
 
 /** Looks up the code at a place such as {@code PaxosPeer.start, PaxosPeer.java:41}. */
 public final class SourceLine {
-  private static final Pattern PLACE = Pattern.compile("([\\w$]+\\.java):([1-9]\\d{0,8})$");
-
   private SourceLine() {}
 
   /**
@@ -20,26 +17,28 @@ public final class SourceLine {
    * @param files texts by file name
    */
   public static Optional<String> at(String place, Map<String, String> files) {
-    Matcher found = PLACE.matcher(place);
-    return found.find()
-        ? files
-            .getOrDefault(found.group(1), "")
-            .lines()
-            .skip(Integer.parseInt(found.group(2)) - 1L)
-            .findFirst()
-            .map(String::strip)
-        : Optional.empty();
+    return Place.of(place).flatMap(found -> at(found, files));
+  }
+
+  private static Optional<String> at(Place place, Map<String, String> files) {
+    if (place.line() < 1) {
+      return Optional.empty();
+    }
+    return lines(place, files).skip(place.line() - 1L).findFirst().map(String::strip);
+  }
+
+  private static Stream<String> lines(Place place, Map<String, String> files) {
+    return files.getOrDefault(place.file(), "").lines();
   }
 
   /** The source line at a place, followed by the lines that continue a condition in it. */
   public static Optional<String> withCondition(String place, Map<String, String> files) {
-    Matcher found = PLACE.matcher(place);
-    if (!found.find()) {
+    Place found = Place.of(place).orElse(null);
+    if (found == null) {
       return Optional.empty();
     }
-    List<String> lines = files.getOrDefault(found.group(1), "").lines().toList();
-    int number = Integer.parseInt(found.group(2));
-    return at(place, files).map(line -> line + restOfCondition(lines, number, any -> true));
+    List<String> lines = lines(found, files).toList();
+    return at(found, files).map(line -> line + restOfCondition(lines, found.line(), any -> true));
   }
 
   /**

@@ -84,6 +84,11 @@ public record Finding(
       this(event, text, label, false, Clue.NONE, null);
     }
 
+    /** Adds a sentence, given without its full stop; "" adds nothing. */
+    public Step followedBy(String next) {
+      return new Step(event, new Sentence(text).then(next).words(), label, blamed, clue, line);
+    }
+
     /** The same step, to blame or not. */
     public Step blamed(boolean is) {
       return new Step(event, text, label, is, clue, line);
@@ -140,6 +145,10 @@ public record Finding(
     return Stream.of(rules).anyMatch(one -> one.id().equals(rule));
   }
 
+  public Sentence sentence() {
+    return Sentence.of(text);
+  }
+
   /** The text as it was before a cause was added to it. */
   public String symptom() {
     return summary.symptom().isEmpty() ? text : summary.symptom();
@@ -189,8 +198,23 @@ public record Finding(
    * old sentence becomes one.
    */
   public Finding extended(String words, Step... more) {
-    List<Step> own = steps.isEmpty() ? List.of(new Step(at, text.replaceFirst("\\.$", ""))) : steps;
+    List<Step> own = steps.isEmpty() ? List.of(new Step(at, sentence().words())) : steps;
     return saying(words, Stream.concat(own.stream(), Stream.of(more)).toList());
+  }
+
+  /** Adds steps to the proof, as {@link #extended} does, and keeps the text. */
+  public Finding withSteps(Step... more) {
+    return extended(text, more);
+  }
+
+  /** Adds a sentence, given without its full stop, and keeps the steps; "" adds nothing. */
+  public Finding followedBy(String next) {
+    return next.isEmpty() ? this : saying(sentence().then(next).closed(), steps);
+  }
+
+  /** Adds such a sentence that only a terminal needs. */
+  public Finding followedByAside(String next) {
+    return followedBy(next).withAside(" " + new Sentence(next).closed());
   }
 
   /** The same with a headline, which has no full stop. */

@@ -245,8 +245,7 @@ public record Header(
   public List<Group> groups() {
     List<String> names = nodes.stream().map(Node::name).toList();
     return Stream.ofNullable(params.get(GROUPS))
-        .flatMap(groups -> Stream.of(groups.split("\\|")))
-        .map(group -> List.of(group.strip().split("\\s+")))
+        .flatMap(groups -> NetworkCut.names(groups).stream())
         .filter(names::containsAll)
         .map(group -> new Group(prefix(group), group.stream().map(names::indexOf).toList()))
         .toList();

@@ -126,7 +126,7 @@ public final class TextOnlyFindings {
    * that took part in that event.
    */
   private static List<Step> captions(Finding finding, Header header, RunIndex run) {
-    String text = finding.text().replaceFirst("\\.$", "");
+    String text = finding.sentence().words();
     int colon = text.indexOf(": ");
     if (finding.law() == null || colon < 0) {
       return List.of();

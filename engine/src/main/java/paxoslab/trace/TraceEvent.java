@@ -220,7 +220,11 @@ public sealed interface TraceEvent {
    * The network is cut. {@code groups} such as {@code "0 2 | 1 3 | 4"}: messages pass within a
    * group only; or a one-way cut such as {@code "0 > 1"}.
    */
-  record Partition(int id, long t, String groups) implements TraceEvent {}
+  record Partition(int id, long t, String groups) implements TraceEvent {
+    public NetworkCut cut() {
+      return NetworkCut.parse(groups);
+    }
+  }
 
   /** All partitions, cuts, clogs and deafness end. */
   record Heal(int id, long t) implements TraceEvent {}

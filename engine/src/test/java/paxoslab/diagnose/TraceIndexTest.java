@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import paxoslab.trace.Header;
 import paxoslab.trace.Header.Node;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.Trace;
 
 class TraceIndexTest {
@@ -20,8 +21,10 @@ class TraceIndexTest {
     Header header = new Header("K01", "t", 1, Map.of(), nodes, null, null, 1, Header.SIMULATED);
     TraceIndex index = new TraceIndex(new Trace(header, List.of(), List.of(), List.of()));
 
-    assertThat(index.partition("0 1 4 | 2 3 5")).endsWith(": s0 s1 c0 | s2 s3 c1");
-    assertThat(index.partition("| 0 2 4")).endsWith(": s0 s2 c0 | s1 | s3, except for c1");
-    assertThat(index.partition("0 > 1")).isEqualTo("s0 can no longer reach s1");
+    assertThat(index.partition(NetworkCut.parse("0 1 4 | 2 3 5")))
+        .endsWith(": s0 s1 c0 | s2 s3 c1");
+    assertThat(index.partition(NetworkCut.parse("| 0 2 4")))
+        .endsWith(": s0 s2 c0 | s1 | s3, except for c1");
+    assertThat(index.partition(NetworkCut.parse("0 > 1"))).isEqualTo("s0 can no longer reach s1");
   }
 }

@@ -9,11 +9,12 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.wire.Place;
 
 /** A student's work may be in another file than the one that is graded. */
 class GradedFileTest {
   private static final String STUB = "public class PaxosPeer implements Paxos { /* not yet */ }";
-  private static final String UNWRITTEN = "not implemented yet: start (PaxosPeer.java:57)";
+  private static final Place UNWRITTEN = new Place("PaxosPeer.java", 57);
   private static final String STUDENT = "lab-skeleton/src/main/java/paxoslab/student/";
 
   @TempDir private Path root;

@@ -6,8 +6,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
@@ -18,6 +16,7 @@ import paxoslab.runner.EventBreakpoint;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.wire.Place;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
@@ -38,8 +37,6 @@ public record DebuggedReplay(
 
   /** The port that editors try first. */
   private static final int USUAL_PORT = 5005;
-
-  private static final Pattern PLACE = Pattern.compile("(\\w+)\\.java:(\\d+)$");
 
   static boolean isWanted(CommandSpec replay) {
     return Boolean.TRUE.equals(replay.findOption(OPTION).getValue());
@@ -79,15 +76,14 @@ public record DebuggedReplay(
   }
 
   String instructions(int port) {
-    Optional<Matcher> place =
-        recorded.failure().map(Finding::line).map(PLACE::matcher).filter(Matcher::find);
+    Optional<Place> place = recorded.failure().map(Finding::line).flatMap(Place::of);
     String lab = recorded.header().lab();
     String solution = String.valueOf(recorded.header().solution());
     String type;
     String breakpoint;
     if (place.isPresent()) {
-      type = place.get().group(1);
-      breakpoint = "at %s.%s:%s".formatted(packageOf(lab, solution), type, place.get().group(2));
+      type = place.get().file().replace(".java", "");
+      breakpoint = "at %s.%s:%s".formatted(packageOf(lab, solution), type, place.get().line());
     } else if (lab.isEmpty()) {
       type = "PaxosPeer";
       breakpoint = "in %s.%s.start".formatted(packageOf(lab, solution), type);

@@ -18,6 +18,7 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LatePolicy;
 import paxoslab.report.ScoredBug;
+import paxoslab.trace.Sentence;
 
 /**
  * One student's grade: a result after late penalties and manual point changes.
@@ -184,7 +185,7 @@ public record Grade(
       case REFUSED -> "could not be used: " + reason + more;
       case CRASHED -> "the grading failed; ask the staff" + more;
       case OUT_OF_TIME -> "ran out of time: " + reason + more;
-      case GRADED -> result.headline().replaceFirst("\\.$", "") + more;
+      case GRADED -> Sentence.of(result.headline()).words() + more;
     };
   }
 }

@@ -50,7 +50,7 @@ public record MiscountedVote(Round round, boolean toAccept, int acceptor, int go
 
   /** A sentence to append to the violation's text. */
   public String text(BallotBook book, Round counting, boolean accepts) {
-    return " %s's ok at event %d was the reply to %s, not to %s."
+    return "%s's ok at event %d was the reply to %s, not to %s"
         .formatted(book.name(acceptor), got, request(round, toAccept), request(counting, accepts));
   }
 

@@ -19,7 +19,7 @@ public final class ReceivedVotes {
   public record Twice(int acceptor, Yes first, Yes second) {
     /** A sentence to append to the violation's text. */
     public String text(IntFunction<String> name) {
-      return " %s had replied ok more than once (events %d and %d)."
+      return "%s had replied ok more than once (events %d and %d)"
           .formatted(name.apply(acceptor), first.reply, second.reply);
     }
 

@@ -16,6 +16,7 @@ import paxoslab.check.ballots.Round;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Brief;
@@ -114,7 +115,7 @@ final class ChooseEarned extends Monitor {
       List<Integer> proof = new ArrayList<>(evidence);
       proof.add(0, stray.got());
       Finding unearned = violation(event, text, proof, Cause.MISCOUNTED);
-      report(instance.seq, unearned.saying(text + stray.text(book, closest, true)));
+      report(instance.seq, unearned.followedBy(stray.text(book, closest, true)));
     } else if (twice == null && atAnyBallot.size() >= book.majority()) {
       List<Integer> votes =
           instance.rounds(peer).stream()
@@ -132,7 +133,7 @@ final class ChooseEarned extends Monitor {
       String where = late == null || !late.ownAccept.isUnasked() ? event.at() : late.acceptedAt;
       report(instance.seq, event.id(), peer, where, text, evidence, cause);
     } else {
-      text += twice.text(this::name);
+      text = Sentence.of(text).then(twice.text(this::name)).closed();
       report(instance.seq, event, text, twice.evidence(), Cause.COUNTED_TWICE);
     }
   }
@@ -184,10 +185,11 @@ final class ChooseEarned extends Monitor {
 
   /** Reports a proposer that has a majority, but announces another value than it proposed. */
   private void reportOtherValue(TraceEvent event, String beginning, Value value, Round won) {
-    String text =
-        beginning
-            + "at ballot %d a majority accepted %s."
-                .formatted(won.ballot, Brief.beside(won.value(), value));
+    Sentence text =
+        new Sentence(
+            beginning
+                + "at ballot %d a majority accepted %s"
+                    .formatted(won.ballot, Brief.beside(won.value(), value)));
     List<Integer> proof = new ArrayList<>(won.accepted.events());
     String tasks = sharedProposal(won, event.id());
     Round.PromiseGot late = latePromise(won, value);
@@ -195,20 +197,21 @@ final class ChooseEarned extends Monitor {
     Cause cause = null;
     if (!tasks.isEmpty()) {
       cause = Cause.SHARED_PROPOSAL;
-      text += tasks;
+      text = text.then(tasks);
     } else if (late != null) {
       proof.add(0, late.at());
       cause = Cause.LATE_PROMISE;
-      text +=
-          " %s's promise, which reported %s, arrived after that accept was sent, at event %d."
-              .formatted(name(late.acceptor()), Brief.of(value), late.at());
+      text =
+          text.then(
+              "%s's promise, which reported %s, arrived after that accept was sent, at event %d"
+                  .formatted(name(late.acceptor()), Brief.of(value), late.at()));
     } else if (start != TraceEvent.NONE) {
       proof.add(0, start);
-      text += " During that round, start was called again with %s.".formatted(Brief.of(value));
+      text = text.then("During that round, start was called again with " + Brief.of(value));
     }
     // The rule's own headline speaks of a missing majority.
     String headline = name(won.proposer) + " called a value chosen, but its majority had another";
-    report(won.instance.seq, violation(event, text, proof, cause).headed(headline));
+    report(won.instance.seq, violation(event, text.closed(), proof, cause).headed(headline));
   }
 
   /** A promise that reported this value when the round had already asked for votes, or null. */
@@ -237,14 +240,14 @@ final class ChooseEarned extends Monitor {
   }
 
   /**
-   * Another round that the peer began before it counted this one's votes, as a sentence that
-   * follows another; "" if there is none.
+   * Another round that the peer began before it counted this one's votes, as a sentence without its
+   * full stop; "" if there is none.
    */
   private String sharedProposal(Round won, int shows) {
     String tasks = twoTasks(won);
     for (Round next : won.instance.rounds(won.proposer)) {
       if (tasks.isEmpty() && next.began > won.began && next.began < shows) {
-        return " It had also started ballot %d (event %d).".formatted(next.ballot, next.began);
+        return "It had also started ballot %d (event %d)".formatted(next.ballot, next.began);
       }
     }
     return tasks;

@@ -211,20 +211,15 @@ abstract class Monitor {
         Cause.DECISION_OVERWRITTEN);
   }
 
-  /** Sentences that follow a finding's first one, as the end of a step's words. */
-  static String further(String sentences) {
-    return sentences.isEmpty() ? "" : "." + sentences.replaceFirst("\\.$", "");
-  }
-
   /**
    * Tells that a proposer's requests for two ballots of an instance are interleaved, as a sentence
-   * that follows another; "" if it doesn't.
+   * without its full stop; "" if it doesn't.
    */
   final String twoTasks(Round round) {
     for (Round rival : round.instance.rounds(round.proposer)) {
       if (rival != round && rival.overlaps(round)) {
         boolean first = round.began < rival.began;
-        return " %s still used ballot %d after it had begun ballot %d."
+        return "%s still used ballot %d after it had begun ballot %d"
             .formatted(
                 name(round.proposer),
                 (first ? round : rival).ballot,

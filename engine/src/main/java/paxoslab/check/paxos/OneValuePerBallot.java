@@ -7,6 +7,7 @@ import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.check.ballots.Round;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -23,7 +24,7 @@ final class OneValuePerBallot extends Monitor {
         boolean own = round.proposer == send.from();
         String tasks = own ? twoTasks(round) : "";
         String text =
-            "%s sends accept %d with %s for instance %d, but %s had sent ballot %d with %s."
+            "%s sends accept %d with %s for instance %d, but %s had sent ballot %d with %s"
                 .formatted(
                     name(send.from()),
                     args.n(),
@@ -36,7 +37,7 @@ final class OneValuePerBallot extends Monitor {
         report(
             args.seq(),
             send,
-            text + tasks,
+            new Sentence(text).then(tasks).closed(),
             evidence(round),
             cause,
             step(
@@ -46,11 +47,11 @@ final class OneValuePerBallot extends Monitor {
                 args.n(),
                 Brief.beside(round.value(), (Value) args.v())),
             step(
-                send,
-                "sends accept %d with %s%s",
-                args.n(),
-                Brief.beside((Value) args.v(), round.value()),
-                further(tasks)));
+                    send,
+                    "sends accept %d with %s",
+                    args.n(),
+                    Brief.beside((Value) args.v(), round.value()))
+                .followedBy(tasks));
         return;
       }
     }

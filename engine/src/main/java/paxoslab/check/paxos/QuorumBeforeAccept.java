@@ -54,7 +54,7 @@ final class QuorumBeforeAccept extends Monitor {
     if (why.isEmpty() && prepared != null) {
       Round.PromiseGot adopted = reportOf(round.ballot, prepared);
       why =
-          " It had prepared ballot %d%s."
+          "It had prepared ballot %d%s"
               .formatted(
                   prepared.ballot,
                   adopted == null
@@ -64,11 +64,11 @@ final class QuorumBeforeAccept extends Monitor {
       evidence.addAll(prepared.promised.events());
       cause = Cause.ANOTHER_PREPARED;
     } else if (why.isEmpty() && round.prepares.isEmpty()) {
-      why = " It sent no prepare for that ballot.";
+      why = "It sent no prepare for that ballot";
       if (round.instance.ballots().size() == 1) {
         why +=
-            " Skipping phase 1 can be safe for an instance's first ballot, if only one peer may use"
-                + " that ballot, as in Mencius; but this lab still requires promises.";
+            ". Skipping phase 1 can be safe for an instance's first ballot, if only one peer may use"
+                + " that ballot, as in Mencius; but this lab still requires promises";
       }
       cause = Cause.PHASE_SKIPPED;
     } else if (why.isEmpty() && isHalf(promised)) {
@@ -86,7 +86,7 @@ final class QuorumBeforeAccept extends Monitor {
                 promised == 0 ? none : "only " + ChooseEarned.peers(promised, other),
                 book.majority(),
                 book.peers());
-    report(round.instance.seq, violation(send, text, evidence, cause).saying(text + why));
+    report(round.instance.seq, violation(send, text, evidence, cause).followedBy(why));
   }
 
   /** The proposer's latest round, if a majority has promised it and no accept has followed. */

@@ -14,6 +14,7 @@ import paxoslab.check.ballots.Round;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding.Step;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
@@ -71,7 +72,7 @@ final class ValueAdopted extends Monitor {
       evidence.add(startDuring(round, value));
     }
     String text =
-        "The promises require %s for instance %d: %s accepted it at ballot %d. But %s sends accept %d with %s."
+        "The promises require %s for instance %d: %s accepted it at ballot %d. But %s sends accept %d with %s"
             .formatted(
                 Brief.beside(highest.va(), value),
                 args.seq(),
@@ -88,7 +89,7 @@ final class ValueAdopted extends Monitor {
         send.id(),
         send.from(),
         where,
-        text + other + why,
+        new Sentence(text).then(other).then(why).closed(),
         evidence,
         cause,
         step(
@@ -98,12 +99,9 @@ final class ValueAdopted extends Monitor {
             Brief.beside(highest.va(), value),
             highest.na()),
         new Step(highest.at(), "The promises require " + Brief.beside(highest.va(), value)),
-        step(
-            send,
-            "sends accept %d with %s%s",
-            args.n(),
-            Brief.beside(value, highest.va()),
-            further(other + why)));
+        step(send, "sends accept %d with %s", args.n(), Brief.beside(value, highest.va()))
+            .followedBy(other)
+            .followedBy(why));
   }
 
   /**
@@ -126,7 +124,7 @@ final class ValueAdopted extends Monitor {
   }
 
   private String leftOver(Round.PromiseGot old, Value value) {
-    return " %s had heard of %s before, in its round with ballot %d (event %d)."
+    return "%s had heard of %s before, in its round with ballot %d (event %d)"
         .formatted(
             name(old.round().proposer),
             value.equals(old.va()) ? Brief.of(value) : "ballot " + old.na(),
@@ -140,8 +138,8 @@ final class ValueAdopted extends Monitor {
    */
   private String otherReading(Round round, Accepted own) {
     return own.at() > round.began
-        ? (" %s had accepted ballot %d after it had begun ballot %d, which its own acceptor must"
-                + " also promise.")
+        ? ("%s had accepted ballot %d after it had begun ballot %d, which its own acceptor must"
+                + " also promise")
             .formatted(name(round.proposer), own.ballot(), round.ballot)
         : "";
   }

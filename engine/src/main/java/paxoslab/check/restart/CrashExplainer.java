@@ -122,7 +122,7 @@ public final class CrashExplainer {
   }
 
   private static Finding withDeletion(Finding finding, String peerName, Disk gone) {
-    String text = " It had deleted %s from its disk.".formatted(gone.name());
+    String text = "It had deleted %s from its disk".formatted(gone.name());
     return with(
         finding,
         text,
@@ -185,7 +185,7 @@ public final class CrashExplainer {
               ? "not written to its disk between receiving the request and replying at event "
                   + message.id()
               : spoke(message) + " without a new write to its disk";
-      String text = " %s %s. It had %s.".formatted(peerName, crashed(crash), deed);
+      String text = "%s %s. It had %s".formatted(peerName, crashed(crash), deed);
       Finding unwritten = finding.because(Cause.UNWRITTEN.id());
       List<Step> steps =
           List.of(
@@ -205,7 +205,7 @@ public final class CrashExplainer {
     Step unsaved = new Step(message.id(), "It wrote nothing more to its disk before it replied");
     boolean last =
         since.stream().filter(write -> write.id() < message.id()).allMatch(own::contains);
-    return kept.blamed().isPresent() && last ? kept.extended(kept.text(), unsaved) : kept;
+    return kept.blamed().isPresent() && last ? kept.withSteps(unsaved) : kept;
   }
 
   /** Blames an invariant's step for a reply that a crash undid, if it has a clue to its line. */
@@ -228,7 +228,6 @@ public final class CrashExplainer {
   private static Finding writtenLate(
       Finding finding, String peerName, TraceEvent message, Disk write, int crash) {
     String what = write.op() == DiskOp.WRITE ? "write of" : "deletion of";
-    String sentence = finding.text().endsWith(".") ? finding.text() : finding.text() + '.';
     // A write that came after the message may have nothing to do with it.
     boolean pending = write.id() < message.id();
     Step unsynced =
@@ -240,15 +239,15 @@ public final class CrashExplainer {
     if (finding.law() != null && message instanceof Reply && pending) {
       String cause = peerName + " replied before its disk had synced";
       String text =
-          "%s, and a crash undid the %s \"%s\". %s".formatted(cause, what, write.name(), sentence);
+          "%s, and a crash undid the %s \"%s\". %s"
+              .formatted(cause, what, write.name(), finding.sentence().closed());
       return finding.extended(text, unsynced, lost).headed(cause);
     }
     String omitted = pending ? "syncing its disk" : "making that change on its disk";
     String text =
-        "%s %s %s, and its disk lost the %s \"%s\": %2$s had %s before %s."
-            .formatted(
-                sentence, peerName, crashed(crash), what, write.name(), spoke(message), omitted);
-    return finding.extended(text, unsynced, lost);
+        "%s %s, and its disk lost the %s \"%s\": %1$s had %s before %s"
+            .formatted(peerName, crashed(crash), what, write.name(), spoke(message), omitted);
+    return finding.withSteps(unsynced, lost).followedBy(text);
   }
 
   /** Names the event, because the text may mention this crash already, or several crashes. */
@@ -265,7 +264,7 @@ public final class CrashExplainer {
 
   private Finding deleted(
       Finding finding, String peerName, TraceEvent message, Disk deletion, List<Disk> since) {
-    String text = " %s deleted %s from its disk, and %s%s.";
+    String text = "%s deleted %s from its disk, and %s%s";
     Optional<Disk> late =
         since.stream()
             .filter(write -> write.id() > deletion.id() && disks.isLost(write))
@@ -297,7 +296,7 @@ public final class CrashExplainer {
     String spoke =
         message instanceof Reply reply ? "replied to " + receiver(reply) : spoke(message);
     String text =
-        " %s %s. Before it %s, it had written %s (%s)."
+        "%s %s. Before it %s, it had written %s (%s)"
             .formatted(
                 peerName,
                 crashed(crash) + (lastCrash == crash ? "" : ", and last at event " + lastCrash),
@@ -326,12 +325,12 @@ public final class CrashExplainer {
     evidence.addAll(List.of(proof));
     List<Integer> rising =
         evidence.stream().filter(id -> id != TraceEvent.NONE).sorted().distinct().toList();
-    String sentence = finding.text().endsWith(".") ? finding.text() : finding.text() + '.';
     // The crash is the cause, whichever step an invariant has blamed.
     var own = finding.steps().stream().map(step -> step.blamed(false)).toList();
     return finding
         .saying(finding.text(), own)
-        .extended(sentence + text, steps.toArray(Step[]::new))
+        .withSteps(steps.toArray(Step[]::new))
+        .followedBy(text)
         .shownBy(rising, where != null ? where : finding.where());
   }
 }

@@ -83,7 +83,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
     int ballot = Messages.ballot(request.msg());
     String peerName = header.nodes().get(write.peer()).name();
     String text =
-        " %s had crashed while it handled %s%s, after it wrote %s = %s."
+        "%s had crashed while it handled %s%s, after it wrote %s = %s"
             .formatted(
                 peerName,
                 Messages.name(request.msg()).replace("Args", "").toLowerCase(Locale.ROOT),

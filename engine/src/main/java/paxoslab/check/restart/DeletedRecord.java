@@ -63,7 +63,7 @@ record DeletedRecord(Header header, List<TraceEvent> events, DiskHistory disks) 
     String node = header.nodes().get(deletion.peer()).name();
     return CrashExplainer.with(
         finding,
-        " %s had deleted the record %s from its disk.".formatted(node, deletion.name()),
+        "%s had deleted the record %s from its disk".formatted(node, deletion.name()),
         List.of(new Finding.Step(deletion.id(), node + " deleted " + deletion.name(), "deletes")),
         deletion.at(),
         deletion.id());

@@ -80,7 +80,7 @@ record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable R
     String forgot =
         "%s had forgotten instance %d: its min() was %d"
             .formatted(peerName, seq, minBefore.number());
-    String text = " " + forgot + " before a restart";
+    String text = forgot + " before a restart";
     List<Step> steps = new ArrayList<>(List.of(new Step(minBefore.id(), forgot, "forgets")));
     if (minAfter != null) {
       text += ", and %d after it".formatted(minAfter.number());
@@ -88,6 +88,6 @@ record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable R
           new Step(minAfter.id(), "%s's min() was %d".formatted(peerName, minAfter.number())));
     }
     Integer[] proof = steps.stream().map(Step::event).toArray(Integer[]::new);
-    return CrashExplainer.with(finding, text + '.', steps, null, proof);
+    return CrashExplainer.with(finding, text, steps, null, proof);
   }
 }

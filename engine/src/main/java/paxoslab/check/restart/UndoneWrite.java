@@ -86,7 +86,7 @@ public final class UndoneWrite {
     }
     Kill crash = crashAfter(lost);
     String sentence =
-        "%s had replied ok before its write of \"%s\" was synced, and its crash at event %d undid that write."
+        "%s had replied ok before its write of \"%s\" was synced, and its crash at event %d undid that write"
             .formatted(name(lost), lost.name(), crash.id());
     return Optional.of(new Clue(sentence, List.of(lost, reply, crash)));
   }
@@ -107,7 +107,7 @@ public final class UndoneWrite {
     }
     Kill crash = crashAfter(lost);
     String sentence =
-        "%s had written \"%s\" and then \"%s\" in one step, and only the first survived its crash at event %d."
+        "%s had written \"%s\" and then \"%s\" in one step, and only the first survived its crash at event %d"
             .formatted(name(lost), kept.name(), lost.name(), crash.id());
     return Optional.of(new Clue(sentence, List.of(kept, lost, crash)));
   }
@@ -135,9 +135,6 @@ public final class UndoneWrite {
             .sorted()
             .distinct()
             .toList();
-    String before = finding.text().endsWith(".") ? finding.text() : finding.text() + ".";
-    return finding
-        .saying(before + " " + clue.sentence(), finding.steps())
-        .shownBy(evidence, finding.where());
+    return finding.followedBy(clue.sentence()).shownBy(evidence, finding.where());
   }
 }

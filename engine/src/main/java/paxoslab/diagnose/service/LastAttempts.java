@@ -16,6 +16,7 @@ import paxoslab.api.KvResult;
 import paxoslab.diagnose.Names;
 import paxoslab.diagnose.StoreText;
 import paxoslab.trace.Header;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
@@ -72,7 +73,7 @@ public final class LastAttempts {
    *
    * @param client the client's node index
    */
-  public static Optional<String> of(List<TraceEvent> events, int client, Header header) {
+  public static Optional<Sentence> of(List<TraceEvent> events, int client, Header header) {
     return since(events, client).sentence(client, node -> header.nodes().get(node).name());
   }
 
@@ -153,7 +154,7 @@ public final class LastAttempts {
   /**
    * Groups the outcomes by request type, because a client may also ask where to send its operation.
    */
-  private Optional<String> sentence(int client, IntFunction<String> name) {
+  private Optional<Sentence> sentence(int client, IntFunction<String> name) {
     List<Integer> last = last();
     Map<String, Map<Outcome, Long>> counts =
         last.stream()
@@ -186,11 +187,11 @@ public final class LastAttempts {
     }
     String whose = "%s's last %d finished RPCs".formatted(name.apply(client), last.size());
     if (parts.size() > 1) {
-      return Optional.of("Of %s,%s %s.".formatted(whose, only, Names.listed(parts)));
+      return Optional.of(new Sentence("Of %s,%s %s".formatted(whose, only, Names.listed(parts))));
     }
     String type = counts.keySet().iterator().next();
     String outcome = requireNonNull(outcomes.get(last.get(0))).text;
     String to = asked.size() == 1 ? " to " + name.apply(asked.get(0)) : "";
-    return Optional.of("%s (%s%s) were %s.".formatted(whose, type, to, outcome));
+    return Optional.of(new Sentence("%s (%s%s) were %s".formatted(whose, type, to, outcome)));
   }
 }

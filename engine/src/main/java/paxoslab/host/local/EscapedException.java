@@ -17,6 +17,7 @@ import paxoslab.host.node.UnfitMachineException;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Place;
 
 /** Turns an exception that escaped the student's code into a fault that names the line. */
 final class EscapedException {
@@ -145,7 +146,7 @@ final class EscapedException {
     if (where == null) {
       return "";
     }
-    String line = where.substring(where.lastIndexOf(' ') + 1);
+    String line = Place.withoutMethod(where);
     StackTraceElement[] stack = thrown.getStackTrace();
     String missing = stack.length == 0 ? null : stack[0].getFileName();
     return missing == null || line.startsWith(missing + ":")

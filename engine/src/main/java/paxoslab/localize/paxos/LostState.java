@@ -26,6 +26,7 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
 
 /**
  * Finds where a peer lost the state that its wrong reply lacks. The reply itself may come from
@@ -113,7 +114,7 @@ public final class LostState {
     boolean answers = !run.rule.equals(Rules.PROMISE_HONEST.id()) && !isRefusal();
     String line =
         (answers ? new WrongCondition(run).answer() : Optional.<String>empty())
-            .map(PeerReplay::placeOf)
+            .map(Place::withoutMethod)
             .orElse(null);
     return new Loss(
         first,
@@ -309,24 +310,24 @@ public final class LostState {
     String name = index.name(finding.peer());
     Cause cause = loss.cause();
     String aside = " (event %d)".formatted(event);
-    String text = "It lost that state " + when + aside + ".";
+    String text = "It lost that state " + when + aside;
     String step = "%s lost that state %s".formatted(name, when);
     if (cause == Cause.STATE_EXPIRED) {
       String kept = " kept that state for only %s".formatted(VirtualTime.of(loss.kept()));
-      text = "It" + kept + ".";
+      text = "It" + kept;
       step = name + kept;
     } else if (cause == Cause.STATE_UNSTORED && storedAcceptance(loss)) {
       step =
           "Accepting a ballot also promises that ballot, and %s had not stored that promise"
               .formatted(name);
-      text = step + aside + ".";
+      text = step + aside;
     } else if (cause == Cause.STATE_UNSTORED) {
-      text = "In a replay, it already replies this way right after event %d.".formatted(event);
+      text = "In a replay, it already replies this way right after event %d".formatted(event);
       step = "In a replay, %s already gives the wrong reply right after this step".formatted(name);
     } else if (isRefusal()) {
 
       text =
-          "In a replay, %s begins to reject that request at event %d, %s."
+          "In a replay, %s begins to reject that request at event %d, %s"
               .formatted(name, event, when);
       step = "In a replay, %s begins to reject that request at this step, %s".formatted(name, when);
     }
@@ -335,9 +336,8 @@ public final class LostState {
         finding.marks().stream().filter(id -> id < event || id == finding.at()).toList();
     Finding explained =
         finding
-            .extended(
-                finding.text() + " " + text,
-                new Finding.Step(event, step).blamed(isRefusal() && loss.line() != null))
+            .withSteps(new Finding.Step(event, step).blamed(isRefusal() && loss.line() != null))
+            .followedBy(text)
             .shownBy(
                 FailedRun.with(finding.evidence(), event),
                 loss.line() == null ? finding.where() : loss.line())

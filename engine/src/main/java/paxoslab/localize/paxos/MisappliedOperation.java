@@ -21,6 +21,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
@@ -113,7 +114,7 @@ public record MisappliedOperation(
             turns ->
                 error(turns) < error && ServerReplay.keepsPeerCalls(server.last(turns), before));
     if (line.isPresent()) {
-      return Optional.of(misread(finding, turn, PeerReplay.placeOf(line.get())));
+      return Optional.of(misread(finding, turn, Place.withoutMethod(line.get())));
     }
     // A server that never checks for duplicates has no such condition.
     return wrong.isRepeated()
@@ -124,8 +125,8 @@ public record MisappliedOperation(
   private Finding misread(Finding finding, int turn, String place) {
     String text =
         wrong.isRepeated()
-            ? " %s applied %s again in instance %d."
-            : " In a replay, %s's value lacks %s after it has read that decision in instance %d.";
+            ? "%s applied %s again in instance %d"
+            : "In a replay, %s's value lacks %s after it has read that decision in instance %d";
     return withLine(
         finding,
         reading(turn, wrong.seq()),
@@ -161,7 +162,7 @@ public record MisappliedOperation(
   private Finding appliedTwice(Finding finding, int turn) {
     String at = reads.get(turn).stream().filter(this::isDecision).findFirst().orElseThrow().at();
     String text =
-        " %s had read the decision of instance %d more than once, at %s."
+        "%s had read the decision of instance %d more than once, at %s"
             .formatted(name(), wrong.seq(), at);
     return withLine(finding, reading(turn, wrong.seq()), at, text, Cause.APPLIED_TWICE);
   }
@@ -213,10 +214,10 @@ public record MisappliedOperation(
     String read = decisions(turn).get(0).at();
     List<String> always = server.lines(other);
     return server.lines(turn).stream()
-        .dropWhile(line -> !PeerReplay.placeOf(line).equals(read))
+        .dropWhile(line -> !Place.withoutMethod(line).equals(read))
         .filter(line -> !always.contains(line))
         .findFirst()
-        .map(PeerReplay::placeOf);
+        .map(Place::withoutMethod);
   }
 
   private List<PeerCalled> decisions(int turn) {
@@ -247,7 +248,7 @@ public record MisappliedOperation(
                         finding,
                         reading(turn, read.seq()),
                         read.at(),
-                        " %s continued with instance %d at %s, without the decision of instance %d."
+                        "%s continued with instance %d at %s, without the decision of instance %d"
                             .formatted(name(), read.seq(), read.at(), wrong.seq()),
                         Cause.INSTANCE_SKIPPED));
   }
@@ -263,7 +264,8 @@ public record MisappliedOperation(
     Finding explained =
         finding
             .at(finding.at(), get.answer().from())
-            .extended(finding.text() + text, step.blamed(true))
+            .withSteps(step.blamed(true))
+            .followedBy(text)
             .because(cause.id());
     return step.event() == TraceEvent.NONE
         ? explained.shownBy(finding.evidence(), line)

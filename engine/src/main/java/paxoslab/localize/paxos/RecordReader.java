@@ -21,6 +21,7 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
@@ -106,13 +107,13 @@ public record RecordReader(FailedRun run) {
         .flatMap(effect -> effect instanceof Effect.Fault f ? f.stack().stream() : Stream.empty())
         .findFirst()
         .filter(line -> event != TraceEvent.NONE)
-        .map(line -> explained(name, event, PeerReplay.placeOf(line)));
+        .map(line -> explained(name, event, Place.withoutMethod(line)));
   }
 
   private Finding explained(String name, int event, String line) {
     String step = "%s read %s from its disk".formatted(run.index.name(run.finding.peer()), name);
     return run.finding
-        .extended(run.finding.text(), new Finding.Step(event, step).blamed(true))
+        .withSteps(new Finding.Step(event, step).blamed(true))
         .shownBy(FailedRun.with(run.finding.evidence(), event), run.finding.where())
         .blaming(line);
   }
@@ -121,11 +122,12 @@ public record RecordReader(FailedRun run) {
   private Finding unused(String name, int restart) {
     String peer = run.index.name(run.finding.peer());
     String text =
-        " The record %s survived the crash, but %s did not read it back, or ignored it: a replay with other data in that record behaves the same."
+        "The record %s survived the crash, but %s did not read it back, or ignored it: a replay with other data in that record behaves the same"
             .formatted(name, peer);
     String step = "%s restarted, and did not use %s on its disk".formatted(peer, name);
     return run.finding
-        .extended(run.finding.text() + text, new Finding.Step(restart, step))
+        .withSteps(new Finding.Step(restart, step))
+        .followedBy(text)
         .shownBy(
             FailedRun.with(run.finding.evidence(), restart),
             run.index.event(run.finding.at()).map(TraceEvent::at).orElse(null))

@@ -83,14 +83,14 @@ public final class VoteOnceDecided {
             && !voted.equals(lineOfLast(experiment.before()));
     return Optional.of(
         finding
-            .extended(
-                "%s %s knew the decision before that (event %d), and now %s."
-                    .formatted(
-                        finding.text(), index.name(shows.peer()), decision.at(), experiment.says()),
+            .withSteps(
                 new Finding.Step(
                     decision.at(),
                     "%s learned the decision, and now %s"
                         .formatted(index.name(shows.peer()), experiment.says())))
+            .followedBy(
+                "%s knew the decision before that (event %d), and now %s"
+                    .formatted(index.name(shows.peer()), decision.at(), experiment.says()))
             .shownBy(
                 FailedRun.with(finding.evidence(), decision.at()),
                 unstored ? voted : finding.where())

@@ -23,6 +23,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
 
 /**
  * Finds the line that led to a store's wrong result. The line that returned the result may be
@@ -156,7 +157,7 @@ public final class WrongStoreResult {
                         .formatted(server, operation, finding.symptom()),
                     done,
                     Cause.WRITE_LEFT_OUT,
-                    PeerReplay.placeOf(at),
+                    Place.withoutMethod(at),
                     request));
   }
 

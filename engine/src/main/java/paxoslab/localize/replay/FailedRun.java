@@ -13,6 +13,7 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /** A finished run and its violation, with a cached replay of each node. */
 public final class FailedRun {
@@ -85,7 +86,7 @@ public final class FailedRun {
 
   /** Returns the violation with the line that led to it. */
   public Finding at(String line) {
-    return finding.shownBy(finding.evidence(), PeerReplay.placeOf(line));
+    return finding.shownBy(finding.evidence(), Place.withoutMethod(line));
   }
 
   /** Like {@link #at}, for a line whose change gave the correct result in a replay. */

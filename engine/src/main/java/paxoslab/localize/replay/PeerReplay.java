@@ -18,6 +18,7 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /**
  * Replays one peer of a run in isolation, up to any turn or line, and queries it there. A peer is a
@@ -116,7 +117,9 @@ public final class PeerReplay {
   public @Nullable String lineAfterWait(int turn) {
     String first = lineAfter(turn, 0);
     String next = lineAfter(turn, 1);
-    return next == null || methodOf(first).equals(methodOf(next)) ? first : next;
+    return next == null || Place.methodOf(String.valueOf(first)).equals(Place.methodOf(next))
+        ? first
+        : next;
   }
 
   /** The lines of a turn in execution order, up to {@link #MAX_LINES}. */
@@ -333,16 +336,7 @@ public final class PeerReplay {
   }
 
   private static String method(Function<Effect.Located, @Nullable String> place, Trial trial) {
-    return methodOf(place.apply(trial.here()));
-  }
-
-  /** Strips the method from a location, leaving for example {@code PaxosPeer.java:41}. */
-  public static String placeOf(String line) {
-    return line.replaceFirst(".*, ", "");
-  }
-
-  public static String methodOf(@Nullable String line) {
-    return String.valueOf(line).replaceFirst(", .*", "");
+    return Place.methodOf(String.valueOf(place.apply(trial.here())));
   }
 
   /** True if the peer sends a request of one of these types. */

@@ -2,31 +2,27 @@ package paxoslab.solution.bytecode;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
+import paxoslab.wire.Place;
 
 /** Makes stack frames from class files. An IDE needs the class and method to link to a line. */
 public final class StackFrames {
-  /** The end of a place, such as {@code PaxosPeer.start, PaxosPeer.java:41}. */
-  private static final Pattern PLACE = Pattern.compile("([^\\s,]+\\.java):(\\d+)$");
-
   private StackFrames() {}
 
   /** The frame of a place in classes by binary name; empty if they have no code there. */
   public static Optional<StackTraceElement> at(String place, Map<String, byte[]> classes) {
-    Matcher parts = PLACE.matcher(place);
-    if (!parts.find()) {
+    Place found = Place.of(place).orElse(null);
+    if (found == null) {
       return Optional.empty();
     }
-    int line = Integer.parseInt(parts.group(2));
+    int line = found.line();
     return classes.values().stream()
         .map(bytes -> Lines.tree(bytes, ClassReader.SKIP_FRAMES))
-        .filter(type -> Lines.fileOf(type).equals(parts.group(1)))
+        .filter(type -> Lines.fileOf(type).equals(found.file()))
         .flatMap(
             type ->
                 type.methods.stream()

@@ -71,7 +71,7 @@ class LabDiagnosisTest {
     }
     asks(1, true);
 
-    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
+    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow().words())
         .contains(
             "c0's last 3 finished RPCs",
             "1 Any request was rejected",
@@ -88,7 +88,7 @@ class LabDiagnosisTest {
       events.add(new TraceEvent.DeliverReply(next(), next(), rpc, 0, CLIENT, rpc + 1));
     }
 
-    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow()).containsOnlyOnce("7");
+    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow().words()).containsOnlyOnce("7");
   }
 
   @Test
@@ -117,7 +117,7 @@ class LabDiagnosisTest {
     events.add(new TraceEvent.Drop(next(), next(), lost + 1, TraceEvent.Why.LOSS));
     events.add(new TraceEvent.Timeout(next(), next(), lost, CLIENT, lost));
 
-    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow())
+    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow().words())
         .contains("late reply", "didn't arrive");
   }
 
@@ -226,7 +226,7 @@ class LabDiagnosisTest {
       events.add(new TraceEvent.DeliverReply(next(), next(), rpc, 0, CLIENT, rpc + 1));
     }
 
-    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow()).contains("ok");
+    assertThat(LastAttempts.of(events, CLIENT, HEADER).orElseThrow().words()).contains("ok");
   }
 
   @ParameterizedTest

@@ -1,0 +1,27 @@
+package paxoslab.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PlaceTest {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Peer.start, ", "the constructor of Peer.Slot, "})
+  void locationNamesItsLineWithOrWithoutAMethod(String method) {
+    String location = method + "Zähler$1.java:41";
+
+    assertThat(Place.of(location)).contains(new Place("Zähler$1.java", 41));
+    assertThat(Place.withoutMethod(location)).isEqualTo("Zähler$1.java:41");
+    assertThat(Place.replaceAll("waits (" + location + ") at A.java:2.", "$"))
+        .isEqualTo("waits ($) at $.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "Peer.java", "Peer.java:-1", "Peer.java:99999999999"})
+  void locationWithoutAValidLineIsNoPlaceButKeepsItsParts(String file) {
+    assertThat(Place.of("Peer.start, " + file)).isEmpty();
+    assertThat(Place.withoutMethod("Peer.start, " + file)).isEqualTo(file);
+    assertThat(Place.methodOf("Peer.start, " + file)).isEqualTo("Peer.start");
+  }
+}
