@@ -34,6 +34,7 @@ public record Surroundings(
   /** Those of this process; the launcher sets properties for facts that Java can't find out. */
   public static Surroundings ofProcess() {
     RegionalSettings.standardize();
+    drawWithoutDisplay();
     Path root = ProjectRoot.ofProcess();
     Path directory = Path.of("").toAbsolutePath();
     Terminal terminal = Terminal.ofProcess(root, directory);
@@ -48,6 +49,16 @@ public record Surroundings(
         Boolean.getBoolean("lab.terminal.err"),
         System.getenv(),
         classPathOfProcess());
+  }
+
+  /**
+   * Otherwise AWT connects to DISPLAY even to draw into a file, and fails if that screen is gone.
+   * The window uses JavaFX, which ignores this setting; only its splash image belongs to AWT.
+   */
+  private static void drawWithoutDisplay() {
+    if (!Boolean.getBoolean("lab.splash")) {
+      System.setProperty("java.awt.headless", "true");
+    }
   }
 
   static List<Path> classPathOfProcess() {
