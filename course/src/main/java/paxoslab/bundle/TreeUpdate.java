@@ -19,6 +19,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import paxoslab.os.HeldFiles;
 import paxoslab.solution.SolutionFinder;
 
 /**
@@ -186,7 +187,7 @@ public final class TreeUpdate {
       }
     }
     undone.apply(UNDO);
-    Files.delete(zip);
+    HeldFiles.delete(zip);
     return Optional.of(undone);
   }
 
@@ -238,7 +239,7 @@ public final class TreeUpdate {
       if (file.getValue().isEmpty() && file.getKey().startsWith(LabJars.LIB)) {
         deleteAtExit(path);
       } else if (file.getValue().isEmpty()) {
-        Files.deleteIfExists(path);
+        HeldFiles.delete(path);
         deleteEmpty(tree.relativize(path).getParent());
       } else {
         ZipFile.write(path, file.getValue().get(), true);

@@ -24,6 +24,7 @@ import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.lab.Labs;
+import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
@@ -169,7 +170,7 @@ public final class BundleCommand extends ZipCommand {
           .map(LessonMethod::id)
           .toList();
     } finally {
-      Files.delete(file);
+      HeldFiles.delete(file);
     }
   }
 

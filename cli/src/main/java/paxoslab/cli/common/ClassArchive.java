@@ -12,6 +12,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import paxoslab.os.HeldFiles;
 
 /**
  * Manages the class data sharing archive that makes Java start faster. While there is none, the
@@ -39,7 +40,7 @@ public final class ClassArchive {
    */
   public static void deleteUnfit(Path output, String vm) throws IOException {
     if (!vm.contains("sharing") && Files.isWritable(output)) {
-      Files.deleteIfExists(output.resolve(FILE));
+      HeldFiles.delete(output.resolve(FILE));
     }
   }
 
@@ -95,7 +96,7 @@ public final class ClassArchive {
         deleteLists(folder);
       }
     } finally {
-      Files.deleteIfExists(list);
+      HeldFiles.delete(list);
     }
   }
 
@@ -120,9 +121,9 @@ public final class ClassArchive {
             .redirectError(Redirect.DISCARD)
             .start();
     if (java.waitFor() == 0) {
-      Files.move(unfinished, archive, StandardCopyOption.REPLACE_EXISTING);
+      HeldFiles.move(unfinished, archive, StandardCopyOption.REPLACE_EXISTING);
     } else {
-      Files.deleteIfExists(unfinished);
+      HeldFiles.delete(unfinished);
     }
   }
 
@@ -130,7 +131,7 @@ public final class ClassArchive {
   private static void deleteLists(Path folder) throws IOException {
     try (DirectoryStream<Path> lists = Files.newDirectoryStream(folder, "classes.[0-9]*")) {
       for (Path list : lists) {
-        Files.deleteIfExists(list);
+        HeldFiles.delete(list);
       }
     }
   }

@@ -28,6 +28,7 @@ import paxoslab.course.download.DownloadFormat.Part;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
+import paxoslab.os.HeldFiles;
 import paxoslab.report.ScoredBug;
 
 /**
@@ -302,7 +303,7 @@ final class UnpackedDownload {
         unpacked.add(folder.moveIn(name, fresh, resubmissionNotes::add));
       }
     }
-    Files.delete(unpacking);
+    HeldFiles.delete(unpacking);
     for (String name : withoutFile) {
       // The staff have added a submission that the student sent them directly.
       Optional<Path> added = folder.repaired(name);

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.os.HeldFiles;
 import paxoslab.trace.files.WholeFile;
 
 /**
@@ -40,7 +41,7 @@ public record SavedWorksheets(ResultFolder results) {
           && (sheet.isMoodles()
               ? !Collections.disjoint(sheet.numbers(), old.numbers())
               : sheet.assignments().containsAll(old.assignments()))) {
-        Files.delete(file(old));
+        HeldFiles.delete(file(old));
       }
     }
   }
