@@ -40,6 +40,7 @@ class ReleasedFaultsTest {
   /** The newest first. */
   private static final List<String> RELEASES =
       List.of(
+          "b73435f96",
           "cc2603f9b",
           "30db568f2",
           "751631b69",
