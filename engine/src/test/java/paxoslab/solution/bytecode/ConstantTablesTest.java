@@ -65,6 +65,9 @@ class ConstantTablesTest {
         kept = A;
         kept = G[0];
         kept = G.clone();
+        Arrays.copyOf(G, 1)[0][0] = 2;
+        Arrays.stream(G).forEach(row -> row[0] = 2);
+        new ArrayList<>(M.entrySet()).get(0).setValue(2);
         kept = new Object[] {A};
         keep(i > 0 ? A : own);
         own = switch (i) { case 0 -> A; default -> own; }; own[0] = 1;

@@ -1,0 +1,189 @@
+package paxoslab.visualizer.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static paxoslab.trace.TraceEvent.NONE;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.ChooseArgs;
+import paxoslab.api.ChooseReply;
+import paxoslab.api.GetArgs;
+import paxoslab.api.GetReply;
+import paxoslab.api.KvResult;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.trace.TraceEvent.Why;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.visualizer.steps.Action.Kind;
+import paxoslab.wire.Value;
+
+/** Which messages get a step, and which are left out as repetitions. */
+class MessageActionsTest {
+  private static final PrepareArgs PREPARE = new PrepareArgs(0, 3);
+  private static final PrepareReply PROMISE = new PrepareReply(true, 3, -1, null);
+  private static final Value X = new Value.Text("x");
+  private static final int CLIENT = 3;
+
+  private TraceBuilder run = new TraceBuilder("T", "test", 5);
+
+  private List<Action> actions(Kind kind, int... evidence) {
+    BitSet events = new BitSet();
+    IntStream.of(evidence).forEach(events::set);
+    return MessageActions.of(new Timeline(run.build()), events, false).stream()
+        .filter(action -> action.kind() == kind)
+        .toList();
+  }
+
+  private List<Integer> indexes(Kind kind, int... evidence) {
+    return actions(kind, evidence).stream().map(Action::index).toList();
+  }
+
+  private int answer(int request, Record reply) {
+    return run.deliverReply(run.reply(run.after(1_000).deliver(request), reply));
+  }
+
+  private int prepare(int ballot) {
+    return run.send(0, 1, new PrepareArgs(0, ballot), run.after(1_000).timer(0, NONE));
+  }
+
+  private int get(int server) {
+    return run.after(1_000).send(CLIENT, server, new GetArgs("k", "c0", 1), NONE);
+  }
+
+  @Test
+  void requestIsShownAgainOnceAfterEachFault() {
+    int first = prepare(3);
+    prepare(3);
+    run.kill(2);
+    int afterCrash = prepare(3);
+    prepare(3);
+
+    assertThat(indexes(Kind.REQUESTS)).containsExactly(first, afterCrash);
+  }
+
+  @Test
+  void repetitionIsShownIfEitherEndIsEvidence() {
+    int first = prepare(3);
+    run.deliver(first);
+    int again = prepare(3);
+    int arrival = run.deliver(again);
+
+    assertThat(indexes(Kind.REQUESTS)).containsExactly(first);
+    assertThat(indexes(Kind.REQUESTS, again)).containsExactly(first, again);
+    assertThat(indexes(Kind.REQUESTS, arrival)).containsExactly(first, again);
+  }
+
+  @Test
+  void newBallotIsShownIfItsReplyDiffersOrLeadsToPhase2() {
+    int unanswered = prepare(3);
+    int rejected = prepare(8);
+    answer(rejected, new PrepareReply(false, 9, -1, null));
+    int promised = prepare(13);
+    answer(promised, new PrepareReply(true, 13, -1, null));
+    answer(prepare(18), new PrepareReply(true, 18, -1, null));
+    int won = prepare(23);
+    int accept =
+        run.send(0, 1, new AcceptArgs(0, 23, X), answer(won, new PrepareReply(true, 23, -1, null)));
+
+    assertThat(indexes(Kind.REQUESTS)).containsExactly(unanswered, rejected, promised, won, accept);
+  }
+
+  @Test
+  void duplicateIsAStepAndItsReplyReplacesALostOne() {
+    int request = prepare(3);
+    run.duplicate(request);
+    run.drop(run.reply(run.after(1_000).deliver(request), PROMISE), Why.LOSS);
+    int copy = run.after(1_000).deliver(request);
+    int heard = run.deliverReply(run.reply(copy, PROMISE));
+
+    assertThat(indexes(Kind.DUPLICATE)).containsExactly(copy);
+    assertThat(indexes(Kind.REPLIES)).containsExactly(heard);
+  }
+
+  @Test
+  void announcementHasNoStepForItsReplyOrDuplicateUnlessTheyAreEvidence() {
+    int request = run.send(0, 1, new ChooseArgs(0, X), NONE);
+    run.duplicate(request);
+    int heard = answer(request, new ChooseReply(true));
+    int copy = run.after(1_000).deliver(request);
+
+    assertThat(indexes(Kind.REPLIES)).isEmpty();
+    assertThat(indexes(Kind.DUPLICATE)).isEmpty();
+    assertThat(indexes(Kind.REPLIES, heard)).containsExactly(heard);
+    assertThat(indexes(Kind.DUPLICATE, copy)).containsExactly(copy);
+  }
+
+  @Test
+  void repliesAreOneStepUntilAPauseOrUntilTheirReceiverActs() {
+    int[] requests =
+        IntStream.rangeClosed(1, 4).map(to -> run.send(0, to, PREPARE, NONE)).toArray();
+    answer(requests[0], PROMISE);
+    run.after(MessageActions.LATE);
+    answer(requests[1], PROMISE);
+    run.send(0, 1, new AcceptArgs(0, 3, X), answer(requests[2], PROMISE));
+    int surplus = answer(requests[3], PROMISE);
+
+    assertThat(actions(Kind.REPLIES))
+        .map(action -> action.layer().arrows().stream().map(Arrow::from).toList())
+        .containsExactly(List.of(1), List.of(2, 3));
+    assertThat(indexes(Kind.REPLIES, surplus)).hasSize(3).endsWith(surplus);
+  }
+
+  @Test
+  void lossIsASeparateStepOnlyIfItHappensInFlight() {
+    run.drop(run.send(0, 1, PREPARE, NONE), Why.LOSS);
+    int inFlight = run.send(0, 2, PREPARE, NONE);
+    run.deliver(run.send(0, 3, PREPARE, NONE));
+    int lost = run.after(1_000).drop(inFlight, Why.PARTITION);
+
+    assertThat(actions(Kind.REPLIES))
+        .flatMap(action -> action.layer().arrows())
+        .map(Arrow::end)
+        .containsExactly(lost);
+  }
+
+  @Test
+  void searchForAServerIsShownAtItsStartAndItsSuccessInEachOperation() {
+    run = TraceBuilder.store("T", "test", 3, 1);
+    List<Integer> shown = new ArrayList<>();
+    for (int operation = 1; operation <= 2; operation++) {
+      run.asks(CLIENT, "get", operation, "k", null);
+      int first = get(0);
+      run.timeout(first);
+      run.timeout(get(1));
+      int last = get(2);
+      answer(last, new GetReply(KvResult.DONE, ""));
+      shown.addAll(List.of(first, last));
+      run.completes(CLIENT, "get", operation, "", NONE);
+    }
+
+    assertThat(indexes(Kind.REQUESTS)).isEqualTo(shown);
+  }
+
+  @Test
+  void repliesAreListedInTheOrderOfTheirArrival() {
+    int slow = run.send(0, 1, PREPARE, NONE);
+    answer(run.send(0, 2, PREPARE, NONE), PROMISE);
+    int last = answer(slow, PROMISE);
+
+    assertThat(indexes(Kind.REPLIES)).containsExactly(last);
+  }
+
+  @Test
+  void repeatedRequestIsShownIfItsReplyChanges() {
+    run = TraceBuilder.store("T", "test", 3, 1);
+    int first = get(0);
+    answer(first, new GetReply(KvResult.DONE, "a"));
+    answer(get(0), new GetReply(KvResult.DONE, "a"));
+    int changed = get(0);
+    answer(changed, new GetReply(KvResult.DONE, "b"));
+
+    assertThat(indexes(Kind.REQUESTS)).containsExactly(first, changed);
+  }
+}
