@@ -28,8 +28,8 @@ final class Commands {
   private static final Set<String> PROGRAMS =
       Set.of("java", "javac", "cd", "unzip", "git", "sudo", "curl", "tar", "for", "find");
 
-  private static final Set<String> PHASES =
-      Set.of("clean", "compile", "test", "package", "verify", "install");
+  private static final Set<String> GOALS =
+      Set.of("clean", "compile", "test", "package", "verify", "install", "spotless:apply");
 
   /** Properties of Surefire, which no file here names. */
   private static final Set<String> SUREFIRE =
@@ -113,7 +113,7 @@ final class Commands {
     while (rest.hasNext()) {
       String word = rest.next();
       boolean known =
-          PHASES.contains(word)
+          GOALS.contains(word)
               || MAVEN_SWITCHES.contains(word)
               || (word.startsWith("-D") && isProperty(word.substring(2).replaceFirst("=.*", "")))
               || (word.startsWith("-P") && poms.contains("<id>" + word.substring(2) + "</id>"))
