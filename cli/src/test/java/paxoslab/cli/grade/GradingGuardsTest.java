@@ -1,0 +1,151 @@
+package paxoslab.cli.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.cli.common.Lab;
+import paxoslab.cli.common.VerdictWorkers;
+import paxoslab.config.ProjectRoot;
+import paxoslab.course.grading.EndedProcess;
+import paxoslab.course.grading.HandedIn;
+import paxoslab.course.grading.WorkerLauncher;
+
+/** Conflicting inputs, changed rubrics and interruptions never cause a wrong grade silently. */
+@Tag("slow")
+class GradingGuardsTest {
+  @TempDir private Path root;
+  private GradingFolder folder;
+
+  @BeforeEach
+  void handIn() throws IOException {
+    folder = new GradingFolder(root);
+    folder.handIn("in", "ada", "bob");
+  }
+
+  @Test
+  void shardsWithDifferentRostersNeedOneThatCounts() throws IOException {
+    folder.write("one.csv", "submission,submitted\nada,2020-10-20T10:00Z\nbob,\n");
+    folder.write("two.csv", "submission,submitted\nada,2020-10-30T10:00Z\nbob,\n");
+    folder.grade(0, "--in in --roster one.csv --out p1 --shard 1/2");
+    folder.grade(0, "--in in --roster two.csv --out p2 --shard 2/2");
+
+    assertThat(folder.grade(2, "--merge p1 p2 --out r")).contains("--roster");
+    folder.grade(0, "--merge p1 p2 --roster two.csv --out r");
+    assertThat(folder.read("r/grades.csv")).contains("ada,,54,");
+  }
+
+  @Test
+  void foldersWithDifferentVersionsOfASubmissionAreNotMerged() throws IOException {
+    HandedIn.promiseBreaker(root.resolve("other"), "ada");
+    folder.grade(0, "--in in --out p1");
+    folder.grade(0, "--in other --out p2");
+
+    assertThat(folder.grade(2, "--merge p1 p2 --out r")).contains("ada");
+    assertThat(root.resolve("r/grades.csv")).doesNotExist();
+  }
+
+  @Test
+  void submissionThatALaterShardLacksIsNamed() throws IOException {
+    folder.handIn("later", "ada");
+    folder.grade(0, "--in in --out p2 --shard 2/2");
+    folder.grade(0, "--in later --out p1 --shard 1/2");
+
+    assertThat(folder.grade(0, "--merge p1 p2 --out r")).contains("bob");
+    assertThat(folder.read("r/grades.csv")).doesNotContain("bob");
+  }
+
+  @Test
+  void mergeWarnsOfResultsThatANewRubricCannotReprice() throws IOException {
+    folder.grade(0, "--in in --out r");
+    assertThat(folder.grade(0, "--out r")).doesNotContain("another rubric");
+    String moreSeeds = "60, \"lessons\": [{\"id\": \"A01\", \"seeds\": 7}],";
+    folder.write("course.json", folder.read("course.json").replace("60,", moreSeeds));
+
+    assertThat(folder.grade(0, "--out r")).contains("2 results", "another rubric");
+  }
+
+  @Test
+  void loweredWeightIsNamedOnce() throws IOException {
+    folder.grade(0, "--in in --out r");
+    folder.write("course.json", folder.read("course.json").replace("60,", "30,"));
+
+    assertThat(folder.grade(0, "--out r")).contains("weight");
+    assertThat(folder.grade(0, "--out r")).doesNotContain("weight");
+  }
+
+  @Test
+  void submissionWithOnlyTheStubIsNamed() throws IOException {
+    folder.write(
+        "in/cyd/PaxosPeer.java",
+        Files.readString(
+            ProjectRoot.ofProcess()
+                .resolve("lab-skeleton/src/main/java/paxoslab/student/PaxosPeer.java")));
+
+    assertThat(folder.grade(0, "--in in --out r")).containsPattern("stubs.*cyd");
+  }
+
+  @Test
+  void extensionDoesNotReviveASubmissionThatALaterDownloadReplaced() throws IOException {
+    HandedIn.promiseBreaker(root.resolve("two"), "second");
+    folder.write("one.csv", "submission,email\nada,ada@x\nada,cyd@x\nbob,bob@x\n");
+    folder.write("two.csv", "submission,email\nsecond,ada@x\n");
+    folder.grade(0, "--in in --roster one.csv --out r");
+    folder.grade(0, "--in two --roster two.csv --regrade second --out r");
+
+    folder.write("dates.csv", "submission,email,due\nbob,bob@x,2020-11-05T10:00Z\n");
+
+    folder.grade(0, "--lab A --roster dates.csv --out r");
+
+    assertThat(folder.read("r/grades.csv")).contains("ada@x,20,", "cyd@x,60,");
+  }
+
+  @Test
+  void newPointsApplyToTheFoldersOwnResultsOfAReleasedVersion() throws IOException {
+    folder.unpackReleased("b73435f96");
+    folder.write(
+        "new.json",
+        folder
+            .read("rubric.json")
+            .replace("60,", "60, \"lessons\": [{\"id\": \"A01\", \"points\": 77}],"));
+
+    assertThat(folder.grade(0, "--rubric new.json --out results")).doesNotContain("another rubric");
+    assertThat(folder.read("results/labs/A/grades.csv")).contains(",77,");
+  }
+
+  @Test
+  void resubmissionKeepsItsTimeIfTheGradingStopsAfterIt() throws IOException {
+    HandedIn.promiseBreaker(root.resolve("first"), "ada");
+    folder.write("one.csv", "submission,submitted\nada,2020-10-20T10:00Z\n");
+    folder.write("two.csv", "submission,submitted\nada,2020-10-28T10:00Z\nbob,\n");
+    folder.grade(0, "--in first --roster one.csv --out r");
+    Lab stopsAtBob =
+        new Lab(
+            root,
+            (here, memory, options) -> {
+              WorkerLauncher workers = new VerdictWorkers().make(here, memory, options);
+              return (one, out, slot) ->
+                  one.name().equals("bob") ? EndedProcess.stopped() : workers.start(one, out, slot);
+            });
+    assertThat(stopsAtBob.run("grade", "--in", "in", "--roster", "two.csv", "--out", "r"))
+        .isEqualTo(130);
+
+    folder.grade(0, "--out r");
+
+    assertThat(folder.read("r/grades.csv")).contains("ada,,60,");
+    assertThat(folder.read("r/labs/A/.roster.csv")).contains("2020-10-28");
+  }
+
+  @Test
+  void changesOutsideALabsFolderAreRejected() throws IOException {
+    folder.grade(0, "--in in --out r");
+    folder.write("r/changes.csv", folder.read("r/labs/A/changes.csv") + "ada,-1,Style,Ray\n");
+
+    assertThat(folder.grade(2, "--out r")).contains("changes.csv");
+  }
+}
