@@ -1,5 +1,7 @@
 package paxoslab.debug;
 
+import paxoslab.wire.Place;
+
 /**
  * The {@link Step} in which a server applied a client's operation.
  *

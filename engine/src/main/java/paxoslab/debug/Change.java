@@ -2,6 +2,7 @@ package paxoslab.debug;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Place;
 
 /**
  * A change of a variable, or of a part of it.

@@ -39,6 +39,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
+import paxoslab.wire.Place;
 
 /**
  * Shows the executed lines and the variables of a recorded run. It compiles, replays and records

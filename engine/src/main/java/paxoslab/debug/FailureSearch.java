@@ -12,6 +12,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /**
  * Finds the {@link Step} in which the student's code failed, starting from the event that a report

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.recorder.Tape.Shape;
+import paxoslab.wire.Place;
 
 /** Finds the fields on which a line's execution depended. */
 final class FieldsRead {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /**
  * Filters out the simulator's own calls of status, min and max, which follow every {@link Turn}.

@@ -1,6 +1,7 @@
 package paxoslab.debug;
 
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Place;
 
 /**
  * A node at an event.

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.recorder.Tape.Role;
 import paxoslab.recorder.Tape.Shape;
 import paxoslab.solution.bytecode.TracedClasses;
+import paxoslab.wire.Place;
 
 /**
  * One execution of a line, as recorded on the tape.

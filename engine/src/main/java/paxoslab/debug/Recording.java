@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.solution.bytecode.TracedClasses;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /**
  * One node's executed lines and its variables throughout a run. Immutable. Events are the ids of

@@ -2,6 +2,7 @@ package paxoslab.debug;
 
 import java.util.List;
 import java.util.stream.Stream;
+import paxoslab.wire.Place;
 
 /**
  * One node's execution after one stimulus, until all its tasks waited.

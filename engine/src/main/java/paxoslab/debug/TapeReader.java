@@ -14,6 +14,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.local.TaskTracer;
 import paxoslab.recorder.Tape;
 import paxoslab.solution.bytecode.TracedClasses;
+import paxoslab.wire.Place;
 
 /**
  * Parses a tape into {@link Turn}s and a heap. It validates everything, because the tape may come

@@ -1,6 +1,7 @@
 package paxoslab.debug;
 
 import java.util.List;
+import paxoslab.wire.Place;
 
 /**
  * A waiting task.

@@ -53,10 +53,6 @@ public final class TraceIndex extends RunIndex {
         .collect(Collectors.joining(" | "));
   }
 
-  public String groups(String numbers) {
-    return groups(NetworkCut.parse(numbers));
-  }
-
   /** A partition in words, with the nodes that it doesn't name: the network has rules for them. */
   String partition(NetworkCut cut) {
     if (cut instanceof NetworkCut.OneWay link) {

@@ -18,6 +18,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /** A run of a lab's test with seed 1, and its code. */
 record DebuggedRun(LessonMethod lesson, Sources sources, Solution solution, Trace trace) {

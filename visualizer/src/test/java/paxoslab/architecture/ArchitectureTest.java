@@ -8,6 +8,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
+import java.nio.file.CopyOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -27,7 +28,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import paxoslab.cli.common.Build;
 import paxoslab.config.ProjectRoot;
+import paxoslab.os.HeldFiles;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Which package may import which, and what only some classes may do. */
@@ -352,6 +355,21 @@ class ArchitectureTest {
         .orShould()
         .dependOnClassesThat()
         .belongToAnyOf(ThreadLocalRandom.class, Clock.class, Instant.class)
+        .check(main);
+  }
+
+  /** The launchers run Build as a single source file, so it can't use HeldFiles. */
+  @Test
+  void filesAreMovedAndDeletedThroughHeldFiles() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(HeldFiles.class, Build.class)
+        .should()
+        .callMethod(Files.class, "move", Path.class, Path.class, CopyOption[].class)
+        .orShould()
+        .callMethod(Files.class, "delete", Path.class)
+        .orShould()
+        .callMethod(Files.class, "deleteIfExists", Path.class)
         .check(main);
   }
 

@@ -17,13 +17,13 @@ import paxoslab.debug.Change;
 import paxoslab.debug.Line;
 import paxoslab.debug.Local;
 import paxoslab.debug.Notice;
-import paxoslab.debug.Place;
 import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 import paxoslab.debug.Wait;
 import paxoslab.report.Screen;
 import paxoslab.solution.SourceLine;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Place;
 
 /**
  * Formats the debugger's lines, fields, changes and waits for 80 columns.

@@ -15,7 +15,6 @@ import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.FailingStep;
 import paxoslab.debug.Line;
-import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
@@ -31,6 +30,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Place;
 
 /** Formats the sections that {@code ./lab vars} and {@code ./lab why} print about a run. */
 final class VarsReport {

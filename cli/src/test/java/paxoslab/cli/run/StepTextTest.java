@@ -9,8 +9,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.debug.Line;
 import paxoslab.debug.Local;
-import paxoslab.debug.Place;
 import paxoslab.debug.Step;
+import paxoslab.wire.Place;
 
 class StepTextTest {
   private static final List<String> SOURCE =

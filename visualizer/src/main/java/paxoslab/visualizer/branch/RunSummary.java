@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -75,7 +76,7 @@ public record RunSummary(
 
   /** Adds each decision to the caption of the step that causes it, or as a separate step. */
   static void addDecisions(Map<Integer, String> steps, Timeline run, int divergence) {
-    steps.replaceAll((index, words) -> words.replaceFirst("\\.$", ""));
+    steps.replaceAll((index, words) -> Sentence.of(words).words());
     for (Milestone chosen : Milestone.decisions(run, 0)) {
       int at = chosen.index();
       Predicate<Integer> same = index -> index < run.size() && run.column(index) == run.column(at);

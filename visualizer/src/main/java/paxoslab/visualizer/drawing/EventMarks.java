@@ -302,8 +302,8 @@ final class EventMarks extends Marks {
       return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown();
     } else if (e instanceof TraceEvent.Heal && plan.isReplay()) {
       return "network heals";
-    } else if (e instanceof TraceEvent.Partition cut && plan.isCurrent(i)) {
-      return timeline.run().groups(cut.groups());
+    } else if (e instanceof TraceEvent.Partition partition && plan.isCurrent(i)) {
+      return timeline.run().groups(partition.cut());
     }
     String logged =
         plan.isCurrent(i) ? ServerTable.of(timeline).log().update(i, timeline.lane(i)).label() : "";

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.gallery.Script.Stop;
 import paxoslab.visualizer.playback.Timeline;
@@ -132,7 +133,7 @@ final class ScriptMatch {
     Stream<String> all =
         terms ? IntStream.range(0, run.size()).mapToObj(selector::whole) : sentences().stream();
     Stream<String> best = all.distinct().sorted(bestFirst).limit(most);
-    return best.map(sentence -> sentence.replaceFirst("\\.$", "")).toList();
+    return best.map(sentence -> Sentence.of(sentence).words()).toList();
   }
 
   /** An event's caption, as the visualizer shows it. */

@@ -2,7 +2,6 @@ package paxoslab.visualizer.image;
 
 import java.util.Locale;
 import java.util.stream.Collectors;
-import paxoslab.debug.Place;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Markup;
 import paxoslab.visualizer.branch.RunSummary;
@@ -17,6 +16,7 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
+import paxoslab.wire.Place;
 
 /** Renders the text around a page's diagram as HTML. */
 final class PageText {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import paxoslab.debug.Place;
 import paxoslab.diagnose.Question;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -31,6 +30,7 @@ import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Place;
 
 /**
  * Renders a page that explains a violation step by step, each step with a small diagram, a sentence

@@ -6,11 +6,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.diagnose.Names;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.TraceEvent.Heal;
 import paxoslab.trace.TraceEvent.Partition;
 
@@ -20,20 +19,20 @@ import paxoslab.trace.TraceEvent.Partition;
  * @param start index of the event that cuts the network
  * @param end index of the event that heals it or cuts it again, or the number of events if none
  *     does
- * @param text the groups as the scenario wrote them, such as {@code "0 2 | 1 3 | 4"}
  */
-public record Cut(int start, int end, String text) {
-
-  private static final Pattern GROUPS = Pattern.compile("[\\s|]*(\\d{1,6}([\\s|]+|$))*");
-
+public record Cut(int start, int end, NetworkCut links) {
   /** All partitions of a run, except those that put everybody on one side. */
   static List<Cut> all(Timeline run) {
     // A one-way cut adds to the others; a partition replaces them.
     BitSet ends =
-        run.where(e -> e instanceof Partition p ? !p.groups().contains(">") : e instanceof Heal);
+        run.where(
+            e ->
+                e instanceof Partition p
+                    ? !(p.cut() instanceof NetworkCut.OneWay)
+                    : e instanceof Heal);
     ends.set(run.size());
     return run.where(Partition.class::isInstance).stream()
-        .mapToObj(i -> new Cut(i, ends.nextSetBit(i + 1), ((Partition) run.event(i)).groups()))
+        .mapToObj(i -> new Cut(i, ends.nextSetBit(i + 1), ((Partition) run.event(i)).cut()))
         .filter(
             cut -> cut.groups().isEmpty() || IntStream.of(cut.sides(run)).distinct().count() > 1)
         .toList();
@@ -46,22 +45,14 @@ public record Cut(int start, int end, String text) {
 
   /** True if it lets nothing pass from one peer to the other. */
   public boolean parts(int from, int to) {
-    return text.contains(">")
-        ? text.equals(from + " > " + to)
+    return isOneWay()
+        ? links.equals(new NetworkCut.OneWay(from, to))
         : groups().stream().noneMatch(group -> group.contains(from) && group.contains(to));
   }
 
   /** The groups of lanes; empty for a one-way cut, or text that cannot be understood. */
   public List<List<Integer>> groups() {
-    if (!GROUPS.matcher(text).matches()) {
-      return List.of();
-    }
-    return Stream.of(text.split("\\|"))
-        .map(String::strip)
-        // A scenario that draws its groups by lot may leave one without peers.
-        .filter(group -> !group.isEmpty())
-        .map(group -> Stream.of(group.split("\\s+")).map(Integer::valueOf).toList())
-        .toList();
+    return links.groups();
   }
 
   /**
@@ -84,7 +75,7 @@ public record Cut(int start, int end, String text) {
 
   /** True if messages pass in the other direction, as in {@code 0 > 1}. */
   public boolean isOneWay() {
-    return text.matches("\\d{1,6} > \\d{1,6}");
+    return links instanceof NetworkCut.OneWay;
   }
 
   /**
@@ -92,8 +83,8 @@ public record Cut(int start, int end, String text) {
    * aren't drawn are left out, unless they alone are cut off.
    */
   public String words(Timeline timeline, Predicate<Integer> drawn) {
-    if (isOneWay()) {
-      return timeline.run().groups(text).replace(" > ", " can't reach ");
+    if (links instanceof NetworkCut.OneWay link) {
+      return timeline.run().name(link.from()) + " can't reach " + timeline.run().name(link.to());
     }
     List<String> names = named(timeline, drawn).stream().map(timeline::laneName).toList();
     return names.isEmpty()
@@ -105,12 +96,8 @@ public record Cut(int start, int end, String text) {
   }
 
   /** The groups, and one more for each peer that they don't name. */
-  private String withLonePeers(Timeline timeline) {
-    return timeline.peerLanes().stream()
-        .filter(
-            lane -> !groups().isEmpty() && groups().stream().noneMatch(its -> its.contains(lane)))
-        .map(lane -> "|" + lane)
-        .collect(Collectors.joining("", text.replaceAll(" +", " "), ""));
+  private NetworkCut withLonePeers(Timeline timeline) {
+    return links instanceof NetworkCut.Sides sides ? sides.withLone(timeline.peerLanes()) : links;
   }
 
   /** A client that a partition doesn't name still reaches all servers. */
@@ -139,8 +126,8 @@ public record Cut(int start, int end, String text) {
 
   /** The lanes that {@link #words} calls cut off; for a one-way cut, its two ends. */
   public List<Integer> named(Timeline timeline, Predicate<Integer> drawn) {
-    if (isOneWay()) {
-      return Stream.of(text.split(" > ")).map(Integer::valueOf).toList();
+    if (links instanceof NetworkCut.OneWay link) {
+      return List.of(link.from(), link.to());
     }
     List<Integer> all = cutOff(timeline);
     List<Integer> seen = all.stream().filter(drawn).toList();

@@ -382,7 +382,7 @@ final class DiagramAudit {
               .anyMatch(
                   i -> run.event(i) instanceof TraceEvent.Partition && view.x(i) <= right + near),
           "heal: a wall stands where the network is whole");
-      boolean oneWay = run.cuts().stream().anyMatch(cut -> cut.text().contains(">"));
+      boolean oneWay = run.cuts().stream().anyMatch(cut -> cut.isOneWay());
       require(
           oneWay
               || walls.stream()

@@ -18,7 +18,6 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.config.ProjectRoot;
-import paxoslab.debug.Place;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -36,6 +35,7 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.ShardRuns;
 import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 @Tag("slow")

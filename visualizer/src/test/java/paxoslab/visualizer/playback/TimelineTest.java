@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.config.ProjectRoot;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -108,9 +109,9 @@ class TimelineTest {
     Timeline timeline = new Timeline(builder.build());
     assertThat(timeline.cuts())
         .containsExactly(
-            new Cut(first, heal, "0 | 1 2"),
-            new Cut(second, heal, "0 > 1"),
-            new Cut(last, timeline.size(), "0 1 | 2"));
+            new Cut(first, heal, NetworkCut.parse("0 | 1 2")),
+            new Cut(second, heal, NetworkCut.parse("0 > 1")),
+            new Cut(last, timeline.size(), NetworkCut.parse("0 1 | 2")));
     assertThat(timeline.cuts().get(0).groups()).containsExactly(List.of(0), List.of(1, 2));
     assertThat(timeline.cuts().get(1).groups()).isEmpty();
     assertThat(timeline.cuts())
@@ -129,7 +130,8 @@ class TimelineTest {
 
   @Test
   void groupWithoutPeersIsNoGroup() {
-    assertThat(new Cut(0, 1, "| 0 2 | 1").groups()).containsExactly(List.of(0, 2), List.of(1));
+    assertThat(new Cut(0, 1, NetworkCut.parse("| 0 2 | 1")).groups())
+        .containsExactly(List.of(0, 2), List.of(1));
   }
 
   @Test

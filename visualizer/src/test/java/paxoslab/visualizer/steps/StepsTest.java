@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.config.ProjectRoot;
-import paxoslab.debug.Place;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -29,6 +28,7 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Place;
 
 class StepsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();

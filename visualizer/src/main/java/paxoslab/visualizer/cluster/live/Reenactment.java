@@ -22,10 +22,10 @@ import paxoslab.store.Assignment;
 import paxoslab.store.LiveCluster;
 import paxoslab.store.Part;
 import paxoslab.trace.Choice;
+import paxoslab.trace.NetworkCut;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.cluster.Motion;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -162,7 +162,7 @@ public record Reenactment(
     } else if (event instanceof TraceEvent.Restart restart) {
       return Optional.of(LiveStep.restart(restart.peer()));
     } else if (event instanceof TraceEvent.Partition partition) {
-      return Optional.of(partition(new Cut(index, index, partition.groups())));
+      return Optional.of(partition(partition.cut()));
     }
     return event instanceof TraceEvent.Heal ? Optional.of(LiveStep.heal()) : Optional.empty();
   }
@@ -188,10 +188,9 @@ public record Reenactment(
     };
   }
 
-  private static LiveStep partition(Cut cut) {
-    if (cut.groups().isEmpty()) {
-      String[] link = cut.text().split(" > ", 2);
-      return LiveStep.cut(Integer.parseInt(link[0]), Integer.parseInt(link[1]));
+  private static LiveStep partition(NetworkCut cut) {
+    if (cut instanceof NetworkCut.OneWay link) {
+      return LiveStep.cut(link.from(), link.to());
     }
     return LiveStep.partition(cut.groups().stream().<SortedSet<Integer>>map(TreeSet::new).toList());
   }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
 import paxoslab.intake.DecodedText;
+import paxoslab.os.HeldFiles;
 import paxoslab.report.ResultsFile;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -248,7 +249,7 @@ public final class Notes {
   public void put(int event, @Nullable Note note) throws IOException {
     notes.compute(event, (any, before) -> note);
     if (notes.isEmpty()) {
-      Files.deleteIfExists(file);
+      HeldFiles.delete(file);
       return;
     }
     if (note != null && events != null) {

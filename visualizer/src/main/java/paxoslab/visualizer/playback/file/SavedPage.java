@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.zip.GZIPInputStream;
+import paxoslab.os.HeldFiles;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 
@@ -44,7 +45,7 @@ public final class SavedPage {
       }
       return BEGIN + Base64.getEncoder().encodeToString(Files.readAllBytes(file)) + END + "\n";
     } finally {
-      Files.deleteIfExists(file);
+      HeldFiles.delete(file);
     }
   }
 

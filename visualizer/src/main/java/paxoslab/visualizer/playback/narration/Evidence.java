@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Sentence;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -94,7 +95,7 @@ public record Evidence(
       var numbers =
           numbers(steps, step -> marks.stream().map(step::contains).toList().indexOf(true));
       note.choices().forEach(choice -> words.put(words.size() + 1, choice));
-      return new Evidence(numbers, note.text().replaceFirst("(?<!\\.)\\.$", ""), words);
+      return new Evidence(numbers, Sentence.of(note.text()).words(), words);
     }
     Map<Integer, String> stepCaptions = proof.captions();
     var captioned =

@@ -1,12 +1,12 @@
 package paxoslab.visualizer.playback.narration;
 
 import paxoslab.check.store.StoreChecks;
-import paxoslab.debug.Place;
 import paxoslab.diagnose.Question;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Place;
 
 /** Writes the rule and the question shown with a violation. */
 public final class FindingCaptions {

@@ -2,10 +2,9 @@
  * Writes the text that accompanies a diagram: labels, captions, the numbered steps of a proof,
  * milestones, quiz questions and slides.
  *
- * <p>Imports {@code check.ballots}, {@code check.store}, {@code debug}, {@code diagnose}, {@code
- * lab}, {@code rules}, {@code trace}, {@code visualizer.playback}, {@code
- * visualizer.playback.file}, {@code visualizer.playback.source}, {@code visualizer.playback.state},
- * {@code wire}.
+ * <p>Imports {@code check.ballots}, {@code check.store}, {@code diagnose}, {@code lab}, {@code
+ * rules}, {@code trace}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
+ * visualizer.playback.source}, {@code visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * String sentence = new Captions(run).at(index);

@@ -1,12 +1,12 @@
 package paxoslab.visualizer.playback.source;
 
 import java.util.Optional;
-import paxoslab.debug.Place;
 import paxoslab.diagnose.LineLabel;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Place;
 
 /**
  * The place in a student's code that a violation points to. If it was only detected at a line that

@@ -2,12 +2,12 @@ package paxoslab.visualizer.playback.source;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import paxoslab.debug.Place;
 import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Place;
 
 /** Maps the events of a run to the source lines that produced them. */
 public record EventLines(Timeline timeline) {

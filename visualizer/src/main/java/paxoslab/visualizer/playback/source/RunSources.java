@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.config.ProjectRoot;
-import paxoslab.debug.Place;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -14,6 +13,7 @@ import paxoslab.solution.SolutionName;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.trace.Header;
+import paxoslab.wire.Place;
 
 /**
  * The source code that a run was recorded with.

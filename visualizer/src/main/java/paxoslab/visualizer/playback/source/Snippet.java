@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import paxoslab.debug.Place;
+import paxoslab.wire.Place;
 
 /** A few statements of a student's code that explain one step, each in one row. */
 public record Snippet(List<Row> rows) {

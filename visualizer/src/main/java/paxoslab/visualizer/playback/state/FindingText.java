@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import paxoslab.diagnose.Verdict;
 import paxoslab.history.OperationText;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Sentence;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 
@@ -42,7 +43,7 @@ public record FindingText(Finding finding, Timeline timeline) {
         text = text.replaceAll("\\b" + call, Matcher.quoteReplacement(one.label()));
       }
     }
-    return Wording.asHeadline(text.replaceFirst("(?<!\\.)\\.$", ""));
+    return Wording.asHeadline(Sentence.of(text).words());
   }
 
   /** The captions of the violation's key events ({@link Finding#marks}), by event index. */

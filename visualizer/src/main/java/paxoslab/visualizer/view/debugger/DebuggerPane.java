@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Applied;
 import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
-import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.debug.Step;
 import paxoslab.trace.Finding;
@@ -33,6 +32,7 @@ import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
+import paxoslab.wire.Place;
 
 /**
  * Shows the selected event's node from inside: the lines that it ran, and its variables. It records

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import paxoslab.debug.Place;
+import paxoslab.wire.Place;
 
 /** Chooses the pieces of source code that show a step: its lines, and those that it skipped. */
 final class Excerpts {

@@ -14,13 +14,13 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Change;
 import paxoslab.debug.Line;
 import paxoslab.debug.Local;
-import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Step;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.view.debugger.Excerpts.Excerpt;
 import paxoslab.visualizer.view.debugger.Row.Span;
+import paxoslab.wire.Place;
 
 /** The lines that a node ran in a step, with their values; a click lists a line's executions. */
 final class LineList extends RowList {

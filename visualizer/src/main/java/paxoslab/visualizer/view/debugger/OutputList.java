@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.function.Consumer;
 import javafx.application.Platform;
 import javafx.scene.control.skin.VirtualFlow;
-import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.debugger.Row.Span;
+import paxoslab.wire.Place;
 
 /** Everything that the nodes printed with {@code env.log} or {@code System.out}, in full. */
 final class OutputList extends RowList {

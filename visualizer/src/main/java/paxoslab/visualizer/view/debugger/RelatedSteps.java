@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.FailingStep;
-import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.debug.Step;
 import paxoslab.rules.Severity;
@@ -12,6 +11,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.wire.Place;
 
 /** Finds the positions that the pane's links lead to. */
 record RelatedSteps(Timeline run, DebugSession session) {

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import paxoslab.debug.Notice;
-import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Wait;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.debugger.Row.Span;
+import paxoslab.wire.Place;
 
 /** Lists where the tasks of every node are waiting at an event. */
 final class TaskList extends RowList {

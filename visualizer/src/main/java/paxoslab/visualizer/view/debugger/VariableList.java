@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.debug.Change;
 import paxoslab.debug.Notice;
-import paxoslab.debug.Place;
 import paxoslab.debug.Position;
 import paxoslab.debug.Step;
 import paxoslab.debug.Variable;
 import paxoslab.visualizer.view.debugger.Row.Span;
+import paxoslab.wire.Place;
 
 /** A node's variables as a tree, with the history of the one that the user follows. */
 final class VariableList extends RowList {

@@ -4,7 +4,8 @@
  *
  * <p>Imports {@code debug}, {@code diagnose}, {@code rules}, {@code trace}, {@code
  * visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
- * visualizer.playback.source}, {@code visualizer.view.run}, {@code visualizer.view.widgets}.
+ * visualizer.playback.source}, {@code visualizer.view.run}, {@code visualizer.view.widgets}, {@code
+ * wire}.
  *
  * <pre>{@code
  * debugger.show(run);

@@ -16,6 +16,7 @@ import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
@@ -238,7 +239,7 @@ final class MessageFatePrompt {
         && (over || isFirstViolation(now))) {
       return divergenceTexts(two, shown, over);
     } else if (two != null && shown.number() == 0) {
-      return new Texts(two.rule().replaceFirst("\\.$", ""), OPENING);
+      return new Texts(Sentence.of(two.rule()).words(), OPENING);
     } else if (two != null) {
       String captions = ManualRunCaptions.lastStepResult(shown);
       return new Texts(message == null ? captions : question, two.rule());

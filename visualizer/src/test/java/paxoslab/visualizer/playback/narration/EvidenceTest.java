@@ -14,7 +14,6 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
-import paxoslab.debug.Place;
 import paxoslab.lab.Labs;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
@@ -30,6 +29,7 @@ import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /** The sentence, the picture and the code tell of a mistake by the same events. */

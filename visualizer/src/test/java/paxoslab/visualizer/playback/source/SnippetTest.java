@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import paxoslab.debug.Place;
+import paxoslab.wire.Place;
 
 class SnippetTest {
   @Test
