@@ -148,4 +148,16 @@ class GradingGuardsTest {
 
     assertThat(folder.grade(2, "--out r")).contains("changes.csv");
   }
+
+  @Test
+  void mergeAppliesARostersDatesOnlyToANamedLab() throws IOException {
+    folder.handIn("in", "ada");
+    folder.grade(0, "--in in --out r");
+    String before = folder.read("r/labs/A/grades.csv");
+    folder.write("late.csv", "submission,submitted\nada,2020-10-30T10:00Z\n");
+    assertThat(folder.grade(0, "--merge r --out r --roster late.csv")).contains("--lab");
+    assertThat(folder.read("r/labs/A/grades.csv")).isEqualTo(before);
+    folder.grade(0, "--merge r --out r --roster late.csv --lab A");
+    assertThat(folder.read("r/grades.csv")).contains(",54,");
+  }
 }

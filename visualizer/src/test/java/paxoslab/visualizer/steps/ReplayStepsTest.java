@@ -1,0 +1,78 @@
+package paxoslab.visualizer.steps;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
+import paxoslab.trace.Trace;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.source.RunSources;
+
+/** The facts that the steps of recorded runs state, and the way from an event to its step. */
+class ReplayStepsTest {
+  private static Steps steps(String name) throws IOException {
+    Path root = ProjectRoot.ofProcess();
+    Trace trace = TraceFile.open(root.resolve(name.replace(":", "/gallery/") + ".jsonl")).trace();
+    Labs.useToShow(trace.header(), root);
+    return Steps.of(new Timeline(trace), LectureStops.NONE, RunSources.NONE);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+   docs:02-adoption | 0 | start,up | down
+   docs:02-adoption | 3 | p0,"first",prepare 3,all | lost
+   docs:02-adoption | 26 | accept 3,p2,lost | p1
+   docs:02-adoption | 39 | learns,p1,p2,lost | instance
+   docs:02-adoption | 44 | p0,crash | later
+   docs:02-adoption | 47 | p2,"second" | forgotten
+   docs:02-adoption | 55 | majority,p1,"first",3,p0,down | violation
+   docs:02-adoption | 69 | without a violation | lost
+   docs:07-partition | 0 | p0,cut off | connected
+   docs:07-partition | 62 | 600 ms,heal | cut
+   docs:09-forgetting | 73 | p2,done(0),forget,1 | propose
+   docs:14-another-server | 1 | c0,append,s0 | retries
+   docs:14-another-server | 37 | s0,append,instance 0 | later
+   docs:14-another-server | 90 | 494 ms,retries,s1 | all
+   docs:14-another-server | 94 | append,completes | returns
+   docs:14-another-server | 144 | get(k),returns "a" | completes
+   docs:18-early-reply | 57 | p1,restart | resume
+   docs:18-early-reply | 61 | p0,cut off | p2
+   labs/raft:03-next-leader | 69 | s1,times out,term 2 | lost
+   labs/raft:03-next-leader | 84 | s1 leads term 2 | times out
+   labs/raft:figure-8b-early-commit | 197 | 891 ms,s0 leads,s1 leads | down
+   labs/raft:figure-8b-early-commit | 361 | s1,s3,s4 | all
+   """)
+  void aCaptionStatesItsStepsFacts(String run, int event, String facts, String untrue)
+      throws IOException {
+    Steps steps = steps(run);
+    Step step = steps.get(steps.following(event));
+    assertThat(step.index()).isEqualTo(event);
+    assertThat(step.text().sentence())
+        .containsSubsequence(facts.split(",", -1))
+        .doesNotContain(untrue);
+  }
+
+  @Test
+  void eachEventLeadsToItsStepAlthoughInstancesOverlap() throws IOException {
+    Steps steps = steps("docs:11-out-of-order");
+    assertThat(steps.instances()).isEqualTo(Map.of(1, 2, 7, 0));
+    for (int number = 1; number < steps.size(); number++) {
+      Step step = steps.get(number);
+      assertThat(steps.following(step.index())).isEqualTo(number);
+      assertThat(((Content.Replay) step.diagram()).instance()).isEqualTo(steps.instance(number));
+      assertThat(step.events()).isNotEmpty().allMatch(event -> event <= step.index());
+    }
+  }
+}
