@@ -22,6 +22,7 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.Milestone;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Selection;
@@ -286,7 +287,7 @@ final class PathSummarizer {
     if (message.isLost()) {
       return which + "can't reach " + to + " any more";
     } else if (!message.isHeard()) {
-      return which + "comes when " + to + (stopped ? " has stopped" : " no longer waits for it");
+      return which + "comes when " + to + (stopped ? " has crashed" : " no longer waits for it");
     } else if (path.rejection(message).isPresent()) {
       return which + "comes: " + to + " rejects it" + heldBy(message);
     }
@@ -303,7 +304,12 @@ final class PathSummarizer {
       }
       return "At last, " + ManualRunCaptions.step(run, replied, "");
     }
-    String again = message.copy() ? ", which handles it again" : "";
+    // A trace shows the reply, but not whether the server executed the request again.
+    String again =
+        run.answer(message.end())
+            .filter(any -> message.copy())
+            .map(answer -> ", which replies " + MessageLabel.of(answer.msg(), run).text())
+            .orElse("");
     return which + "reaches " + to + (changes(message) ? again : ", and changes nothing");
   }
 

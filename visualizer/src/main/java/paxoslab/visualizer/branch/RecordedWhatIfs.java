@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -50,7 +51,8 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
       if (message == null) {
         problems.add(
             subject
-                + "is no message that could have another fate; name the event at which one is sent to another running node");
+                + "names no message that could have another fate"
+                + suggestion(event, original));
         continue;
       }
       try {
@@ -71,6 +73,17 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
             ? Optional.empty()
             : Optional.of(new WhatIf(lookUp, lecture.trace(), offered)),
         problems);
+  }
+
+  private static String suggestion(int event, Branch original) {
+    Timeline run = original.timeline();
+    return run.arrows().stream()
+        .map(arrow -> run.event(arrow.start()).id())
+        .sorted(Comparator.comparingInt(sent -> Math.abs(sent - event)))
+        .flatMap(sent -> NamedMessage.at(sent, original).stream())
+        .findFirst()
+        .map(nearest -> "; the nearest is %d, %s".formatted(nearest.message(), nearest.text()))
+        .orElse("; remove it");
   }
 
   private static Trace read(Timeline lecture, Change fate) throws IOException {

@@ -89,7 +89,13 @@ public record WhatIfOutcome(
       String detail = after.endsLike(before) ? "" : unharmed(was, is, instance, question);
       if (after.goal() == null && before.goal() != null) {
         String time = VirtualTime.of(after.took(is.size() - 1));
-        detail = "The run ends " + time + " after your choice." + detail;
+        detail =
+            "The run ends "
+                + time
+                + " after your choice"
+                + crash(question.lane(), is)
+                + "."
+                + detail;
       }
       texts = new Texts(result, detail, after.when(before));
     }
@@ -98,6 +104,13 @@ public record WhatIfOutcome(
     boolean alike = goal == null ? before.goal() == null : goal.isSameAs(before.goal());
     boolean same = alike && parentViolation == null && !lower.hasViolation();
     return new WhatIfOutcome(heading, texts.detail().strip(), upper, lower, texts.when(), same);
+  }
+
+  /** A clause if the node that should reach a milestone is down at the end; else "". */
+  private static String crash(int lane, Timeline run) {
+    return lane >= 0 && run.killedAt(lane) < run.size()
+        ? ", and " + run.laneName(lane) + " has crashed by then"
+        : "";
   }
 
   /** An outcome's texts. {@code result} ends the heading. */

@@ -47,7 +47,8 @@ import picocli.CommandLine.Spec;
       "A run that you add is on the start page, with its notes and without the",
       "lines of the code that produced it. Students get it if git tracks it.",
       "To remove it, delete its files, and its section of the README beside them.",
-      "The traces are the same every time; images differ if the fonts differ.",
+      "The traces are the same every time, unless course.json gives a lab another base.",
+      "Images differ if the fonts differ.",
       "Exit status: 0 written, 1 some runs stayed as they were, 2 the command could not",
       "run."
     })
@@ -133,8 +134,9 @@ public final class GalleryCommand implements Callable<Integer> {
       scripted.recordAll(
           written -> report(written.file(), written.moments().trace(), out), failed::add);
       progress.now("recording the what-ifs");
-      new WhatIfRecorder(root, failed::add).recordAll();
+      int lectures = new WhatIfRecorder(root, failed::add).recordAll();
       progress.clear();
+      out.printf("recorded the what-ifs of %d lectures%n", lectures);
       failed.forEach(why -> err.println("lab gallery: " + why));
       return failed.isEmpty() ? 0 : 1;
     } catch (IOException e) {

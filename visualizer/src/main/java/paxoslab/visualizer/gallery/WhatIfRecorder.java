@@ -22,23 +22,28 @@ import paxoslab.visualizer.playback.file.TraceFile;
  * @param failed receives the reason for each that can't be recorded
  */
 record WhatIfRecorder(Path root, Consumer<String> failed) {
-  void recordAll() throws IOException {
+  /** Returns the number of lectures whose what-ifs were recorded. */
+  int recordAll() throws IOException {
     List<Path> lectures = new ArrayList<>(GalleryFolders.of(null, root).runFiles());
     LabContents.all(root).forEach(lab -> lectures.addAll(lab.runs(root)));
+    int count = 0;
     for (Path lecture : lectures) {
-      record(lecture, lecture);
+      if (record(lecture, lecture)) {
+        count++;
+      }
     }
+    return count;
   }
 
   /**
-   * Records those of one lecture.
+   * Records those of one lecture; false if it has none, or no code.
    *
    * @param source the trace that it was made from, which may still name its test and its code
    */
-  void record(Path file, Path source) throws IOException {
+  boolean record(Path file, Path source) throws IOException {
     Timeline lecture = open(file);
     if (NamedMessage.events(lecture).isEmpty()) {
-      return;
+      return false;
     }
     Labs.useToShow(lecture.trace().header(), root);
     Timeline original = open(source);
@@ -52,12 +57,13 @@ record WhatIfRecorder(Path root, Consumer<String> failed) {
         failed.accept(
             "%s: its what-ifs can't be recorded, because no code here reproduces the run; run the test again, name the message in the new trace's notes, and add that with --add"
                 .formatted(source));
-        return;
+        return false;
       }
       tree = earlier.tree().orElseThrow();
     }
     RecordedWhatIfs.write(lecture, tree, run -> Recorder.anonymized(run, ""));
     RecordedWhatIfs.of(lecture).problems().forEach(failed);
+    return true;
   }
 
   private static Timeline open(Path file) throws IOException {

@@ -142,7 +142,9 @@ public final class ReleaseCommand extends LabCommand {
     out()
         .printf(
             "          handouts: %d, lectures: %d%s%n",
-            chapters.size(), lectures, course.references().isEmpty() ? ", no solution" : "");
+            chapters.stream().filter(chapter -> chapter.handout() != null).count(),
+            lectures,
+            course.references().isEmpty() ? ", no solution" : "");
     out().println("students  " + site.resolve(studentsZip));
     if (!staffZip.isEmpty()) {
       out().println("staff     " + named.resolve(staffZip));

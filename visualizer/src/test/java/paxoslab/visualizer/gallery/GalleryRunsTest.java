@@ -95,4 +95,20 @@ class GalleryRunsTest {
     assertThat(WhatIfOutcome.of(branch, original.timeline(), RunSources.NONE).heading())
         .endsWith("two values are still chosen");
   }
+
+  @Test
+  void aDuplicatesCaptionGivesItsReply() throws Exception {
+    Trace shown =
+        TraceReader.read(ROOT.resolve("labs/counter/gallery/01-one-client.jsonl")).trace();
+    WhatIf whatIf = GalleryRuns.whatIf(shown, null, ROOT);
+    Branch original = whatIf.original();
+    Change twice =
+        Runs.changes(original, 7).stream()
+            .filter(change -> change.kind() == Change.Kind.TWICE)
+            .findFirst()
+            .orElseThrow();
+    WhatIfOutcome outcome =
+        WhatIfOutcome.of(whatIf.branchFrom(original, twice), original.timeline(), RunSources.NONE);
+    assertThat(outcome.after().steps()).anyMatch(step -> step.caption().matches(".*duplicate.* 7"));
+  }
 }

@@ -210,7 +210,7 @@ public final class Notes {
 
   private static String beginning(Note note) {
     String words = (note.text() + " " + note.ask()).strip().replaceAll("\\s+", " ");
-    return words.isEmpty() ? "a bookmark" : '"' + words.replaceFirst("^(.{30}).+", "$1...") + '"';
+    return words.isEmpty() ? "no text" : '"' + words.replaceFirst("^(.{30}).+", "$1...") + '"';
   }
 
   /** A note's event, and those that it points to. */
