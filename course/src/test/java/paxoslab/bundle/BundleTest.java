@@ -389,8 +389,9 @@ class BundleTest {
             .filter(entry -> !entry.toString().endsWith(".jar"))
             .toList();
     JavaFxJars none = new JavaFxJars("javafx-0", new TreeMap<>());
-    return Bundle.of(
-        project, Map.of(), ExcludedLabFiles.NOTHING, LabJars.of(classPath, project, none), MADE);
+    // Without a course.json, the command leaves out all labs but Paxos.
+    ExcludedLabFiles untaught = new ExcludedLabFiles(List.of("labs/"));
+    return Bundle.of(project, Map.of(), untaught, LabJars.of(classPath, project, none), MADE);
   }
 
   @Test
