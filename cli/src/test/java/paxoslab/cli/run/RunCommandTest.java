@@ -26,6 +26,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.host.GoodPeer;
 import paxoslab.net.Control;
 import paxoslab.net.CorrectStore;
+import paxoslab.net.Replay;
 import paxoslab.net.RunFolder;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -95,6 +96,10 @@ class RunCommandTest {
     Process run = start();
     try (BufferedReader out = run.inputReader()) {
       awaitUp(out);
+      // A server that is killed before it has recorded its first step has nothing to replay.
+      while (Replay.of(root.resolve("target/lab/run/1"), 0).turns() == 0) {
+        Thread.sleep(20);
+      }
       assertThat(lab.run("run", "kill", "s0")).isZero();
       assertThat(lab.out()).isEqualTo("s0 is dead\n");
       assertThat(lab.run("run", "cut", "s0")).isEqualTo(ExitStatus.CANNOT_RUN);
@@ -128,7 +133,7 @@ class RunCommandTest {
 
     assertThat(lab.run("run", "heal")).isEqualTo(ExitStatus.CANNOT_RUN);
     assertThat(lab.err()).isEqualTo("lab run heal: no run is active; ./lab run starts one\n");
-    assertThat(lab.run("run", "replay", "s0")).isZero();
+    assertThat(lab.run("run", "replay", "s0")).as(lab.err()).isZero();
     assertThat(lab.out()).startsWith("s0 replayed ").endsWith("each with the same effects\n");
   }
 
