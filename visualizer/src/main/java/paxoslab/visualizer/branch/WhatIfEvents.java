@@ -222,7 +222,20 @@ public record WhatIfEvents(Timeline run, int message, int divergence, RunSummary
     kept.andNot(run.arrows().events(after.and(fails)));
     numberedEvents().forEach(kept::set);
     addTimeouts(kept);
+    addReceiversCrash(kept);
     return withClients ? kept : Selection.of(run).withoutClients(kept, numberedEvents());
+  }
+
+  /** Adds the crash that explains why the chosen message comes too late, or why nothing follows. */
+  private void addReceiversCrash(BitSet kept) {
+    boolean stalls = summary.steps().isEmpty() && summary.ending() == RunSummary.Ending.CORRECT;
+    for (Arrow chosen : run.arrows().leaving(message).toList()) {
+      int crash = run.killedAt(chosen.to());
+      int until = stalls ? run.size() : chosen.end();
+      if (crash > message && crash < until && !summary.hasViolation()) {
+        kept.set(crash);
+      }
+    }
   }
 
   /**

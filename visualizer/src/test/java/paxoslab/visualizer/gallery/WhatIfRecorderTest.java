@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -19,10 +20,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.cli.common.LabContents;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Trace;
+import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.WhatIf;
+import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
@@ -139,5 +142,26 @@ class WhatIfRecorderTest {
             file, Files.createDirectory(Path.of(file + ".what-if")).resolve("38-drop.jsonl"));
     assertThatThrownBy(() -> record(file)).hasMessageContaining("38-drop.jsonl");
     assertThat(own).hasSameTextualContentAs(file);
+  }
+
+  @ParameterizedTest
+  @MethodSource("lectures")
+  void aCrashThatAnOutcomeMentionsIsDrawn(String name) throws IOException {
+    Timeline lecture = open(GALLERY.resolve(name));
+    WhatIf tree = RecordedWhatIfs.of(lecture).tree().orElseThrow();
+    for (NamedMessage named : NamedMessage.in(lecture, tree.original())) {
+      for (Change fate : named.message().otherFates()) {
+        Branch branch = tree.branchFrom(tree.original(), fate);
+        Timeline run = branch.timeline();
+        WhatIfOutcome outcome = WhatIfOutcome.of(branch, lecture, RunSources.NONE);
+        BitSet drawn = WhatIfDiagram.outcome(lecture, run, fate, outcome, false).content().events();
+        for (int lane : run.peerLanes()) {
+          if (!drawn.get(run.killedAt(lane))) {
+            assertThat(outcome.detail() + outcome.after().steps())
+                .doesNotContain(run.laneName(lane) + " has crashed");
+          }
+        }
+      }
+    }
   }
 }
