@@ -42,6 +42,7 @@ import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.steps.Steps;
 
 /** The page that replays a run, in a real browser where there is one. */
+@Tag("slow")
 class ReplayPageTest {
   private static final List<Path> BROWSERS =
       List.of(
