@@ -102,7 +102,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     int ink = theme.text();
     if (node.down()) {
       pen.disc(at, radius, theme.ground());
-      pen.arc(at, radius, 0, 1, 2.5, 7, theme.muted());
+      pen.ring(at, radius, 1, theme.muted());
       ink = theme.muted();
     } else if (node.leads()) {
       pen.disc(at, radius + 1, colour);
@@ -123,7 +123,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
     pen.disc(at, ring.radius(lane) + 2, pen.theme.ground());
     for (int i = 0; i < voters; i++) {
       int ink = pen.theme.faint(colour, i < votes ? 1 : 0.25);
-      pen.arc(at, ring.radius(lane) - 2, i / voters + 0.022, (i + 1) / voters - 0.022, 8, 0, ink);
+      pen.arc(at, ring.radius(lane) - 2, i / voters + 0.022, (i + 1) / voters - 0.022, 8, ink);
     }
   }
 
@@ -187,7 +187,7 @@ record NodeMarks(Timeline run, Moment now, List<NodeState> nodes, Ring ring, Pen
       double left = wait.end() - now.micros();
       int ink = wait.disk() ? theme.text() : theme.muted();
       double share = left / (wait.end() - wait.start());
-      pen.arc(ring.place(lane), ring.radius(lane) + 7, 0, share, 3.5, 0, ink);
+      pen.arc(ring.place(lane), ring.radius(lane) + 7, 0, share, 3.5, ink);
       if (caption.isEmpty()) {
         caption = wait.disk() ? "syncing" : "timer in " + Math.round(left / 1e3) + " ms";
       } else if (wait.disk() && votes == null) {

@@ -74,14 +74,13 @@ final class Pen {
   }
 
   /** Draws a part of a circle, between two fractions of a clockwise turn from the top. */
-  void arc(
-      Point centre, double radius, double from, double to, double width, double dash, int ink) {
+  void arc(Point centre, double radius, double from, double to, double width, int ink) {
     List<Point> points = new ArrayList<>();
     for (int i = 0; i <= ARC_PIECES; i++) {
       double share = from + (to - from) * i / ARC_PIECES;
       points.add(scaled(ahead(centre, Math.PI * (2 * share - 0.5), radius)));
     }
-    marks.add(new Mark.Path(points, width * scale, dash * scale, ink));
+    marks.add(new Mark.Path(points, width * scale, 0, ink));
   }
 
   void cross(Point centre, double size, double width, int ink) {

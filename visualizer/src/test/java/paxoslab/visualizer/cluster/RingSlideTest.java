@@ -258,4 +258,13 @@ class RingSlideTest {
         .contains("accept \"y\"", "p0, p1, p2 accepted it")
         .noneMatch(text -> text.contains("ballot") || text.contains("promised"));
   }
+
+  @Test
+  void aCrashedServerIsNotDashedLikeAMessageInFlight() throws IOException {
+    Timeline run = open(ROOT.resolve("docs/gallery/00a-one-server.jsonl"));
+    Drawing drawing =
+        new RingSlide(run, LectureStops.of(run), run.killedAt(0), false).draw(FRAME, MEASURE);
+    assertThat(words(drawing)).contains("crashed");
+    assertThat(drawing.marks(Mark.Path.class)).noneMatch(path -> path.dash() > 0);
+  }
 }
