@@ -133,7 +133,7 @@ public final class PartMerge {
           listener.warn("the dates in " + roster + " change no grade; name their lab with --lab");
         }
       }
-      for (ShardedDownload download : ShardedDownload.of(shards)) {
+      for (ShardedDownload download : ShardedDownload.group(shards)) {
         Delivery delivery = download.deliver(course, roster, listener);
         PartResults results = checkedResults(download.folders(), delivery.submissions());
         download.explain(pipeline.run(delivery, results).missing()).forEach(listener::missing);

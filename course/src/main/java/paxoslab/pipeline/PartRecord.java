@@ -78,7 +78,7 @@ public record PartRecord(
     String copy = "";
     boolean isReused = course.hasResults(course.results());
     PartRecord old = read(course.results()).orElse(null);
-    if (old != null && old.shard.equals(shard) && old.isResumedBy(submissions)) {
+    if (old != null && old.shard.equals(shard) && old.isSameDownload(submissions)) {
       // A late file shifts all shares, but the shards that have finished rely on the old ones.
       share.addAll(old.share);
       copy = old.roster;
@@ -100,8 +100,8 @@ public record PartRecord(
     return begun;
   }
 
-  /** False if the folder is reused for another download, in which most submissions differ. */
-  private boolean isResumedBy(List<InspectedSubmission> now) {
+  /** False for another download, in which most submissions differ. */
+  boolean isSameDownload(List<InspectedSubmission> now) {
     return 2 * submissions.stream().filter(Set.copyOf(now)::contains).count() >= submissions.size();
   }
 

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -27,24 +29,43 @@ import paxoslab.course.versions.InspectedSubmission;
 record ShardedDownload(List<Part> parts) {
   record Part(ResultFolder folder, PartRecord record) {}
 
-  /** Groups the parts that have a submission's name in common; the oldest download comes first. */
-  static List<ShardedDownload> of(List<Part> parts) {
-    List<Part> left = new ArrayList<>(parts);
-    left.sort(
+  /** Groups parts by the files that they listed; the oldest download comes first. */
+  static List<ShardedDownload> group(List<Part> parts) {
+    List<Part> newestFirst = new ArrayList<>(parts);
+    newestFirst.sort(
         Comparator.comparing((Part part) -> part.record.listed())
             .reversed()
             .thenComparing(part -> part.folder.root()));
+    Map<List<InspectedSubmission>, List<Part>> byFiles = new LinkedHashMap<>();
+    for (Part part : newestFirst) {
+      byFiles.computeIfAbsent(part.record.submissions(), files -> new ArrayList<>()).add(part);
+    }
     List<ShardedDownload> downloads = new ArrayList<>();
-    while (!left.isEmpty()) {
-      List<Part> its = new ArrayList<>(List.of(left.remove(0)));
-      Set<String> names = Set.copyOf(its.get(0).record.names());
-      left.stream()
-          .filter(part -> !Collections.disjoint(names, part.record.names()))
-          .forEach(its::add);
-      left.removeAll(its);
-      downloads.add(0, new ShardedDownload(its));
+    for (List<Part> sameFiles : byFiles.values()) {
+      ShardedDownload older = new ShardedDownload(sameFiles);
+      Optional<ShardedDownload> newer = downloads.stream().filter(older::isContinuedBy).findFirst();
+      if (newer.isPresent()) {
+        newer.get().parts.addAll(sameFiles);
+      } else {
+        downloads.add(0, older);
+      }
     }
     return downloads;
+  }
+
+  /**
+   * True if the newer parts are the other tasks of this grading, and a few files changed meanwhile.
+   */
+  private boolean isContinuedBy(ShardedDownload newer) {
+    PartRecord record = parts.get(0).record;
+    PartRecord newerRecord = newer.parts.get(0).record;
+    return record.shard().of() == newerRecord.shard().of()
+        && Collections.disjoint(shards(), newer.shards())
+        && record.isSameDownload(newerRecord.submissions());
+  }
+
+  private List<Shard> shards() {
+    return parts.stream().map(part -> part.record.shard()).toList();
   }
 
   List<ResultFolder> folders() {

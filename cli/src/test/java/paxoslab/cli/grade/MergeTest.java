@@ -176,7 +176,7 @@ class MergeTest {
   }
 
   @Test
-  void taskThatSkippedADownloadSuppliesNothingOfTheEarlierOne() throws IOException {
+  void taskThatSkippedADownloadSuppliesItsShareOfTheEarlierOne() throws IOException {
     folder.handIn("one", "ada", "bob");
     HandedIn.store(root.resolve("two"), "ada");
     HandedIn.store(root.resolve("two"), "bob");
@@ -184,7 +184,21 @@ class MergeTest {
     folder.grade(0, "--in one --out p2 --shard 2/2");
     folder.grade(0, "--in two --out p1 --shard 1/2");
 
-    assertThat(folder.grade(1, "--merge p1 p2 --out r")).contains("bob", "p2", "p1");
-    assertThat(folder.read("r/grades.csv")).contains("ada").doesNotContain("bob");
+    assertThat(folder.grade(1, "--merge p1 p2 --out r")).contains("bob", "2/2", "ada", "1/2");
+    assertThat(folder.read("r/grades.csv")).contains("ada,,60,40,", "bob,,60,,");
+  }
+
+  @Test
+  void downloadsWithTheSameNamesAreMergedByOneCommand() throws IOException {
+    HandedIn.promiseBreaker(root.resolve("one"), "ada");
+    HandedIn.store(root.resolve("two"), "ada");
+    folder.write("one.csv", "submission,submitted\nada,2020-10-20T10:00Z\n");
+    folder.write("two.csv", "submission,submitted\nada,2020-11-20T10:00Z\n");
+    folder.grade(0, "--in one --roster one.csv --out p1 --shard 1/1");
+    folder.grade(0, "--in two --roster two.csv --out p2 --shard 1/1");
+
+    folder.grade(0, "--merge p2 p1 --out r");
+
+    assertThat(folder.read("r/grades.csv")).contains("ada,,20,40,60");
   }
 }
