@@ -88,9 +88,10 @@ record DateVocabulary(Map<String, Month> months, Map<DayOfWeek, String> days, Li
       return date(year.group(), Integer.parseInt(month), numbered.replaceFirst(" "));
     }
     Set<LocalDate> found = new TreeSet<>();
+    String[] possibleMonths = rest.split("[^\\p{L}\\p{M}]+");
     for (String language : LANGUAGES) {
       DateVocabulary words = of(language);
-      for (String word : rest.split("[^\\p{L}\\p{M}]+")) {
+      for (String word : possibleMonths) {
         Month month = words.months.get(word);
         LocalDate date =
             month == null ? null : date(year.group(), month.getValue(), rest).orElse(null);

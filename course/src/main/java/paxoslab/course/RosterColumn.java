@@ -51,7 +51,12 @@ public enum RosterColumn {
 
   /** The index of this column in a header; -1 if it isn't there. */
   public int in(List<String> header) {
-    return header.stream().map(RosterColumn::named).toList().indexOf(Optional.of(this));
+    for (int index = 0; index < header.size(); index++) {
+      if (names.contains(plain(header.get(index)))) {
+        return index;
+      }
+    }
+    return -1;
   }
 
   /** Normalizes text for comparison, keeping only its case-folded letters and digits. */

@@ -238,7 +238,8 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** True if the worksheet has a submission time for anyone. */
   public boolean hasSubmissions() {
-    return people().stream()
+    return students(CourseZone.HERE).stream()
+        .map(RosterEntry::student)
         .anyMatch(one -> one.submitted() != null || !one.dateNotes().unreadTime().isEmpty());
   }
 
@@ -271,7 +272,10 @@ public record Worksheet(Platform platform, RosterTable table, int grade, boolean
 
   /** The worksheet's students, with the ids that it gives them. */
   public List<Student> people() {
-    return students(CourseZone.HERE).stream().map(RosterEntry::student).toList();
+    // Moodle's dates are slow to read, and no caller needs them.
+    return isMoodles()
+        ? table.rows().stream().map(this::moodleStudent).toList()
+        : canvasStudents(CourseZone.HERE).stream().map(RosterEntry::student).toList();
   }
 
   /**

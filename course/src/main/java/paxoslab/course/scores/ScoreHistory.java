@@ -189,6 +189,9 @@ public record ScoreHistory(
         Comparator.comparing((WrittenScore one) -> !one.isOfAnother(grade.student()))
             .thenComparing(one -> !one.isGone());
     Optional<WrittenScore> own = scores.stream().filter(s -> s.isOf(grade.student())).max(fit);
+    if (own.isPresent() && !own.get().isGone()) {
+      return own;
+    }
     // The student may have joined or left a group, or a differently named submission may count now.
     Optional<WrittenScore> moved =
         last.stream()
@@ -197,9 +200,7 @@ public record ScoreHistory(
             .findFirst();
     List<WrittenScore> free =
         scores.stream().filter(score -> members.stream().noneMatch(score::isOf)).toList();
-    if (own.isPresent() && !own.get().isGone()) {
-      return own;
-    } else if (moved.isPresent()) {
+    if (moved.isPresent()) {
       return moved;
     } else if (own.isPresent()) {
       return own;
