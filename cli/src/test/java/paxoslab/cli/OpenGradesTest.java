@@ -137,7 +137,7 @@ class OpenGradesTest {
   }
 
   @Test
-  void peopleWhoWereTakenForOneAreGradedAgain() throws IOException {
+  void peopleWhoWereTakenForOneGetTheirOwnGradesBack() throws IOException {
     String ann = "submission,name,email,id\nann,Ann Lee,ann@u,7\n";
     String bob = "submission,name,email,id,submitted\nbob,Bob Roe,bob@u,7,2024-03-02 11:00\n";
     handIn("one/ann");
@@ -152,11 +152,7 @@ class OpenGradesTest {
 
     Files.writeString(answers, "same person,question\nno,1\n");
     Files.writeString(root.resolve("r/changes.csv"), "student,points,reason\nAnn Lee,+1,A talk\n");
-    assertThat(grade("two", bob)).isEqualTo(1);
-    assertThat(lab.out()).contains("Ann Lee (ann@u): ann");
-    assertThat(scores()).isEqualTo(Map.of("Bob Roe", "5"));
-
-    assertThat(grade("one", ann)).isZero();
+    assertThat(grade("two", bob)).isZero();
     assertThat(scores()).isEqualTo(Map.of("Ann Lee", "11", "Bob Roe", "5"));
   }
 }

@@ -13,8 +13,7 @@ import paxoslab.course.RosterTable.Row;
  *     later than the course's
  * @param unreadTime the location and text of an unreadable submission time
  * @param unreadDue the location and text of an unreadable due date
- * @param delivered the submission time in the last download, kept so that grading the same download
- *     again doesn't undo a correction by the staff
+ * @param delivered the submission time as a platform gave it; empty for a time from the staff
  */
 public record DateNotes(
     boolean isExtension, String unreadTime, String unreadDue, String delivered) {
@@ -47,9 +46,5 @@ public record DateNotes(
   /** Descriptions of the unreadable cells. */
   public List<String> unread() {
     return Stream.of(unreadTime, unreadDue).filter(cell -> !cell.isEmpty()).toList();
-  }
-
-  public DateNotes withoutUnread() {
-    return new DateNotes(isExtension, "", "", delivered);
   }
 }

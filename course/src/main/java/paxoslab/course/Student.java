@@ -188,7 +188,7 @@ public record Student(
             withDue.dateNotes.isExtension(),
             withTime.dateNotes.unreadTime(),
             withDue.dateNotes.unreadDue(),
-            dateNotes.delivered().isEmpty() ? others.delivered() : dateNotes.delivered()));
+            withTime.dateNotes.delivered()));
   }
 
   /**
@@ -229,6 +229,42 @@ public record Student(
   /** Returns this student with a different submission and name. */
   public Student as(String itsSubmission, String known) {
     return with(itsSubmission, known, id, person, doubt);
+  }
+
+  public Student withLateDays(@Nullable Integer days) {
+    return new Student(
+        submission,
+        name,
+        email,
+        id,
+        sisId,
+        login,
+        section,
+        submitted,
+        due,
+        days,
+        replyTo,
+        person,
+        doubt,
+        dateNotes);
+  }
+
+  public Student withReplyTo(String prefix) {
+    return new Student(
+        submission,
+        name,
+        email,
+        id,
+        sisId,
+        login,
+        section,
+        submitted,
+        due,
+        lateDays,
+        prefix,
+        person,
+        doubt,
+        dateNotes);
   }
 
   public Student withId(String itsId) {

@@ -77,7 +77,8 @@ public record StageSum(String name, Map<Student, Optional<BigDecimal>> scores, B
     return new ExportFiles(results).file("sum.csv", sums.forExcel());
   }
 
-  private static List<StageSum> read(List<Path> folders) throws IOException {
+  /** Reads and checks the grades in these results folders. */
+  public static List<StageSum> read(List<Path> folders) throws IOException {
     List<StageSum> stages = new ArrayList<>();
     for (Path folder : folders) {
       Path file = folder.resolve("grades.csv");

@@ -43,6 +43,22 @@ public record Course(
     return hasTotal() ? new SavedGradingInputs(results) : labs.get(0).saved();
   }
 
+  /** Each lab's rubric by its key, in course order. */
+  Map<String, CourseRubric> rubrics() {
+    Map<String, CourseRubric> rubrics = new LinkedHashMap<>();
+    labs.forEach(lab -> rubrics.put(lab.key(), lab.rubric()));
+    return rubrics;
+  }
+
+  /** The key of the lab that the submissions are certainly for; null if their contents decide. */
+  @Nullable String namedLab() {
+    return labs.stream()
+        .filter(lab -> isLabNamed && lab.isChosen())
+        .map(CourseLab::key)
+        .findFirst()
+        .orElse(null);
+  }
+
   /** Loads the list of people from this course's folder or from a part. */
   CoursePeople people(ResultFolder top) throws IOException {
     Map<String, ResultFolder> folders = new LinkedHashMap<>();
@@ -72,7 +88,7 @@ public record Course(
   }
 
   /** Matches each assignment on a learning platform to the labs whose points it gets. */
-  List<Use> uses(CoursePeople people) throws IOException {
+  List<Use> uploads(CoursePeople people) throws IOException {
     List<Worksheet> sheets = new SavedWorksheets(results).all();
     if (!hasTotal()) {
       Map<Worksheet.Platform, Worksheet> newest = new LinkedHashMap<>();
@@ -81,10 +97,9 @@ public record Course(
           .map(sheet -> new Use(sheet.of(rubric.assignment()), List.of("")))
           .toList();
     }
-    Map<String, CourseRubric> rules = new LinkedHashMap<>();
-    labs.forEach(lab -> rules.put(lab.key(), lab.rubric()));
+
     BigDecimal most = BigDecimal.valueOf(labs.stream().mapToInt(CourseLab::weight).sum());
-    return new CourseTables(people, rubric.assignment(), rules, most).uses(sheets);
+    return new CourseTables(people, rubric.assignment(), rubrics(), most).uses(sheets);
   }
 
   /** The last run's weight, if it stated one, of each lab that has results. */

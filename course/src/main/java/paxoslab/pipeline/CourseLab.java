@@ -11,6 +11,7 @@ import paxoslab.course.grading.WorkerLauncher;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.SubmissionId;
 import paxoslab.store.Assignment;
 
 /**
@@ -64,12 +65,16 @@ public record CourseLab(
     return new SavedGradingInputs(results, name());
   }
 
-  List<InspectedSubmission> held(List<InspectedSubmission> submissions) {
-    return submissions.stream().filter(one -> isChosen && one.labs().containsKey(key)).toList();
+  /** The submissions that this command takes for this lab. */
+  List<SubmissionId> select(List<InspectedSubmission> submissions) {
+    return submissions.stream()
+        .filter(submission -> isChosen && submission.labs().containsKey(key))
+        .map(InspectedSubmission::id)
+        .toList();
   }
 
   /** From the rubric that a folder's results were graded with to this run's. */
-  Repricing repricing(ResultFolder folder, boolean isForAll) throws IOException {
+  Repricing repricing(ResultFolder folder, Repricing.Scope scope) throws IOException {
     Optional<Path> file = new SavedGradingInputs(folder, name()).rubric();
     CourseRubric before;
     try {
@@ -78,6 +83,6 @@ public record CourseLab(
       // The old rubric names something that no longer exists, so more than points has changed.
       before = rubric;
     }
-    return new Repricing(options.job(), before, isForAll);
+    return new Repricing(options.job(), before, scope);
   }
 }

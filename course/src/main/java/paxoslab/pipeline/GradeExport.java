@@ -2,6 +2,7 @@ package paxoslab.pipeline;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -10,74 +11,124 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.CourseException;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.people.Worksheet;
-import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.scores.PointChange;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreHistory;
 import paxoslab.course.versions.CourseTables.Use;
+import paxoslab.course.versions.LabOutcome;
+import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
+import paxoslab.gradebook.StageSum;
 
 /**
- * Applies lateness and manual changes to results, and writes the grades.
+ * Writes the grades. The results folder remembers each of these options for later commands.
  *
- * @param formats those that the user asked for; a folder also keeps those that it has
+ * @param formats those that the user asked for
  * @param publish true to show students the results that the rubric still hides
  * @param stages the results folders of earlier stages, to be added up with this one
  */
 public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path> stages) {
-  LabGrades lab(Course course, CourseLab lab, Roster students, CoursePeople people, List<Use> uses)
+  LabGrades writeLab(
+      Course course, CourseLab lab, LabOutcome outcome, FolderContents contents, List<Use> uploads)
       throws IOException {
     ResultFolder folder = lab.results();
+    Roster students = outcome.roster();
     lab.saved().keep(students);
+    new UngradedList(folder).write(outcome.decisions(VersionVerdict.UNGRADED), lab.rubric().zone());
     if (course.hasTotal()) {
-      CourseBook.removeStale(course.results(), folder, uses);
+      CourseBook.removeStale(course.results(), folder, uploads);
     }
     List<Worksheet> sheets =
-        uses.stream().filter(use -> use.labs().equals(List.of(lab.key()))).map(Use::sheet).toList();
+        uploads.stream()
+            .filter(use -> use.labs().equals(List.of(lab.key())))
+            .map(Use::sheet)
+            .toList();
     Set<ExportFormat> all = Gradebook.written(folder);
     all.addAll(formats);
     Roster roster = students;
     for (Worksheet sheet : sheets) {
       all.add(ExportFormat.of(sheet.platform()));
       if (sheet.isMoodles() || sheets.size() == 1) {
-        roster = students.numbered(sheet, people);
+        roster = students.numbered(sheet, contents.facts.people);
       }
     }
-    Map<Student, List<PointChange>> changes = PointChange.in(folder, roster, people, lab.key());
-    List<GradeResult> results = folder.all();
+    Map<Integer, String> platformIds = new HashMap<>();
+    roster.students().forEach(student -> platformIds.put(student.person(), student.id()));
     List<Grade> grades = new ArrayList<>();
-    for (GradeResult result : results) {
-      for (Student student : roster.students(result.submission())) {
-        grades.add(
-            Grade.of(result, student, lab.rubric(), changes.getOrDefault(student, List.of())));
-      }
+    for (Grade grade : outcome.grades()) {
+      grades.add(
+          grade.withStudent(
+              grade.student().withId(platformIds.getOrDefault(grade.student().person(), ""))));
     }
+    // A lab that has only drafts is still to be handed in, so it must not stay published.
+    boolean isCollected =
+        course.isLabNamed() || outcome.decisions().stream().anyMatch(version -> !version.isDraft);
+    if (publish && lab.isChosen() && isCollected) {
+      lab.saved().savePublished();
+    }
+    boolean isPublished = publish || lab.saved().isPublished();
     Instant now = Instant.now();
     List<ResultFolder> replaced = folder.earlier().recent();
     ScoreHistory history = ScoreHistory.of(folder, replaced.isEmpty() ? null : replaced.get(0));
     Gradebook book =
         new Gradebook(
-            folder, lab.rubric(), now, publish, lab.rubric().closes(roster.students()), sheets);
+            folder, lab.rubric(), now, isPublished, lab.rubric().closes(roster.students()), sheets);
     List<Path> files = book.write(all, grades);
     List<ScoreChange> changed =
         history.add(grades, lab.rubric().zone().at(now), System.getProperty("user.name"));
     folder.earlier().closeRecent();
-    return new LabGrades(lab, roster, results, grades, book, all, files, changed, replaced);
+    return new LabGrades(
+        lab,
+        outcome,
+        contents.store(lab).currentResults(),
+        grades,
+        book,
+        all,
+        files,
+        changed,
+        replaced);
+  }
+
+  private List<Path> earlierStages(Course course) throws IOException {
+    return stages.isEmpty() ? course.saved().earlierStages() : stages;
+  }
+
+  void checkStages(Course course) throws IOException {
+    for (Path stage : earlierStages(course)) {
+      if (stages.isEmpty() && !Files.isDirectory(stage)) {
+        throw new CourseException(
+            "the earlier stage %s is gone; name byLab folder with --after, or delete %s"
+                .formatted(stage, course.results().root().resolve(SavedGradingInputs.AFTER)));
+      }
+    }
+    var unused = StageSum.read(earlierStages(course));
+  }
+
+  /** Writes {@code sum.csv} if there are earlier stages. */
+  Optional<Path> writeStageSum(Course course, CoursePeople people) throws IOException {
+    List<Path> folders = new ArrayList<>(earlierStages(course));
+    if (folders.isEmpty()) {
+      return Optional.empty();
+    }
+    course.saved().saveEarlierStages(folders);
+    folders.add(course.results().root());
+    return Optional.of(StageSum.write(course.results(), folders, people));
   }
 
   /** Adds up each student's labs. */
-  CourseBook total(Course course, List<LabGrades> labs, CoursePeople people, List<Use> uses) {
+  CourseBook total(Course course, List<LabGrades> labs, CoursePeople people, List<Use> uploads) {
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
     Set<Grade> partlyHidden = new HashSet<>();
     for (LabGrades lab : labs) {
@@ -92,9 +143,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     }
     List<CourseTotal.Row> rows = new ArrayList<>();
     for (Student student : people.students(byPerson.keySet())) {
-      Map<String, Grade> its = byPerson.getOrDefault(student.person(), Map.of());
+      Map<String, Grade> byLab = byPerson.getOrDefault(student.person(), Map.of());
       List<@Nullable Grade> row = new ArrayList<>();
-      course.labs().forEach(lab -> row.add(its.get(lab.key())));
+      course.labs().forEach(lab -> row.add(byLab.get(lab.key())));
       rows.add(new CourseTotal.Row(student, row));
     }
     List<CourseTotal.Lab> columns = new ArrayList<>();
@@ -110,7 +161,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
         course.rubric().assignment(),
         new CourseTotal(columns, rows),
         partlyHidden,
-        uses,
+        uploads,
         people::person);
   }
 }

@@ -5,267 +5,191 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Student;
+import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.grading.Repricing;
-import paxoslab.course.people.CoursePeople;
-import paxoslab.course.people.LabStudents;
-import paxoslab.course.people.Roster;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.scores.PointChange;
+import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.CourseTables.Use;
+import paxoslab.course.versions.Delivery;
+import paxoslab.course.versions.DeliveryRecorder;
 import paxoslab.course.versions.InspectedSubmission;
-import paxoslab.course.versions.IntendedLabs;
-import paxoslab.course.versions.LabPlan;
+import paxoslab.course.versions.LabOutcome;
+import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
-import paxoslab.gradebook.StageSum;
 
 /**
- * Turns submissions into grades: finds their authors, gets their results, decides which versions
- * count, applies lateness and manual changes, and writes the files. {@link SubmittedFiles} and
- * {@link PartMerge} lock the results folder and feed it.
+ * One command's work on a results folder, which stays locked meanwhile. Every command takes the
+ * same steps:
+ *
+ * <ol>
+ *   <li>{@link #add} its submissions and rosters to the folder's facts, in memory.
+ *   <li>{@link #commit} checks the facts, and only then writes to the folder.
+ *   <li>Add results: {@link SubmittedFiles} runs the tests, and {@link PartMerge} copies them from
+ *       parts.
+ *   <li>{@link #writeGrades} computes all grades from all facts.
+ * </ol>
  */
-public record GradingPipeline(Course course, GradeExport export, PipelineListener listener) {
-  /**
-   * How a pass ended.
-   *
-   * @param isFinished false if it was interrupted
-   * @param missing the names of the submissions that were left out for lack of a result
-   */
-  record Outcome(boolean isFinished, Set<String> missing) {}
+public final class GradingPipeline implements Closeable {
+  final Course course;
+  final PipelineListener listener;
+  final FolderContents contents;
+  final HandedInFolder handedIn;
+  private final GradeExport export;
+  private final List<Closeable> locks = new ArrayList<>();
 
-  private record Planned(CourseLab lab, LabPlan plan) {}
+  /** The platforms' worksheets that this command brings, oldest first. */
+  final List<Worksheet> worksheets = new ArrayList<>();
 
-  Outcome run(Delivery delivery, ResultSource source) throws IOException, InterruptedException {
-    Path changes = course.results().root().resolve(ResultFolder.CHANGES);
-    if (course.hasTotal() && Files.exists(changes)) {
-      throw new CourseException(
-          "%s can't be applied, because each lab has its own file; move its rows into %s/LAB/%s"
-              .formatted(changes, ResultFolder.LABS, ResultFolder.CHANGES));
-    }
-    RosterFile roster = readRoster(delivery);
-    Optional<Worksheet> worksheet = worksheet(delivery.roster());
-    CoursePeople people = course.people(course.results());
-    List<Planned> plans = plan(delivery, people, roster);
-    Set<String> missing = postponeMissing(plans, source);
-    List<Closeable> locks = new ArrayList<>();
+  /** The submissions that this command brings. */
+  private final Map<SubmissionId, InspectedSubmission> delivered = new LinkedHashMap<>();
+
+  /** Locks and reads the course's results folder. */
+  public GradingPipeline(Course course, GradeExport export, PipelineListener listener)
+      throws IOException {
+    this.course = course;
+    this.export = export;
+    this.listener = listener;
+    handedIn = new HandedInFolder(course.results());
+    locks.add(course.results().lock());
     try {
-      for (Planned each : plans) {
-        if (course.hasTotal()) {
-          locks.add(each.lab.results().lock());
+      contents = new FolderContents(course, course.results());
+      for (CourseLab lab : course.labs()) {
+        if (!Files.exists(new UngradedList(lab.results()).file())) {
+          contents.facts.forgetUngraded(lab.key(), contents.store(lab).results());
         }
-        source.check(each.lab);
       }
-      if (!settle(plans, delivery, source, people)) {
-        return new Outcome(false, missing);
-      }
-      if (worksheet.isPresent()) {
-        new SavedWorksheets(course.results()).keep(worksheet.get());
-      }
-      saveDecisions(plans, source, people);
-      return new Outcome(write(plans, delivery, source, people, missing), missing);
-    } finally {
-      for (Closeable lock : locks) {
-        lock.close();
-      }
+    } catch (IOException | RuntimeException e) {
+      close();
+      throw e;
     }
   }
 
-  private @Nullable RosterFile readRoster(Delivery delivery) throws IOException {
+  void add(Delivery delivery) throws IOException {
     Path file = delivery.roster();
-    if (file == null) {
-      return null;
+    RosterFile roster = null;
+    if (file != null) {
+      roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
+      listener.rosterRead(file, roster, delivery.students());
+      // Choosing the assignment rejects a worksheet that a single lab can't fill in.
+      Worksheet.read(file)
+          .map(sheet -> course.hasTotal() ? sheet : sheet.of(course.rubric().assignment()))
+          .ifPresent(worksheets::add);
     }
-    List<Student> handedIn =
-        course.labs().stream().flatMap(lab -> delivery.students().apply(lab).stream()).toList();
-    RosterFile roster =
-        RosterFile.read(
-            file, handedIn.stream().map(Student::submission).toList(), course.rubric().zone());
-    listener.rosterRead(file, roster, handedIn);
-    return roster;
+    new DeliveryRecorder(contents.facts, delivery, roster, course.namedLab()).record();
+    delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }
 
-  /** The roster as a platform's worksheet. One that a single lab can't fill in is rejected here. */
-  private Optional<Worksheet> worksheet(@Nullable Path roster) throws IOException {
-    Optional<Worksheet> sheet = roster == null ? Optional.empty() : Worksheet.read(roster);
-    return course.hasTotal() ? sheet : sheet.map(one -> one.of(course.rubric().assignment()));
+  /** The submissions that a delivery's roster describes. */
+  private List<String> submissionNames(Delivery delivery) {
+    return delivery.students().isEmpty()
+        ? contents.facts.countingSubmissions().stream().map(InspectedSubmission::name).toList()
+        : delivery.students().stream().map(Student::submission).toList();
   }
 
-  /** Finds the authors, and plans each lab that has a new submission or an existing result. */
-  private List<Planned> plan(Delivery delivery, CoursePeople people, @Nullable RosterFile roster)
-      throws IOException {
-    if (roster != null) {
-      people.list(roster);
+  /** The labs that have versions or a folder. */
+  List<CourseLab> begunLabs() {
+    return course.labs().stream()
+        .filter(lab -> lab.results().exists() || !contents.facts.submissions(lab.key()).isEmpty())
+        .toList();
+  }
+
+  /** Saves the facts and options before any test runs, so that an interruption loses none. */
+  void commit(Repricing.Scope repricingScope) throws IOException {
+    Map<CourseLab, Repricing> repricings = new LinkedHashMap<>();
+    for (CourseLab lab : begunLabs()) {
+      repricings.put(lab, lab.repricing(lab.results(), repricingScope));
     }
-    if (delivery.kind() == Delivery.Kind.KNOWN) {
-      people.works().keepOrder();
-    }
-    List<IntendedLabs.Lab> held = new ArrayList<>();
-    List<List<Student>> authors = new ArrayList<>();
-    for (CourseLab lab : course.labs()) {
-      List<InspectedSubmission> its = lab.held(delivery.submissions());
-      Set<String> names = its.stream().map(InspectedSubmission::name).collect(Collectors.toSet());
-      people.hold(lab.key(), names);
-      held.add(new IntendedLabs.Lab(lab.key(), lab.rubric(), lab.results(), its));
-      authors.add(
-          delivery.students().apply(lab).stream()
-              .filter(one -> names.contains(one.submission()))
-              .toList());
-    }
-    List<Integer> active = new ArrayList<>();
-    for (int i = 0; i < held.size(); i++) {
-      IntendedLabs.Lab lab = held.get(i);
-      if (!lab.held().isEmpty() || lab.results().exists()) {
-        people.handedIn(lab.name(), lab.results(), authors.get(i), roster, delivery.again());
-        active.add(i);
+    checkChanges();
+    export.checkStages(course);
+
+    for (CourseLab lab : begunLabs()) {
+      if (course.hasTotal()) {
+        locks.add(lab.results().lock());
       }
+      contents.facts.reserveResultNames(lab.key(), lab.results().names());
     }
-    IntendedLabs intended = new IntendedLabs(held, people);
-    Set<String> forced = course.isLabNamed() ? null : delivery.again();
-    List<Planned> plans = new ArrayList<>();
-    for (int i : active) {
-      CourseLab lab = course.labs().get(i);
-      LabStudents students =
-          new LabStudents(people, lab.key(), roster, authors.get(i), lab.saved().roster());
-      plans.add(new Planned(lab, new LabPlan(held.get(i), intended, students, forced)));
+    handedIn.commit(listener::note);
+    contents.facts.save(course.results());
+    for (Worksheet sheet : worksheets) {
+      new SavedWorksheets(course.results()).keep(sheet);
     }
-    return plans;
-  }
-
-  /** A submission that lacks one result waits in all labs, because they are decided together. */
-  private static Set<String> postponeMissing(List<Planned> plans, ResultSource source) {
-    Set<String> missing = new HashSet<>();
-    for (Planned each : plans) {
-      for (InspectedSubmission submission : each.plan.candidates()) {
-        if (!source.has(each.lab, submission)) {
-          missing.add(submission.name());
-        }
-      }
-    }
-    plans.forEach(each -> each.plan.postpone(missing));
-    return missing;
-  }
-
-  /** Decides which versions count, without changing a grade; returns false if interrupted. */
-  private boolean settle(
-      List<Planned> plans, Delivery delivery, ResultSource source, CoursePeople people)
-      throws IOException, InterruptedException {
-    for (Planned each : plans) {
-      Map<String, InspectedSubmission> trials =
-          each.plan.trials(delivery.kind() == Delivery.Kind.SHARD);
-      if (!trials.isEmpty()) {
-        if (source.runsTests()) {
-          listener.trialsBegin(each.lab);
-        }
-        if (!source.supply(each.lab, each.lab.results().trials(), trials)) {
-          return false;
-        }
-      }
-      each.plan.settle();
-      // Reject a faulty changes.csv now, and not after hours of grading.
-      var unused = PointChange.in(each.lab.results(), students(each.plan), people, each.lab.key());
-    }
-    return true;
-  }
-
-  /** In a folder of one lab, a roster's dates also apply to the students who submitted earlier. */
-  private Roster students(LabPlan plan) {
-    return course.hasTotal() ? plan.students() : plan.students.now();
-  }
-
-  /** Saves all labs' decisions before any further test runs, so that an interruption loses none. */
-  private void saveDecisions(List<Planned> plans, ResultSource source, CoursePeople people)
-      throws IOException {
-    people.keep(course.results());
     if (course.hasTotal()) {
       listener.weightsReplaced(course.savedWeights());
       course.saved().saveRubric(course.rubricFile());
     }
-    for (Planned each : plans) {
-      CourseLab lab = each.lab;
-      Map<String, StoredResult> changed = new TreeMap<>();
-      Repricing points = lab.repricing(lab.results(), !source.runsTests());
-      if (points.changesOnlyPoints()) {
-        changed.putAll(StoredResult.in(lab.results(), points));
-        changed.values().removeIf(one -> !one.isRepriced());
-      }
-      if (!changed.isEmpty()) {
+    for (Map.Entry<CourseLab, Repricing> entry : repricings.entrySet()) {
+      CourseLab lab = entry.getKey();
+      if (entry.getValue().changesOnlyPoints() && contents.store(lab).reprice(entry.getValue())) {
         listener.note(lab.title() + ": the rubric changes only points, so no test is run again");
       }
-      Map<String, StoredResult> trials = StoredResult.in(lab.results().trials());
-      each.plan.adopted.forEach((place, name) -> changed.put(place, trials.get(name)));
-      StoredResult.copy(changed, lab.results());
       lab.options().save(lab.saved());
-      if (!each.plan.adopted.isEmpty()) {
-        lab.saved().keep(students(each.plan));
-      }
+      contents.changes(lab).save();
     }
   }
 
-  /** Gets the remaining results and writes the grades, lab by lab; returns false if interrupted. */
-  private boolean write(
-      List<Planned> plans,
-      Delivery delivery,
-      ResultSource source,
-      CoursePeople people,
-      Set<String> missing)
-      throws IOException, InterruptedException {
-    List<Use> uses = course.uses(people);
+  /** Rejects a faulty {@code changes.csv} now, and not after hours of grading. */
+  private void checkChanges() throws IOException {
+    Path misplaced = course.results().root().resolve(ResultFolder.CHANGES);
+    if (course.hasTotal() && Files.exists(misplaced)) {
+      throw new CourseException(
+          "%s can't be applied, because each lab has its own file; move its rows into %s/LAB/%s"
+              .formatted(misplaced, ResultFolder.LABS, ResultFolder.CHANGES));
+    }
+    var unused = contents.outcomes();
+  }
+
+  /**
+   * Computes the grades, moves the results that count into place, and writes all tables and pages.
+   */
+  List<LabGrades> writeGrades() throws IOException {
+    CourseFacts facts = contents.facts;
+    Map<String, LabOutcome> outcomes = contents.outcomes();
+    outcomes.forEach(facts::recordResultNames);
+    facts.save(course.results());
+
+    List<Use> uploads = course.uploads(facts.people);
     List<LabGrades> labs = new ArrayList<>();
-    Map<LabStudents, Roster> dated = new LinkedHashMap<>();
-    Set<String> handled = new HashSet<>(missing);
-    for (Planned each : plans) {
-      listener.labBegins(each.lab);
-      if (!source.supply(each.lab, each.lab.results(), each.plan.submissions)) {
-        return false;
-      }
-      Roster students = students(each.plan);
-      LabGrades grades = export.lab(course, each.lab, students, people, uses);
-      if (!source.runsTests()) {
-        warnAboutOldPoints(grades);
-      }
-      listener.labWritten(grades, each.plan);
+    Map<SubmissionId, InspectedSubmission> unused = new LinkedHashMap<>(delivered);
+    for (CourseLab lab : begunLabs()) {
+      LabOutcome outcome = Objects.requireNonNull(outcomes.get(lab.key()));
+      contents.store(lab).makeCurrent(outcome.counting());
+      LabGrades grades = export.writeLab(course, lab, outcome, contents, uploads);
+      facts.recordVerdicts(outcome);
+      listener.labWritten(grades, lab.isChosen() ? delivered.keySet() : Set.of());
       labs.add(grades);
-      dated.put(each.plan.students, students);
-      each.plan.candidates().forEach(one -> handled.add(one.name()));
+      unused.keySet().removeAll(outcome.relevantFiles());
     }
-    people.savePendingDates(course.results(), dated);
-    listener.notGraded(
-        delivery.submissions().stream().filter(one -> !handled.contains(one.name())).toList());
+    listener.notGraded(List.copyOf(unused.values()));
     if (course.hasTotal()) {
-      CourseBook book = export.total(course, labs, people, uses);
-      CourseBook.removeStale(course.results(), course.results(), uses);
+      CourseBook book = export.total(course, labs, facts.people, uploads);
+      CourseBook.removeStale(course.results(), course.results(), uploads);
       listener.totalWritten(book, book.write());
-    } else if (!export.stages().isEmpty()) {
-      List<Path> stages = new ArrayList<>(export.stages());
-      stages.add(course.results().root());
-      listener.stageSumWritten(StageSum.write(course.results(), stages, people));
-      people.keep(course.results());
+    } else {
+      export.writeStageSum(course, facts.people).ifPresent(listener::stageSumWritten);
     }
-    listener.finished(people);
-    return true;
+    facts.save(course.results());
+    listener.finished(facts.people, labs);
+    return labs;
   }
 
-  private void warnAboutOldPoints(LabGrades grades) throws IOException {
-    CourseLab lab = grades.lab();
-    long count =
-        new Repricing(lab.options().job(), lab.rubric(), true).countOutdated(grades.results());
-    if (count > 0) {
-      listener.warn(
-          "%s: %s the points of another rubric; to change them, grade again with this one"
-              .formatted(lab.title(), count == 1 ? "1 result has" : count + " results have"));
+  @Override
+  public void close() throws IOException {
+    try {
+      handedIn.close();
+    } finally {
+      for (Closeable lock : locks) {
+        lock.close();
+      }
     }
   }
 }

@@ -1,184 +1,228 @@
 package paxoslab.pipeline;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import paxoslab.course.CourseException;
-import paxoslab.course.Student;
-import paxoslab.course.people.Roster;
+import paxoslab.course.grading.Repricing;
+import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
+import paxoslab.course.scores.ScoreHistory;
+import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.ResultImporter;
+import paxoslab.course.versions.SubmissionId;
 
 /**
- * Feeds the pipeline with saved results: those of parts, of an earlier command, or the folder's
- * own.
+ * Feeds the pipeline with saved results: those of parts, or those that an earlier command replaced.
+ * With no folders, it only adds the roster and writes the grades again.
  */
 public final class PartMerge {
+  /** A download with its submissions, and its parts' results in each lab. */
+  private record MergedDownload(
+      ShardedDownload shards, List<InspectedSubmission> submissions, List<PartResults> results) {}
+
   private final GradingPipeline pipeline;
   private final Course course;
   private final PipelineListener listener;
-  private final List<ShardedDownload.Part> shards = new ArrayList<>();
-  private final List<ResultFolder> unrecorded = new ArrayList<>();
-  private final List<ResultFolder> earlier = new ArrayList<>();
-  private final Set<ResultFolder> merged = new TreeSet<>(Comparator.comparing(ResultFolder::root));
+  private final MergedFolders folders;
 
-  /** Finds out what each folder is. With no folders, the merge only writes the grades again. */
-  public PartMerge(GradingPipeline pipeline, List<ResultFolder> folders) throws IOException {
+  /** The results to copy, oldest download first. */
+  private final List<PartResults> incoming = new ArrayList<>();
+
+  public PartMerge(GradingPipeline pipeline, MergedFolders folders) {
     this.pipeline = pipeline;
-    course = pipeline.course();
-    listener = pipeline.listener();
-    Set<Path> seen = new HashSet<>();
-    List<ResultFolder> unusable = new ArrayList<>();
-    for (ResultFolder folder : folders) {
-      if (!folder.exists() && !course.hasResults(folder)) {
-        unusable.add(folder);
-      } else if (seen.add(folder.root().toRealPath())) {
-        classify(folder);
-      }
-    }
-    for (ResultFolder folder : unusable) {
-      if (shards.isEmpty()) {
-        throw withoutResults(folder);
-      }
-      listener.notAPart(folder);
-    }
-    boolean hasResults =
-        !shards.isEmpty() || !earlier.isEmpty() || course.hasResults(course.results());
-    for (ResultFolder folder : unrecorded) {
-      hasResults |= course.hasResults(folder);
-    }
-    if (!hasResults) {
-      throw folders.isEmpty()
-          ? new CourseException("no submissions; name some, or their directory with --in")
-          : withoutResults(folders.get(0));
-    }
-  }
-
-  private void classify(ResultFolder folder) throws IOException {
-    for (CourseLab lab : course.labs()) {
-      boolean isEarlier = lab.results().earlier().contains(folder);
-      ResultFolder its = isEarlier ? folder : lab.in(folder);
-      for (String name : its.damaged()) {
-        throw new CourseException(
-            "%s is damaged; grade %s there again with --regrade %2$s, or delete its folder"
-                .formatted(its.file(name), name));
-      }
-      if (isEarlier) {
-        earlier.add(folder);
-        return;
-      }
-    }
-    Optional<PartRecord> record = PartRecord.read(folder);
-    boolean isOfOneLab =
-        !folder.names().isEmpty() || record.filter(its -> !its.lab().isEmpty()).isPresent();
-    if (course.hasTotal() && isOfOneLab && !folder.hasLabs()) {
-      throw withoutResults(folder);
-    } else if (record.isPresent()) {
-      shards.add(new ShardedDownload.Part(folder, record.get()));
-    } else if (!isTarget(folder)) {
-      unrecorded.add(folder);
-    }
-    if (folder.isWithoutHiddenFiles()) {
-      listener.warn(
-          folder.root()
-              + " has lost its hidden files, which hold the roster and rubric; copy them too, or name both with --roster and --rubric");
-    }
-  }
-
-  private boolean isTarget(ResultFolder folder) throws IOException {
-    Path target = course.results().root();
-    return Files.exists(target) && Files.isSameFile(folder.root(), target);
-  }
-
-  private CourseException withoutResults(ResultFolder folder) {
-    if (!course.hasTotal()) {
-      return new CourseException(folder.root() + ": there are no results in it");
-    }
-    return new CourseException(
-        "%s has no results of this course; name a shard's folder, or one like %s"
-            .formatted(folder.root(), course.results().lab("LAB").root().resolve("earlier/1")));
+    this.course = pipeline.course;
+    this.listener = pipeline.listener;
+    this.folders = folders;
   }
 
   /** Merges and writes the grades; {@code roster} is null to use the parts'. */
-  public void run(@Nullable Path roster) throws IOException, InterruptedException {
-    try (Closeable lock = course.results().lock()) {
-      for (CourseLab lab : course.labs()) {
-        restore(lab);
+  public void run(@Nullable Path roster) throws IOException {
+    boolean isNewFolder = !course.hasResults(course.results());
+    if (!folders.unrecorded.isEmpty()) {
+      addUnrecorded(roster);
+    } else if (folders.shards.isEmpty() && roster != null) {
+      pipeline.add(Delivery.rosterOnly(roster));
+      if (!course.isLabNamed()) {
+        listener.warn("the dates in " + roster + " change no grade; name their lab with --lab");
       }
-      if (!unrecorded.isEmpty()) {
-        UnrecordedParts parts = new UnrecordedParts(course, unrecorded);
-        PartResults results = checkedResults(unrecorded, parts.submissions());
-        parts.adopt();
-        listener.unrecorded(unrecorded);
-        pipeline.run(parts.deliver(roster), results);
-      } else if (shards.isEmpty()) {
-        // A roster's dates apply to the saved results only if it is clear which lab they are for.
-        boolean hasNewDates = roster != null && course.isLabNamed();
-        Delivery own =
-            new UnrecordedParts(course, hasNewDates ? List.of(course.results()) : List.of())
-                .deliver(roster);
-        pipeline.run(own, new PartResults(course, List.of(), own.submissions()));
-        if (roster != null && !hasNewDates) {
-          listener.warn("the dates in " + roster + " change no grade; name their lab with --lab");
-        }
+    }
+    List<MergedDownload> downloads = addShards(roster);
+    checkIncoming();
+
+    pipeline.commit(Repricing.Scope.ALL);
+    for (CourseLab lab : pipeline.begunLabs()) {
+      restore(lab);
+      if (isNewFolder) {
+        ScoreHistory.merge(lab.results(), folders.unrecorded.stream().map(lab::in).toList());
       }
-      for (ShardedDownload download : ShardedDownload.group(shards)) {
-        Delivery delivery = download.deliver(course, roster, listener);
-        PartResults results = checkedResults(download.folders(), delivery.submissions());
-        download.explain(pipeline.run(delivery, results).missing()).forEach(listener::missing);
-      }
+    }
+    for (PartResults results : incoming) {
+      pipeline.contents.store(results.lab).add(results.found);
+    }
+    List<LabGrades> labs = pipeline.writeGrades();
+    for (LabGrades grades : labs) {
+      warnAboutOldPoints(grades);
+    }
+    for (MergedDownload download : downloads) {
+      download.shards.explain(missing(download, labs)).forEach(listener::missing);
     }
   }
 
-  /** Looks up the results of some parts and, if they fit, adds those parts' manual changes. */
-  private PartResults checkedResults(
-      List<ResultFolder> parts, List<InspectedSubmission> submissions) throws IOException {
-    PartResults results = new PartResults(course, parts, submissions);
-    for (CourseLab lab : course.labs()) {
-      results.check(lab);
+  private void addUnrecorded(@Nullable Path roster) throws IOException {
+    List<FolderContents> parts = read(folders.unrecorded);
+    for (PartResults results : collect(parts, new UnrecordedParts(parts).addTo(pipeline, roster))) {
+      for (FolderContents part : parts) {
+        results.addRemaining(part);
+      }
     }
-    merged.addAll(parts);
-    for (CourseLab lab : course.labs()) {
-      lab.saved().adoptChanges(merged.stream().map(lab::in).toList());
+    listener.unrecorded(folders.unrecorded);
+  }
+
+  private List<MergedDownload> addShards(@Nullable Path roster) throws IOException {
+    List<MergedDownload> merged = new ArrayList<>();
+    Deque<ShardedDownload> newer = new ArrayDeque<>(ShardedDownload.group(folders.shards));
+    while (!newer.isEmpty()) {
+      ShardedDownload download = newer.removeFirst();
+      Delivery delivery = download.deliver(pipeline, roster);
+      // A roster has one time for each name, which can only be that of the newest files.
+      Set<String> resubmitted = roster == null ? Set.of() : download.namesReusedIn(newer);
+      if (!resubmitted.isEmpty()) {
+        pipeline.add(
+            delivery.part(
+                submission -> resubmitted.contains(submission.name()), download.roster()));
+      }
+      pipeline.add(
+          delivery.part(submission -> !resubmitted.contains(submission.name()), delivery.roster()));
+      merged.add(
+          new MergedDownload(
+              download,
+              delivery.submissions(),
+              collect(read(download.folders()), delivery.submissions())));
     }
-    return results;
+    return merged;
+  }
+
+  private List<FolderContents> read(List<ResultFolder> parts) throws IOException {
+    List<FolderContents> contents = new ArrayList<>();
+    for (ResultFolder part : parts) {
+      contents.add(new FolderContents(course, part));
+    }
+    return contents;
+  }
+
+  /** Takes the parts' results of these submissions, and their manual changes. */
+  private List<PartResults> collect(
+      List<FolderContents> parts, List<InspectedSubmission> submissions) throws IOException {
+    List<PartResults> byLab = new ArrayList<>();
+    for (CourseLab lab : pipeline.begunLabs()) {
+      PartResults results = new PartResults(lab);
+      for (FolderContents part : parts) {
+        results.addListed(part, submissions);
+        for (PointChange.Row row : pipeline.contents.changes(lab).addAll(part.changes(lab))) {
+          listener.warn(
+              "%s isn't merged, because %s has that change with other points; correct it there"
+                  .formatted(row.location(), lab.results().root().resolve(ResultFolder.CHANGES)));
+        }
+      }
+      byLab.add(results);
+    }
+    incoming.addAll(byLab);
+    return byLab;
   }
 
   /**
-   * Restores replaced results unchanged, whichever version, tests and rubric produced them. Another
-   * version of a submission comes back with its dates. The first folder that has a result counts.
+   * Checks that each download's results can replace the folder's, and those of the downloads before
+   * it.
+   */
+  private void checkIncoming() {
+    Map<String, List<GradeResult>> existing = new HashMap<>();
+    for (PartResults results : incoming) {
+      CourseLab lab = results.lab;
+      List<GradeResult> before =
+          existing.computeIfAbsent(
+              lab.key(), key -> new ArrayList<>(pipeline.contents.store(lab).currentResults()));
+      results
+          .sample()
+          .ifPresent(
+              sample -> {
+                lab.results()
+                    .requireReplaceable(
+                        before, sample.graded(), sample.basis(), lab.options().knownTests());
+                before.add(sample);
+              });
+    }
+  }
+
+  /**
+   * Restores replaced results unchanged, whatever produced them. The first folder that has a result
+   * counts.
    */
   private void restore(CourseLab lab) throws IOException {
     Map<String, StoredResult> restored = new TreeMap<>();
-    List<Student> dates = new ArrayList<>();
-    for (ResultFolder folder : earlier) {
-      if (!lab.results().earlier().contains(folder)) {
-        continue;
+    for (ResultFolder folder : folders.earlier) {
+      if (lab.results().earlier().contains(folder)) {
+        Map<String, String> digests = new HashMap<>();
+        StoredResult.in(folder)
+            .forEach(
+                (name, stored) -> {
+                  if (restored.putIfAbsent(name, stored) == null) {
+                    digests.put(name, stored.result().basis().submission());
+                  }
+                });
+        SavedGradingInputs dates =
+            Files.exists(folder.roster()) ? new SavedGradingInputs(folder) : lab.saved();
+        new ResultImporter(pipeline.contents.facts, lab.key(), dates.roster())
+            .restore(digests, lab.results().names());
       }
-      Roster then = new Roster(new SavedGradingInputs(folder).roster().students(), true);
-      for (StoredResult old : StoredResult.in(folder).values()) {
-        String name = old.result().submission();
-        String digest = lab.results().read(name).map(now -> now.basis().submission()).orElse("");
-        if (restored.putIfAbsent(name, old) == null
-            && !digest.equals(old.result().basis().submission())) {
-          dates.addAll(then.students(name));
+    }
+    pipeline.contents.store(lab).replace(restored);
+  }
+
+  /**
+   * The names of a download's submissions that may count, and have no result that fits its parts'.
+   */
+  private Set<String> missing(MergedDownload download, List<LabGrades> labs) throws IOException {
+    Map<String, Set<SubmissionId>> relevant = new HashMap<>();
+    labs.forEach(grades -> relevant.put(grades.lab().key(), grades.outcome().relevantFiles()));
+    Set<String> names = new HashSet<>();
+    for (PartResults results : download.results) {
+      Map<SubmissionId, StoredResult> stored = pipeline.contents.store(results.lab).all();
+      for (SubmissionId files : results.lab.select(download.submissions)) {
+        boolean hasResult =
+            results.found.containsKey(files)
+                || (stored.containsKey(files) && results.fits(stored.get(files).result()));
+        if (!hasResult && relevant.getOrDefault(results.lab.key(), Set.of()).contains(files)) {
+          names.add(files.name());
         }
       }
     }
-    StoredResult.copy(restored, lab.results());
-    if (!dates.isEmpty()) {
-      lab.saved().keep(lab.saved().roster().and(new Roster(dates, false)));
+    return names;
+  }
+
+  private void warnAboutOldPoints(LabGrades grades) throws IOException {
+    CourseLab lab = grades.lab();
+    List<GradeResult> counting =
+        Grade.bySubmission(grades.grades()).stream().map(Grade::result).toList();
+    long count =
+        new Repricing(lab.options().job(), lab.rubric(), Repricing.Scope.ALL)
+            .countOutdated(counting);
+    if (count > 0) {
+      listener.warn(
+          "%s: %s the points of another rubric; to change them, grade again with this one"
+              .formatted(lab.title(), count == 1 ? "1 result has" : count + " results have"));
     }
   }
 }

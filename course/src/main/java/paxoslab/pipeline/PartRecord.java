@@ -1,11 +1,6 @@
 package paxoslab.pipeline;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonDeserializer;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonPrimitive;
-import com.google.gson.JsonSerializer;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -21,6 +18,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.InstantJson;
 import paxoslab.course.Student;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.ResultFolder;
@@ -53,19 +51,9 @@ public record PartRecord(
   private static final String FILE = ".part.json";
   private static final String ROSTER = ".part-roster";
   private static final int VERSION = 1;
-  private static final Gson GSON =
-      new GsonBuilder()
-          .registerTypeAdapter(
-              Instant.class,
-              (JsonSerializer<Instant>) (time, type, context) -> new JsonPrimitive(time.toString()))
-          .registerTypeAdapter(
-              Instant.class,
-              (JsonDeserializer<Instant>)
-                  (json, type, context) -> Instant.parse(json.getAsString()))
-          .create();
 
-  /** Records that a shard starts or resumes in a course's folder. */
-  static PartRecord begin(
+  /** The record for a shard that starts or resumes in a course's folder. It isn't written yet. */
+  static PartRecord plan(
       Course course,
       Shard shard,
       List<InspectedSubmission> submissions,
@@ -89,20 +77,35 @@ public record PartRecord(
     }
     if (roster != null && Files.isRegularFile(roster)) {
       copy = roster.getFileName().toString();
-      WholeFile.writeSafely(
-          course.results().root().resolve(ROSTER).resolve(copy), Files.readAllBytes(roster));
     }
     String lab = course.hasTotal() ? "" : course.labs().get(0).name();
-    PartRecord begun =
-        new PartRecord(
-            VERSION, lab, shard, false, isReused, listed, submissions, students, share, copy);
-    begun.write(course.results());
-    return begun;
+    return new PartRecord(
+        VERSION, lab, shard, false, isReused, listed, submissions, students, share, copy);
+  }
+
+  /** Writes the record, and a copy of the shard's roster. */
+  void begin(ResultFolder folder, @Nullable Path rosterFile) throws IOException {
+    if (rosterFile != null) {
+      WholeFile.writeSafely(
+          folder.root().resolve(ROSTER).resolve(roster), Files.readAllBytes(rosterFile));
+    }
+    write(folder);
   }
 
   /** False for another download, in which most submissions differ. */
   boolean isSameDownload(List<InspectedSubmission> now) {
-    return 2 * submissions.stream().filter(Set.copyOf(now)::contains).count() >= submissions.size();
+
+    Map<String, InspectedSubmission> byName = new HashMap<>();
+    now.forEach(submission -> byName.put(submission.name(), submission));
+    int same = 0;
+    for (InspectedSubmission listed : submissions) {
+      InspectedSubmission other = byName.get(listed.name());
+      // An archive becomes a folder when the staff repair it.
+      if (other != null && (other.equals(listed) || other.isFolder() != listed.isFolder())) {
+        same++;
+      }
+    }
+    return 2 * same >= submissions.size();
   }
 
   void finish(ResultFolder folder) throws IOException {
@@ -113,7 +116,8 @@ public record PartRecord(
 
   private void write(ResultFolder folder) throws IOException {
     WholeFile.writeSafely(
-        folder.root().resolve(FILE), GSON.toJson(this).getBytes(StandardCharsets.UTF_8));
+        folder.root().resolve(FILE),
+        InstantJson.GSON.toJson(this).getBytes(StandardCharsets.UTF_8));
   }
 
   /** Makes a shard's folder an ordinary results folder. */
@@ -129,7 +133,7 @@ public record PartRecord(
     }
     PartRecord read;
     try {
-      read = GSON.fromJson(Files.readString(file), PartRecord.class);
+      read = InstantJson.GSON.fromJson(Files.readString(file), PartRecord.class);
     } catch (JsonParseException | DateTimeException | CharacterCodingException e) {
       read = null;
     }

@@ -5,13 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import paxoslab.course.Student;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.versions.InspectedSubmission;
-import paxoslab.course.versions.LabPlan;
+import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 
 /** Receives everything that a grading has to report, as it happens. */
@@ -26,16 +27,15 @@ public interface PipelineListener {
   /** The rubric that had these weights for the labs with results is replaced. */
   default void weightsReplaced(Map<String, Optional<Integer>> before) {}
 
-  default void trialsBegin(CourseLab lab) {}
-
-  default void labBegins(CourseLab lab) {}
+  default void testsBegin(CourseLab lab) {}
 
   /** A listener for the next round of workers. */
   default RoundListener round() {
     return new RoundListener() {};
   }
 
-  default void labWritten(LabGrades grades, LabPlan plan) throws IOException {}
+  /** A lab's files are written; {@code delivered} has the submissions that this command brought. */
+  default void labWritten(LabGrades grades, Set<SubmissionId> delivered) throws IOException {}
 
   /** These submissions were graded for no lab. */
   default void notGraded(List<InspectedSubmission> submissions) {}
@@ -45,10 +45,13 @@ public interface PipelineListener {
   default void stageSumWritten(Path file) {}
 
   /** All files are written; the list has the questions that the staff must still answer. */
-  default void finished(CoursePeople people) {}
+  default void finished(CoursePeople people, List<LabGrades> labs) throws IOException {}
 
   /** These parts don't say which shard they are, so only a roster can show who is missing. */
   default void unrecorded(List<ResultFolder> parts) {}
+
+  /** A part listed these submissions, but a later task of its grading found other files. */
+  default void superseded(ResultFolder part, List<String> submissions) {}
 
   default void missing(MissingResults results) {}
 

@@ -1,24 +1,24 @@
 package paxoslab.pipeline;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.Roster;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.scores.PointChange;
 import paxoslab.trace.files.WholeFile;
 
 /**
- * Saves the rubric, roster and worksheets last used with a results folder. Every command exports
- * all grades again, so even one that grades a single submission needs them, or all other students
- * would lose their names and due dates.
+ * Saves the rubric, roster and options last used with a results folder. Every command exports all
+ * grades again, so even one that grades a single submission needs them, or all other students would
+ * lose their names and due dates.
  */
 public final class SavedGradingInputs {
   private static final String STAGE = ".stage";
@@ -29,8 +29,11 @@ public final class SavedGradingInputs {
   /** A file with the saved rubric's name, present only if the user named a rubric explicitly. */
   private static final String NAMED = ".rubric-named";
 
-  /** A copy of the manual point changes that the last merge collected. */
-  private static final String MERGED = ".changes-merged.csv";
+  /** A file with the folders that {@code --after} named, one per line. */
+  static final String AFTER = ".after";
+
+  /** An empty file, present once {@code --publish} was given. */
+  private static final String PUBLISHED = ".published";
 
   private final ResultFolder results;
   private final Path rubric;
@@ -137,29 +140,34 @@ public final class SavedGradingInputs {
     }
   }
 
-  /**
-   * Collects the manual point changes from the merged folders, unless the staff have made their own
-   * here. Corrections made in those folders since the last merge are picked up.
-   */
-  void adoptChanges(List<ResultFolder> parts) throws IOException {
-    Path changes = results.root().resolve(ResultFolder.CHANGES);
-    Path merged = results.root().resolve(MERGED);
-    List<Path> theirs =
-        parts.stream()
-            .map(part -> part.root().resolve(ResultFolder.CHANGES))
-            .filter(Files::isRegularFile)
-            .toList();
-    byte[] none = PointChange.together(List.of());
-    byte[] all = PointChange.together(theirs);
-    boolean isOurs =
-        Files.exists(changes)
-            && !Arrays.equals(PointChange.together(List.of(changes)), none)
-            && !(Files.exists(merged) && Files.mismatch(changes, merged) < 0);
-    if (!isOurs && !theirs.isEmpty()) {
-      WholeFile.writeSafely(changes, all);
-      if (!Arrays.equals(all, none)) {
-        WholeFile.writeSafely(merged, all);
-      }
+  boolean isPublished() {
+    return Files.exists(results.root().resolve(PUBLISHED));
+  }
+
+  void savePublished() throws IOException {
+    WholeFile.writeSafely(results.root().resolve(PUBLISHED), new byte[0]);
+  }
+
+  /** The results folders whose grades {@code sum.csv} adds to this one's, as absolute paths. */
+  public List<Path> earlierStages() throws IOException {
+    return read(results, AFTER)
+        .orElse("")
+        .lines()
+        .map(line -> results.root().toAbsolutePath().resolve(line).normalize())
+        .toList();
+  }
+
+  /** Saves relative paths where there are any, so that the folders can be moved together. */
+  void saveEarlierStages(List<Path> stages) throws IOException {
+    Path here = results.root().toAbsolutePath().normalize();
+    StringBuilder lines = new StringBuilder();
+    for (Path stage : stages) {
+      Path absolute = stage.toAbsolutePath().normalize();
+      Path saved =
+          Objects.equals(absolute.getRoot(), here.getRoot()) ? here.relativize(absolute) : absolute;
+      lines.append(saved.toString().replace(File.separatorChar, '/')).append('\n');
     }
+    WholeFile.writeSafely(
+        results.root().resolve(AFTER), lines.toString().getBytes(StandardCharsets.UTF_8));
   }
 }

@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Digests;
@@ -18,7 +21,9 @@ import paxoslab.course.Submission;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.grading.Shard;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.SubmissionId;
 
 /**
  * The parts that graded one download. Files may arrive or change between tasks, so the newest
@@ -73,33 +78,56 @@ record ShardedDownload(List<Part> parts) {
   }
 
   /** Delivers the download as if it were given here, which includes unpacking it. */
-  Delivery deliver(Course course, @Nullable Path roster, PipelineListener listener)
-      throws IOException {
+  Delivery deliver(GradingPipeline pipeline, @Nullable Path roster) throws IOException {
+    Course course = pipeline.course;
     Part newest = parts.get(0);
     Path table = roster == null ? roster() : roster;
     List<InspectedSubmission> submissions = new ArrayList<>();
     for (InspectedSubmission listed : newest.record.submissions()) {
-      Optional<Path> repaired = unpack(course, listed, listener);
+      Optional<Path> repaired = unpack(pipeline.handedIn, listed);
       submissions.addAll(
           repaired.isEmpty()
               ? List.of(listed)
               : course.inspect(List.of(new Submission(listed.name(), repaired.get()))));
     }
     for (Part part : parts) {
-      warnAboutLeftOut(course, part, listener);
+      warnAboutLeftOut(course, part, pipeline.listener);
     }
     return new Delivery(
-        Delivery.Kind.DOWNLOAD, submissions, lab -> newest.record.students(), table, Set.of());
+        submissions, newest.record.students(), table, Set.of(), newest.record.listed());
+  }
+
+  /** The names under which other downloads have different files. */
+  Set<String> namesReusedIn(Collection<ShardedDownload> others) {
+    Set<SubmissionId> own = files();
+    Set<String> names = new HashSet<>();
+    for (ShardedDownload other : others) {
+      other.files().stream()
+          .filter(files -> !own.contains(files))
+          .forEach(files -> names.add(files.name()));
+    }
+    names.retainAll(Set.copyOf(parts.get(0).record.names()));
+    return names;
+  }
+
+  private Set<SubmissionId> files() {
+    return parts.get(0).record.submissions().stream()
+        .map(InspectedSubmission::id)
+        .collect(Collectors.toSet());
   }
 
   private void warnAboutLeftOut(Course course, Part part, PipelineListener listener)
       throws IOException {
-    List<String> gone = new ArrayList<>(part.record.shard().of(part.record.names()));
-    gone.removeAll(parts.get(0).record.names());
-    if (!gone.isEmpty()) {
-      listener.warn(
-          "not merged from %s, because a later shard didn't find their files: %s"
-              .formatted(part.folder.root(), String.join("; ", gone)));
+    Set<SubmissionId> current = files();
+    HandedInFolder archives = new HandedInFolder(part.folder);
+    List<String> superseded = new ArrayList<>();
+    for (InspectedSubmission listed : part.record.shard().of(part.record.submissions())) {
+      if (!current.contains(listed.id()) && archives.repaired(listed.name()).isEmpty()) {
+        superseded.add(listed.name());
+      }
+    }
+    if (!superseded.isEmpty()) {
+      listener.superseded(part.folder, superseded);
     }
     if (part.record.isReused() && !course.hasResults(course.results())) {
       listener.warn(
@@ -111,8 +139,8 @@ record ShardedDownload(List<Part> parts) {
   /**
    * Copies a submission's archive. Returns the staff's repair of it, from the results or any part.
    */
-  private Optional<Path> unpack(
-      Course course, InspectedSubmission listed, PipelineListener listener) throws IOException {
+  private Optional<Path> unpack(HandedInFolder target, InspectedSubmission listed)
+      throws IOException {
     String name = listed.name();
     HandedInFolder newest = new HandedInFolder(parts.get(0).folder);
     Optional<Path> archive = newest.archive(name);
@@ -122,21 +150,22 @@ record ShardedDownload(List<Part> parts) {
             .equals(listed.digest())) {
       return Optional.empty();
     }
-    Path current = new HandedInFolder(course.results()).copyIn(name, archive.get(), listener::note);
+    Path current = target.stageCopy(name, archive.get());
     if (Files.isDirectory(current)) {
       return Optional.of(current);
     }
     for (Part part : parts) {
-      HandedInFolder its = new HandedInFolder(part.folder);
-      if (its.repaired(name).isPresent()
-          && Files.mismatch(its.archive(name).orElse(current), current) < 0) {
-        return its.repaired(name);
+      HandedInFolder archives = new HandedInFolder(part.folder);
+      if (archives.repaired(name).isPresent()
+          && Files.mismatch(archives.archive(name).orElse(current), current) < 0) {
+        return archives.repaired(name);
       }
     }
     return Optional.empty();
   }
 
-  private @Nullable Path roster() throws IOException {
+  /** The roster that the shards were given. */
+  @Nullable Path roster() throws IOException {
     List<Path> rosters =
         parts.stream().flatMap(part -> part.record.rosterIn(part.folder).stream()).toList();
     for (Path other : rosters) {
@@ -157,7 +186,7 @@ record ShardedDownload(List<Part> parts) {
       Shard shard = new Shard(index, newest.shard().of());
       List<String> names = shard.of(newest.names()).stream().filter(missing::contains).toList();
       Optional<Part> part =
-          parts.stream().filter(one -> one.record.shard().equals(shard)).findFirst();
+          parts.stream().filter(candidate -> candidate.record.shard().equals(shard)).findFirst();
       if (!names.isEmpty()) {
         boolean isFinished = part.isPresent() && part.get().record.isFinished();
         all.add(new MissingResults(shard, part.map(Part::folder).orElse(null), isFinished, names));

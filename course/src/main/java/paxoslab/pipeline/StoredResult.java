@@ -3,6 +3,7 @@ package paxoslab.pipeline;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.course.grading.Repricing;
 import paxoslab.course.results.GradeResult;
@@ -18,32 +19,39 @@ record StoredResult(GradeResult result, Path files, boolean isRepriced) {
   /** A folder's results as they are, by name. */
   static Map<String, StoredResult> in(ResultFolder folder) throws IOException {
     Map<String, StoredResult> all = new TreeMap<>();
-    for (GradeResult result : folder.all()) {
-      all.put(result.submission(), new StoredResult(result, folder.of(result.submission()), false));
+    for (String name : folder.names()) {
+      read(folder, name).ifPresent(stored -> all.put(name, stored));
     }
     return all;
   }
 
-  /** The same with new points, where they follow from the saved verdicts. */
-  static Map<String, StoredResult> in(ResultFolder folder, Repricing points) throws IOException {
-    Map<String, StoredResult> all = in(folder);
-    if (points.changesOnlyPoints()) {
-      all.replaceAll(
-          (name, old) ->
-              points.of(old.result).map(now -> new StoredResult(now, old.files, true)).orElse(old));
-    }
-    return all;
+  static Optional<StoredResult> read(ResultFolder folder, String name) throws IOException {
+    return folder.read(name).map(result -> new StoredResult(result, folder.of(name), false));
+  }
+
+  /** This result with new points, if they follow from its saved verdicts. */
+  StoredResult repriced(Repricing points) {
+    return points.of(result).map(repriced -> new StoredResult(repriced, files, true)).orElse(this);
+  }
+
+  /** Of two results with the same inputs, one may be worse only because of its machine. */
+  int completeness() {
+    return switch (result.status()) {
+      case CRASHED -> -1;
+      case OUT_OF_TIME -> result.earned();
+      default -> Integer.MAX_VALUE;
+    };
   }
 
   /** Copies results into a folder, each under its key. */
   static void copy(Map<String, StoredResult> results, ResultFolder into) throws IOException {
-    try (Replacement place = new Replacement(into, results.keySet())) {
-      for (Map.Entry<String, StoredResult> each : results.entrySet()) {
-        Path made = place.begin(each.getKey(), each.getValue().files);
-        if (each.getValue().isRepriced) {
-          ResultFolder.write(ResultFolder.fileIn(made), each.getValue().result);
+    try (Replacement replacement = new Replacement(into, results.keySet())) {
+      for (Map.Entry<String, StoredResult> entry : results.entrySet()) {
+        Path copy = replacement.begin(entry.getKey(), entry.getValue().files);
+        if (entry.getValue().isRepriced) {
+          ResultFolder.write(ResultFolder.fileIn(copy), entry.getValue().result);
         }
-        place.put(each.getKey());
+        replacement.put(entry.getKey());
       }
     }
   }

@@ -21,10 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.AnnotatedElementContext;
-import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.io.TempDirFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.course.grading.EndedProcess;
@@ -48,22 +45,10 @@ class GradingPipelineTest {
   private static final int UNINTERRUPTED = Integer.MAX_VALUE;
   private static final Map<Part, GradingSettings> JOBS = new EnumMap<>(Part.class);
 
-  @TempDir(factory = InMemory.class)
+  @TempDir(factory = InMemoryTempDir.class)
   private Path root;
 
   private SeededTerm term;
-
-  /** The grader syncs its files, so on a disk this test would mostly wait. */
-  static final class InMemory implements TempDirFactory {
-    @Override
-    public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
-        throws IOException {
-      Path memory = Path.of("/dev/shm");
-      return Files.isWritable(memory)
-          ? Files.createTempDirectory(memory, "term")
-          : Files.createTempDirectory("term");
-    }
-  }
 
   @BeforeAll
   static void readRubrics(@TempDir Path folder) throws IOException {
@@ -142,7 +127,7 @@ class GradingPipelineTest {
     for (String out : List.of("direct", "other")) {
       Path table = root.resolve(out).resolve("grades.csv");
       List<String> before = Files.readAllLines(table);
-      Path lab = pipeline(out, 0).course().labs().get(0).results().root();
+      Path lab = root.resolve(term.labs().size() == 1 ? out : out + "/labs/A");
       Files.writeString(
           lab.resolve(ResultFolder.CHANGES),
           student + ",+10,Appeal,Ray\n",
@@ -162,15 +147,20 @@ class GradingPipelineTest {
   private void grade(String out, SeededTerm.Download download, Shard shard, int stopAfter)
       throws Exception {
     Path roster = shard == null ? download.roster() : null;
-    new SubmittedFiles(List.of(), List.of(download.folder()), roster, List.of(), shard)
-        .grade(pipeline(out, stopAfter), 1);
+    try (GradingPipeline pipeline = pipeline(out, stopAfter)) {
+      new SubmittedFiles(List.of(), List.of(download.folder()), roster, List.of(), shard)
+          .grade(pipeline, 1);
+    }
   }
 
   private void merge(String out, List<ResultFolder> parts, Path roster) throws Exception {
-    new PartMerge(pipeline(out, 0), parts).run(roster);
+    try (GradingPipeline pipeline = pipeline(out, 0)) {
+      new PartMerge(pipeline, new MergedFolders(pipeline.course, parts, pipeline.listener))
+          .run(roster);
+    }
   }
 
-  private GradingPipeline pipeline(String out, int stopAfter) {
+  private GradingPipeline pipeline(String out, int stopAfter) throws IOException {
     ResultFolder results = new ResultFolder(root.resolve(out));
     AtomicInteger left = new AtomicInteger(stopAfter);
     boolean isAlone = term.labs().size() == 1;

@@ -19,6 +19,7 @@ import paxoslab.gradebook.ExportFormat;
 import paxoslab.pipeline.Course;
 import paxoslab.pipeline.GradeExport;
 import paxoslab.pipeline.GradingPipeline;
+import paxoslab.pipeline.MergedFolders;
 import paxoslab.pipeline.PartMerge;
 import paxoslab.pipeline.SubmittedFiles;
 import picocli.CommandLine.Command;
@@ -53,8 +54,8 @@ import picocli.CommandLine.Parameters;
       "Other users of the machine can see a command line, so you can put the secret",
       "into LAB_SECRET_SEED instead. Formats: gradescope, classroom, autolab, junit,",
       "csv, excel, canvas, moodle, html. See docs/instructor/grading.md.",
-      "Exit status: 0 all submissions are graded, 1 some need review or are missing",
-      "from a merge, 2 the command could not run, 130 it was interrupted."
+      "Exit status: 0 all submissions are graded, 1 some need review or have no",
+      "result yet, 2 the command could not run, 130 it was interrupted."
     })
 public final class GradeCommand extends LabCommand {
   @Parameters(
@@ -136,13 +137,14 @@ public final class GradeCommand extends LabCommand {
       names = "--after",
       paramLabel = "RESULTS",
       split = ",",
-      description = "Result folders of earlier stages, which sum.csv then includes in the total.")
+      description =
+          "Result folders of earlier stages, which sum.csv then includes in the total. Later runs keep them.")
   private List<Path> after = List.of();
 
   @Option(
       names = "--publish",
       description =
-          "Show students the results that the rubric hides until the due date or publication.")
+          "Show students the results that the rubric hides until the due date or publication. Later runs keep showing them.")
   private boolean publish;
 
   @Mixin private CourseOptions options = new CourseOptions();
@@ -165,20 +167,26 @@ public final class GradeCommand extends LabCommand {
     Course course =
         new CourseResolver(lab(), options, secret(), results, parts)
             .resolve(submissionFolders(), hasSubmissions, !after.isEmpty());
-    LoweredGrades lowered = new LoweredGrades(surroundings(), results, export);
+    LoweredGrades lowered = new LoweredGrades(surroundings(), results);
     GradeConsole console = new GradeConsole(surroundings(), course, jobs, share != null, lowered);
     if (compare != null) {
       console.compareWith(new ResultFolder(file(compare)));
     }
-    GradingPipeline pipeline = new GradingPipeline(course, export, console);
+
     try {
       boolean isFinished = true;
       if (hasSubmissions) {
-        isFinished =
-            new SubmittedFiles(files(paths), files(in), table, regrade, share)
-                .grade(pipeline, jobs);
+        SubmittedFiles submitted =
+            new SubmittedFiles(files(paths), files(in), table, regrade, share);
+        submitted.requireApartFrom(results);
+        try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
+          isFinished = submitted.grade(pipeline, jobs);
+        }
       } else {
-        new PartMerge(pipeline, parts).run(table);
+        MergedFolders folders = new MergedFolders(course, parts, console);
+        try (GradingPipeline pipeline = new GradingPipeline(course, export, console)) {
+          new PartMerge(pipeline, folders).run(table);
+        }
       }
       if (isRubricNamed) {
         course.saved().nameRubric();

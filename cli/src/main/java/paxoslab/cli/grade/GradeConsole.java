@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
@@ -21,7 +22,7 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
-import paxoslab.course.versions.LabPlan;
+import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
 import paxoslab.gradebook.Gradebook;
@@ -45,6 +46,7 @@ final class GradeConsole implements PipelineListener {
   private final LoweredGrades lowered;
   private final Map<String, ScoreComparison.Before> compared = new HashMap<>();
   private final Set<String> sandboxes = new LinkedHashSet<>();
+  private @Nullable String lastHeading;
   private boolean mayLackShards;
   private int status = ExitStatus.PASSED;
 
@@ -114,14 +116,14 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void trialsBegin(CourseLab lab) {
-    surroundings.out().printf("%n%s: drafts and resubmissions%n", lab.title());
+  public void testsBegin(CourseLab lab) {
+    printHeading(lab);
   }
 
-  @Override
-  public void labBegins(CourseLab lab) {
-    if (course.hasTotal()) {
-      surroundings.out().println("\n" + lab.title());
+  private void printHeading(CourseLab lab) {
+    if (course.hasTotal() && !lab.title().equals(lastHeading)) {
+      lastHeading = lab.title();
+      surroundings.out().println("\n" + lastHeading);
     }
   }
 
@@ -131,16 +133,17 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void labWritten(LabGrades grades, LabPlan plan) throws IOException {
+  public void labWritten(LabGrades grades, Set<SubmissionId> delivered) throws IOException {
+    printHeading(grades.lab());
     lowered.add(grades);
     sandboxes.addAll(GradeReport.sandboxes(grades.grades()));
-    if (course.hasTotal()) {
-      VersionReport.print(surroundings, plan, grades.lab().results().trials());
-    }
-    GradeReport report =
-        new GradeReport(
-            surroundings, grades, course.hasTotal(), isShard || plan.students.hasPostponed());
-    status = Math.max(status, report.print(plan.names(), compared.get(grades.lab().key())));
+    VersionReport versions = new VersionReport(surroundings, grades, delivered);
+    versions.print();
+
+    GradeReport report = new GradeReport(surroundings, grades, course.hasTotal(), isShard);
+    status =
+        Math.max(
+            status, report.print(versions.deliveredResults(), compared.get(grades.lab().key())));
   }
 
   @Override
@@ -197,11 +200,23 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void finished(CoursePeople people) {
-    status = PeopleReport.print(surroundings, course.results(), people, status);
+  public void finished(CoursePeople people, List<LabGrades> labs) throws IOException {
+    status = PeopleReport.print(surroundings, course.results(), people, labs, status);
     if (isShard) {
       note("These grades are provisional; --merge decides which versions count.");
+    } else if (new OutdatedGrades(surroundings, course).print(labs)) {
+      status = ExitStatus.FAILED;
     }
+  }
+
+  @Override
+  public void superseded(ResultFolder part, List<String> submissions) {
+    surroundings
+        .out()
+        .printf(
+            "%nNot merged from %s, because a later shard didn't find the same files:%n  %s%n  If they should count, merge that part alone. Otherwise run its shard again.%n",
+            surroundings.named(part.root()), GradeProgress.some(submissions));
+    status = ExitStatus.FAILED;
   }
 
   @Override

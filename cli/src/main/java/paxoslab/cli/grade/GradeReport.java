@@ -27,6 +27,7 @@ import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
+import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.LabGrades;
@@ -35,9 +36,9 @@ import paxoslab.pipeline.LabGrades;
  * Prints a summary of one lab's grades.
  *
  * @param inCourse true for one lab of a course; the course's report then lists the files
- * @param isPartial true if other shards may have the results that the folder lacks
+ * @param isShard true if other shards may have the results that the folder lacks
  */
-record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, boolean isPartial) {
+record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, boolean isShard) {
   /**
    * Prints the summary; returns the exit status.
    *
@@ -73,8 +74,10 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     if (!inCourse) {
       sandboxes(grades).forEach(this::note);
     }
-    if (!inCourse && !isPartial) {
-      warnings.warnAboutMissing(lab.roster(), every, damaged);
+    boolean awaitsResults =
+        lab.outcome().decisions(VersionVerdict.UNGRADED).size() > damaged.size();
+    if (!inCourse && !isShard && !awaitsResults) {
+      warnings.warnAboutMissing(lab.outcome().roster(), every, damaged);
     }
     // In a course, don't repeat a lab's warnings when only other labs were graded.
     if (!inCourse || !grades.isEmpty()) {

@@ -13,7 +13,6 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreChange.Cause;
 import paxoslab.pipeline.CourseLab;
-import paxoslab.pipeline.GradeExport;
 import paxoslab.pipeline.LabGrades;
 import paxoslab.report.Shell;
 
@@ -22,14 +21,11 @@ final class LoweredGrades {
   private final Surroundings surroundings;
   private final List<String> lines = new ArrayList<>();
 
-  /** The options that make another command write the same files as this one. */
-  private final StringBuilder options = new StringBuilder();
+  private final String outOption;
 
-  LoweredGrades(Surroundings surroundings, ResultFolder results, GradeExport export) {
+  LoweredGrades(Surroundings surroundings, ResultFolder results) {
     this.surroundings = surroundings;
-    options.append("--out ").append(argument(results.root()));
-    export.stages().forEach(stage -> options.append(" --after ").append(argument(stage)));
-    options.append(export.publish() ? " --publish" : "");
+    outOption = "--out " + argument(results.root());
   }
 
   private String argument(Path folder) {
@@ -76,18 +72,18 @@ final class LoweredGrades {
         grades.replaced().stream().anyMatch(old -> Files.exists(old.file(change.submission())));
     if (isReplaced && (change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED)) {
       List<String> folders = grades.replaced().stream().map(old -> argument(old.root())).toList();
-      return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + options;
+      return "To undo: ./lab grade --merge " + String.join(" ", folders) + " " + outOption;
     }
     String lab = grades.lab().key();
     Path changes = grades.lab().results().root().resolve(ResultFolder.CHANGES);
     return switch (change.cause()) {
       case VERSION, REGRADED ->
-          "If that is wrong, grade the earlier files with their roster%s."
-              .formatted(lab.isEmpty() ? "" : " and --lab " + lab);
+          "If that is wrong, grade the earlier files with their roster and %s."
+              .formatted(lab.isEmpty() ? "--regrade" : "--lab " + lab);
       case DATES -> "If a date is wrong, correct the roster or the rubric, and grade again.";
       case BY_HAND ->
           "If that is wrong, correct %s, and run%n    ./lab grade %s"
-              .formatted(surroundings.named(changes), options);
+              .formatted(surroundings.named(changes), outOption);
       case OPEN -> "Resolve the problems above, and grade again.";
       case REMOVED -> "If that is wrong, grade their files with a roster that names them.";
     };

@@ -2,10 +2,17 @@ package paxoslab.cli.grade;
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.versions.VersionDecision;
+import paxoslab.course.versions.VersionVerdict;
+import paxoslab.pipeline.LabGrades;
 
 /** Reports whose grade is on hold until the staff decide something, and how to decide it. */
 final class PeopleReport {
@@ -20,9 +27,13 @@ final class PeopleReport {
    * @return the exit status
    */
   static int print(
-      Surroundings surroundings, ResultFolder results, CoursePeople people, int status) {
+      Surroundings surroundings,
+      ResultFolder results,
+      CoursePeople people,
+      List<LabGrades> labs,
+      int status) {
     List<String> open = people.open();
-    List<String> duplicates = people.duplicates();
+    List<String> duplicates = duplicates(labs);
     print(
         surroundings.out(),
         ("The grader can't tell some students apart, so they have no grade yet. Write yes or no"
@@ -45,6 +56,28 @@ final class PeopleReport {
     return open.isEmpty() && duplicates.isEmpty() && mixedUp.isEmpty()
         ? status
         : Math.max(status, ExitStatus.FAILED);
+  }
+
+  /** Lists the students for whom several submissions count in one lab, and those submissions. */
+  private static List<String> duplicates(List<LabGrades> labs) {
+    Set<String> lines = new TreeSet<>();
+    for (LabGrades lab : labs) {
+      Map<Integer, List<VersionDecision>> byPerson =
+          lab.outcome().decisions(VersionVerdict.COUNTS).stream()
+              .collect(Collectors.groupingBy(version -> version.student.person()));
+      for (List<VersionDecision> versions : byPerson.values()) {
+        if (versions.stream().map(version -> version.resultName).distinct().count() > 1) {
+          lines.add(
+              versions.get(0).student.inFull()
+                  + ": "
+                  + versions.stream()
+                      .map(version -> version.files().name())
+                      .sorted()
+                      .collect(Collectors.joining(" or ")));
+        }
+      }
+    }
+    return List.copyOf(lines);
   }
 
   /** Prints a heading and the first few lines; prints nothing if there are no lines. */

@@ -1,41 +1,120 @@
 package paxoslab.cli.grade;
 
-import java.io.PrintWriter;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.versions.LabPlan;
+import paxoslab.course.results.ResultInputs;
+import paxoslab.course.versions.SubmissionId;
+import paxoslab.course.versions.VersionDecision;
+import paxoslab.course.versions.VersionVerdict;
+import paxoslab.pipeline.LabGrades;
 
-/** Reports which resubmissions of a lab count and which don't. */
-final class VersionReport {
-  private VersionReport() {}
-
-  static void print(Surroundings surroundings, LabPlan plan, ResultFolder trials) {
-    PrintWriter out = surroundings.out();
+/**
+ * Reports which resubmissions of a lab count and which don't.
+ *
+ * @param delivered the submissions that this command brought
+ */
+record VersionReport(Surroundings surroundings, LabGrades grades, Set<SubmissionId> delivered) {
+  void print() throws IOException {
+    boolean lacksDueDate = !grades.lab().key().isEmpty() && grades.lab().rubric().due() == null;
     print(
-        out,
-        plan.renewed,
-        "%s changed since the last grading. The new version counts, because this lab%nhas no due date in course.json");
-    print(out, plan.raising, "%s raised a grade of this lab");
-    print(out, plan.notBetter, "%s would raise no grade of this lab, so nothing changes");
-    if (!plan.notBetter.isEmpty()) {
-      out.println("  their results are in " + surroundings.named(trials.root()));
+        newlyCounting(),
+        lacksDueDate
+            ? "%s changed since the last grading. The new version counts, because this lab%nhas no due date in course.json"
+            : "Another version now counts for %s");
+    print(
+        withOutdatedResult(), "The new result of %s is from other tests; grade those files again");
+    if (print(
+        delivered(VersionVerdict.NOT_BETTER),
+        "%s would raise no grade of this lab, so nothing changes")) {
+      surroundings
+          .out()
+          .println(
+              "  their results are in "
+                  + surroundings.named(grades.lab().results().otherVersions().root()));
     }
     print(
-        out,
-        plan.forLaterLab,
+        delivered(VersionVerdict.FOR_LATER_LAB),
         "%s for a later lab changed this lab after its due date; earlier grades stay");
-    print(out, plan.late, "%s arrived again after the due date, so earlier grades stay");
-    if (!plan.late.isEmpty()) {
-      out.println("  --regrade NAME accepts a new version; one without a time is treated as late");
+    if (print(
+        delivered(VersionVerdict.LATE),
+        "%s arrived again after the due date, so earlier grades stay")) {
+      surroundings
+          .out()
+          .println("  --regrade NAME accepts a new version; one without a time is treated as late");
+    }
+    if (print(delivered(VersionVerdict.REPLACED), "A newer version counts instead of %s")) {
+      surroundings.out().println("  --regrade NAME makes the older version count");
+    }
+    if (print(
+        grades.outcome().decisions(VersionVerdict.SET_ASIDE),
+        "%s can't count, because you chose another version")) {
+      surroundings.out().println("  to change that, grade the files again with --regrade NAME");
     }
   }
 
-  private static void print(PrintWriter out, List<String> names, String sentence) {
-    if (!names.isEmpty()) {
-      out.println(sentence.formatted(Numbers.counted(names.size(), "submission")) + ":");
-      out.println("  " + GradeProgress.some(names));
+  /** The names of the results that count and belong to this command's submissions. */
+  List<String> deliveredResults() {
+    return delivered(VersionVerdict.COUNTS).stream().map(version -> version.resultName).toList();
+  }
+
+  private List<VersionDecision> delivered(VersionVerdict verdict) {
+    return grades.outcome().decisions(verdict).stream()
+        .filter(version -> delivered.contains(version.files()))
+        .toList();
+  }
+
+  /** The versions that have taken the place of another since the last command. */
+  private List<VersionDecision> newlyCounting() {
+    Set<Integer> hadGrade =
+        grades.outcome().decisions().stream()
+            .filter(version -> version.previousVerdict == VersionVerdict.COUNTS)
+            .map(version -> version.student.person())
+            .collect(Collectors.toSet());
+    return grades.outcome().decisions(VersionVerdict.COUNTS).stream()
+        .filter(
+            version ->
+                version.previousVerdict != VersionVerdict.COUNTS
+                    && hadGrade.contains(version.student.person()))
+        .toList();
+  }
+
+  /** The stored versions that now count, but weren't graded like the results that they replace. */
+  private List<VersionDecision> withOutdatedResult() throws IOException {
+    List<VersionDecision> outdated = new ArrayList<>();
+    for (VersionDecision version : newlyCounting()) {
+      String name = Objects.requireNonNull(version.resultName);
+      ResultInputs inputs = grades.lab().results().read(name).orElseThrow().basis();
+      for (ResultFolder replaced : grades.replaced()) {
+        boolean differs =
+            replaced
+                .read(name)
+                .filter(old -> !old.basis().differencesTo(inputs).isEmpty())
+                .isPresent();
+        if (differs && !delivered.contains(version.files())) {
+          outdated.add(version);
+        }
+      }
     }
+    return outdated;
+  }
+
+  /** Prints a sentence and the submissions' names; returns false if there are none. */
+  private boolean print(List<VersionDecision> versions, String sentence) {
+    List<String> names =
+        versions.stream().map(version -> version.files().name()).distinct().sorted().toList();
+    if (!names.isEmpty()) {
+      surroundings
+          .out()
+          .println(sentence.formatted(Numbers.counted(names.size(), "submission")) + ":");
+      surroundings.out().println("  " + GradeProgress.some(names));
+    }
+    return !names.isEmpty();
   }
 }

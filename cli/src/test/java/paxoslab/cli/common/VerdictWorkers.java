@@ -37,7 +37,7 @@ public final class VerdictWorkers implements WorkerCommands.Maker {
   }
 
   /** What a worker does that is started with these options. */
-  static GradingSettings job(
+  public static GradingSettings job(
       Surroundings surroundings,
       List<String> options,
       Path out,

@@ -56,7 +56,7 @@ class GradingGuardsTest {
     folder.grade(0, "--in in --out p2 --shard 2/2");
     folder.grade(0, "--in later --out p1 --shard 1/2");
 
-    assertThat(folder.grade(0, "--merge p1 p2 --out r")).contains("bob");
+    assertThat(folder.grade(1, "--merge p1 p2 --out r")).contains("bob");
     assertThat(folder.read("r/grades.csv")).doesNotContain("bob");
   }
 
@@ -135,7 +135,7 @@ class GradingGuardsTest {
     assertThat(stopsAtBob.run("grade", "--in", "in", "--roster", "two.csv", "--out", "r"))
         .isEqualTo(130);
 
-    folder.grade(0, "--out r");
+    assertThat(folder.grade(1, "--out r")).contains("bob");
 
     assertThat(folder.read("r/grades.csv")).contains("ada,,60,");
     assertThat(folder.read("r/labs/A/.roster.csv")).contains("2020-10-28");

@@ -1,8 +1,11 @@
 package paxoslab.course.download;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import paxoslab.course.results.ResultFolder;
@@ -13,55 +16,90 @@ import paxoslab.trace.files.WrittenFiles;
 /**
  * The subfolder of the results that has an archive of each submission in a platform's download. A
  * directory with a submission's name is a version that the staff repaired, and it is used until the
- * student resubmits.
+ * student resubmits. New archives wait in a scratch folder until {@link #commit}, so a refused
+ * command replaces none.
  */
-public record HandedInFolder(ResultFolder results) {
+public final class HandedInFolder implements Closeable {
   static final String NAME = "handed-in";
 
-  private Path folder() {
-    return results.root().resolve(NAME);
+  private final ResultFolder results;
+  private final Path folder;
+  private final Path scratch;
+
+  /** The names of the submissions whose archives wait, by the archives' paths. */
+  private final Map<Path, String> staged = new LinkedHashMap<>();
+
+  public HandedInFolder(ResultFolder results) {
+    this.results = results;
+    folder = results.root().resolve(NAME);
+    scratch = folder.resolve(".unpacking");
   }
 
-  /** Empties the scratch folder for new archives, where a killed run may have left files. */
-  Path scratch() throws IOException {
-    Path scratch = folder().resolve(".unpacking");
-    Folders.delete(scratch);
-    return Files.createDirectories(scratch);
+  /** Creates an empty folder for new archives. */
+  Path newScratchFolder() throws IOException {
+    return Files.createTempDirectory(Files.createDirectories(scratch), "");
   }
 
   public Optional<Path> repaired(String name) {
-    return Optional.of(folder().resolve(name)).filter(Files::isDirectory);
+    return Optional.of(folder.resolve(name)).filter(Files::isDirectory);
   }
 
   public Optional<Path> archive(String name) {
     return Submissions.SUFFIXES.stream()
-        .map(suffix -> folder().resolve(name + suffix))
+        .map(suffix -> folder.resolve(name + suffix))
         .filter(Files::isRegularFile)
         .findFirst();
   }
 
-  /** Copies a submission's archive from another results folder; returns as {@link #moveIn}. */
-  public Path copyIn(String name, Path archive, Consumer<String> notes) throws IOException {
-    Path scratch = scratch();
-    Path current = moveIn(name, Files.copy(archive, scratch.resolve(archive.getFileName())), notes);
-    Folders.delete(scratch);
-    return current;
+  /** Copies a submission's archive from another results folder; returns as {@link #stage}. */
+  public Path stageCopy(String name, Path archive) throws IOException {
+    return stage(name, Files.copy(archive, newScratchFolder().resolve(archive.getFileName())));
   }
 
-  /** Moves a submission into place. Returns it, or the staff's repaired copy of this version. */
-  Path moveIn(String name, Path fresh, Consumer<String> notes) throws IOException {
-    Path place = folder().resolve(String.valueOf(fresh.getFileName()));
-    Optional<Path> repaired = repaired(name);
-    if (repaired.isPresent() && Files.exists(place) && Files.mismatch(place, fresh) >= 0) {
-      Path aside = Files.createDirectories(folder().resolve(".mended")).resolve(name);
-      for (int i = 2; Files.exists(aside); i++) {
-        aside = aside.resolveSibling(name + "-" + i);
+  /**
+   * Takes an archive in a scratch folder. Returns it, or the staff's repaired copy of this version.
+   */
+  Path stage(String name, Path archive) throws IOException {
+    staged.values().remove(name);
+    staged.put(archive, name);
+    return repaired(name).isEmpty() || isNewVersion(archive) ? archive : folder.resolve(name);
+  }
+
+  private boolean isNewVersion(Path archive) throws IOException {
+    return Files.exists(committedPath(archive))
+        && Files.mismatch(committedPath(archive), archive) >= 0;
+  }
+
+  /** Where a submission is after {@link #commit}. */
+  public Path committedPath(Path submission) {
+    boolean isStaged =
+        submission.toAbsolutePath().normalize().startsWith(scratch.toAbsolutePath().normalize());
+    return isStaged ? folder.resolve(submission.getFileName()) : submission;
+  }
+
+  /** Moves the new archives into place, and the repairs of replaced ones aside. */
+  public void commit(Consumer<String> notes) throws IOException {
+    for (Map.Entry<Path, String> entry : staged.entrySet()) {
+      Path archive = entry.getKey();
+      String name = entry.getValue();
+      if (repaired(name).isPresent() && isNewVersion(archive)) {
+        Path aside = Files.createDirectories(folder.resolve(".mended")).resolve(name);
+        for (int i = 2; Files.exists(aside); i++) {
+          aside = aside.resolveSibling(name + "-" + i);
+        }
+        HeldFiles.move(folder.resolve(name), aside);
+        notes.accept(
+            "%s has handed in a new version; the repaired version is in %s".formatted(name, aside));
       }
-      HeldFiles.move(repaired.get(), aside);
-      notes.accept(
-          "%s has handed in a new version; the repaired version is in %s".formatted(name, aside));
+      new WrittenFiles(folder, name, results.userFiles()).moveIn(committedPath(archive), archive);
     }
-    new WrittenFiles(folder(), name, results.userFiles()).moveIn(place, fresh);
-    return repaired(name).orElse(place);
+    close();
+  }
+
+  /** Deletes the archives that still wait, including those that a killed run left. */
+  @Override
+  public void close() throws IOException {
+    staged.clear();
+    Folders.delete(scratch);
   }
 }

@@ -63,13 +63,13 @@ public final class Submissions {
   /**
    * Finds the submissions in a directory or in a platform's download (a directory or a zip).
    *
-   * @param results the folder into which a download's submissions are unpacked
+   * @param handedIn the folder into which a download's submissions are unpacked
    * @param zone the zone of the times in a download
    * @param mainClasses the main class of each graded lab other than Paxos, such as {@code
    *     RaftServer}
    */
   public static Found in(
-      Path download, ResultFolder results, CourseZone zone, List<String> mainClasses)
+      Path download, HandedInFolder handedIn, CourseZone zone, List<String> mainClasses)
       throws IOException {
     if (!Files.exists(download)) {
       throw new CourseException(download + ": no such directory or download");
@@ -91,7 +91,7 @@ public final class Submissions {
     }
     Found found =
         contents.isPresent()
-            ? unpacked(download, contents.get(), results)
+            ? unpacked(download, contents.get(), handedIn)
             : inPlainDirectory(download);
     if (found.paths.isEmpty()) {
       throw new CourseException(download + ": there are no submissions in it");
@@ -99,12 +99,11 @@ public final class Submissions {
     return found;
   }
 
-  private static Found unpacked(Path download, UnpackedDownload contents, ResultFolder results)
+  private static Found unpacked(Path download, UnpackedDownload contents, HandedInFolder handedIn)
       throws IOException {
     List<String> notes = new ArrayList<>(List.of(contents.inWords()));
     notes.addAll(notGradedNote(contents.aside));
-    List<Path> unpacked = contents.unpack(results);
-    notes.addAll(contents.resubmissionNotes);
+    List<Path> unpacked = contents.unpack(handedIn);
     Stream.of(contents.zoneNotice(), contents.lateMarks())
         .filter(note -> !note.isEmpty())
         .forEach(notes::add);

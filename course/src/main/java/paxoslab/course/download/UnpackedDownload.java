@@ -25,10 +25,8 @@ import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat.Part;
-import paxoslab.course.results.ResultFolder;
 import paxoslab.intake.DecodedText;
 import paxoslab.intake.Intake;
-import paxoslab.os.HeldFiles;
 import paxoslab.report.ScoredBug;
 
 /**
@@ -53,8 +51,6 @@ final class UnpackedDownload {
 
   /** Entries that belong to no submission or aren't submitted files. */
   final List<String> aside = new ArrayList<>();
-
-  final List<String> resubmissionNotes = new ArrayList<>();
 
   /** The names of online texts that hold code. */
   private final Set<String> pasted = new HashSet<>();
@@ -289,9 +285,8 @@ final class UnpackedDownload {
    *
    * @return the paths of the submissions
    */
-  List<Path> unpack(ResultFolder results) throws IOException {
-    HandedInFolder folder = new HandedInFolder(results);
-    Path unpacking = folder.scratch();
+  List<Path> unpack(HandedInFolder folder) throws IOException {
+    Path unpacking = folder.newScratchFolder();
     List<Path> unpacked = new ArrayList<>();
     try (Download all = Download.open(path, true)) {
       Download download = all.in(root);
@@ -300,10 +295,10 @@ final class UnpackedDownload {
         SortedMap<String, Download.Content> files = files(submission.getValue(), download);
         boolean isText = pasted.containsAll(submission.getValue());
         Path fresh = unpack(name, files, isText, unpacking);
-        unpacked.add(folder.moveIn(name, fresh, resubmissionNotes::add));
+        unpacked.add(folder.stage(name, fresh));
       }
     }
-    HeldFiles.delete(unpacking);
+
     for (String name : withoutFile) {
       // The staff have added a submission that the student sent them directly.
       Optional<Path> added = folder.repaired(name);

@@ -17,10 +17,15 @@ import paxoslab.runner.LessonMethod;
  *
  * @param job the settings with the new rubric
  * @param before the rubric that the folder's results were graded with
- * @param isForAll true if nothing will be regraded, so results from another grader version, fewer
- *     tests or another secret must be repriced too
  */
-public record Repricing(GradingSettings job, CourseRubric before, boolean isForAll) {
+public record Repricing(GradingSettings job, CourseRubric before, Scope scope) {
+  /** The results to reprice. */
+  public enum Scope {
+    /** Only those that are otherwise up to date, because the command regrades the rest. */
+    UP_TO_DATE,
+    /** Also those from another grader version, fewer tests or another secret. */
+    ALL
+  }
 
   /** True if the two rubrics differ, but would give the same verdicts. */
   public boolean changesOnlyPoints() {
@@ -33,7 +38,7 @@ public record Repricing(GradingSettings job, CourseRubric before, boolean isForA
     ResultInputs basis = old.basis();
     ResultInputs now = job.basis(basis.submission());
     ResultInputs then = now.withRubric(before.digest(job.lessons()));
-    if (!basis.equals(then) && !isForAll) {
+    if (!basis.equals(then) && scope == Scope.UP_TO_DATE) {
       return Optional.empty();
     }
     Map<String, LessonMethod> lessons = lessons(old);

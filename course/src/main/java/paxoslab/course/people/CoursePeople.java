@@ -1,6 +1,7 @@
 package paxoslab.course.people;
 
 import com.google.gson.Gson;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonParseException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -12,13 +13,14 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
@@ -43,9 +45,11 @@ public final class CoursePeople {
   /**
    * The content of the JSON file.
    *
-   * @param listed the lines of the most recent roster
+   * @param listed the lines of the class list
    * @param mixedUp null in a file from an earlier version
    * @param pending null in a file from an earlier version
+   * @param facts the versions and deadlines, which refer to the lines and so must be saved with
+   *     them; null in a file from an earlier version
    */
   private record Saved(
       String format,
@@ -56,14 +60,16 @@ public final class CoursePeople {
       List<Work> works,
       List<Question> answers,
       @Nullable List<MixedUpResults.Entry> mixedUp,
-      @Nullable List<PendingDates.Entry> pending) {}
+      @Nullable List<PendingDates.Entry> pending,
+      @Nullable JsonElement facts) {}
 
   private final KnownPeople known = new KnownPeople();
   private final SubmissionIndex works = new SubmissionIndex(known);
   private final MixedUpResults mixedUp = new MixedUpResults(known, works);
-  final PendingDates pending = new PendingDates(known);
+  public final PendingDates pending = new PendingDates(known);
+  private @Nullable JsonElement savedFacts;
 
-  /** The lines of the most recent roster. */
+  /** The lines of the class list. */
   private List<Integer> last = List.of();
 
   /**
@@ -100,6 +106,7 @@ public final class CoursePeople {
     people.known.tables.putAll(saved.tables);
     people.known.answers.addAll(saved.answers);
     people.last = Objects.requireNonNullElse(saved.listed, List.of());
+    people.savedFacts = saved.facts;
     saved.works.forEach(people.works::put);
     people.pending.entries.addAll(Objects.requireNonNullElse(saved.pending, List.of()));
     if (saved.mixedUp == null) {
@@ -110,8 +117,15 @@ public final class CoursePeople {
     return people;
   }
 
-  /** Saves the list and writes the questions that the staff must answer. */
-  public void keep(ResultFolder results) throws IOException {
+  public Optional<JsonElement> savedFacts() {
+    return Optional.ofNullable(savedFacts);
+  }
+
+  /**
+   * Saves the list with the facts that refer to it, and writes the questions that the staff must
+   * answer.
+   */
+  public void save(ResultFolder results, JsonElement facts) throws IOException {
     List<Question> open = questions();
     open.stream().filter(one -> !known.answers.contains(one)).forEach(known.answers::add);
     PeopleFile.write(results.root(), this, known.answers, open);
@@ -128,13 +142,55 @@ public final class CoursePeople {
             all,
             known.answers,
             List.copyOf(mixedUp.entries),
-            List.copyOf(pending.entries));
+            List.copyOf(pending.entries),
+            facts);
     WholeFile.writeSafely(file, (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Adds this run's roster, which defines the course's students and their order. */
+  /** Makes a roster the class list. A table of dates only adds its new students to the list. */
   public void list(RosterFile file) {
-    last = known.rows(known.table(file));
+    List<Integer> rows = lines(file);
+    List<Integer> classList = new ArrayList<>(file.mayBePartial() ? last : List.of());
+    Set<Integer> listed = known.people(classList);
+    Set<String> teams = works.namesWithListedAuthors();
+    for (int row : rows) {
+      PersonLine line = known.lines.get(row);
+      boolean standsForTeam =
+          file.mayBePartial() && !line.identifiesPerson() && teams.contains(line.folder());
+      if (!standsForTeam && !listed.contains(personAt(row))) {
+        classList.add(row);
+      }
+    }
+    last = classList;
+  }
+
+  /** Adds a table; returns the line of each row. */
+  public List<Integer> lines(RosterFile file) {
+    return known.rows(known.table(file));
+  }
+
+  /** The number of the person whom a line mentions. */
+  public int personAt(int line) {
+    return known.same().of(line);
+  }
+
+  public boolean isNamedInRoster(int line) {
+    return known.isNamedInRoster(line);
+  }
+
+  /** Each person's rows in a table. A row that names only a submission is about all its authors. */
+  public Map<Integer, List<Student>> rowsByPerson(String lab, RosterFile file) {
+    Map<Integer, List<Student>> rows = new LinkedHashMap<>();
+    List<Integer> lines = lines(file);
+    for (int i = 0; i < lines.size(); i++) {
+      Student row = file.rows().get(i).student();
+      Set<Integer> authors =
+          isNamedInRoster(lines.get(i)) ? Set.of() : works.by(lab, row.submission());
+      for (int person : authors.isEmpty() ? Set.of(personAt(lines.get(i))) : authors) {
+        rows.computeIfAbsent(person, key -> new ArrayList<>()).add(row);
+      }
+    }
+    return rows;
   }
 
   /** Adds a roster in which several rows may be the same person. */
@@ -152,11 +208,11 @@ public final class CoursePeople {
 
   /** Adds a table; returns the person number of each row. */
   List<Integer> people(RosterFile file) {
-    return known.rows(known.table(file)).stream().map(known.same()::of).toList();
+    return lines(file).stream().map(known.same()::of).toList();
   }
 
-  /** The people in the most recent roster. */
-  Set<Integer> listed() {
+  /** The people on the class list. */
+  public Set<Integer> listed() {
     return known.people(last);
   }
 
@@ -164,55 +220,43 @@ public final class CoursePeople {
    * Adds another folder's list.
    *
    * @param withResults true if its results were copied under their names
+   * @return the index here of each of its lines
    */
-  public void add(CoursePeople other, boolean withResults) {
+  public List<Integer> add(CoursePeople other, boolean withResults) {
     KnownPeople.Added added = known.add(other.known);
     last = last.isEmpty() ? other.last.stream().map(added.lines()::get).toList() : last;
     works.add(other.works, added, withResults);
     other.pending.entries.forEach(
         entry -> pending.entries.add(entry.at(added.lines().get(entry.line()))));
+    return added.lines();
   }
 
   /**
-   * Saves the dates in this run's roster for students whose submission may come later. Call it
-   * after the results have their dates, so that an interrupted run consumes none.
-   *
-   * @param labs the students of each lab in this run, and the roster that was written for them
+   * Takes each result that unrelated people share away from them; returns the names of those
+   * results.
    */
-  public void savePendingDates(ResultFolder results, Map<LabStudents, Roster> labs)
-      throws IOException {
-    labs.keySet().stream()
-        .flatMap(lab -> Stream.ofNullable(lab.table))
-        .findFirst()
-        .ifPresent(pending::add);
-    Map<Integer, List<Student>> delivered = new TreeMap<>();
-    for (LabStudents lab : labs.keySet()) {
-      lab.download.forEach(
-          (who, its) -> delivered.computeIfAbsent(who, w -> new ArrayList<>()).addAll(its));
-    }
-    delivered.forEach(pending::arrived);
-    labs.values().forEach(roster -> roster.students().forEach(pending::graded));
-    keep(results);
+  public Set<String> separateMixedUp(String lab) {
+    return mixedUp.separate(lab);
+  }
+
+  /**
+   * Updates the index from a lab's results. Those that are not {@code explained} by a version may
+   * be new to it.
+   */
+  public void findResults(String lab, List<String> results, Set<String> explained) {
+    works.found(lab, results, explained);
+    mixedUp.forgetGraded(lab);
   }
 
   /**
    * Records who made a lab's submissions.
    *
-   * @param results the lab's folder, in which the staff may have added or deleted results
    * @param handedIn the students as the download names them, at least one per submission
    * @param given the roster given with them, or null
    * @param chosen the submissions to prefer if their students submitted several
    */
   public void handedIn(
-      String lab,
-      ResultFolder results,
-      List<Student> handedIn,
-      @Nullable RosterFile given,
-      Collection<String> chosen)
-      throws IOException {
-    mixedUp.separate(lab, results);
-    works.found(lab, results.names());
-    mixedUp.forgetGraded(lab);
+      String lab, List<Student> handedIn, @Nullable RosterFile given, Collection<String> chosen) {
     works.handedIn(lab, handedIn, given);
     chosen.forEach(folder -> works.choose(lab, folder));
   }
@@ -233,11 +277,6 @@ public final class CoursePeople {
     return works;
   }
 
-  /** The name of a submission's result; empty if it has none. */
-  public String place(String lab, String folder) {
-    return works.place(lab, folder);
-  }
-
   /**
    * The person number for a row of any table, or {@link Student#NOBODY}. The number is the same in
    * all tables and labs.
@@ -247,7 +286,7 @@ public final class CoursePeople {
   }
 
   /** A person's details according to the newest tables. */
-  Student student(int person) {
+  public Student student(int person) {
     return known.student(person);
   }
 
@@ -280,20 +319,6 @@ public final class CoursePeople {
         .toList();
   }
 
-  /**
-   * Lists the students with several submissions for one lab in one download, and the submissions.
-   */
-  public List<String> duplicates() {
-    Set<String> lines = new TreeSet<>();
-    for (String lab : works.all().stream().map(Work::lab).distinct().toList()) {
-      works
-          .rivals(lab)
-          .forEach(
-              (who, its) -> lines.add(student(who).inFull() + ": " + String.join(" or ", its)));
-    }
-    return List.copyOf(lines);
-  }
-
   /** Lists the submissions to regrade because their students were wrongly treated as one person. */
   public List<String> mixedUp() {
     List<String> lines = new ArrayList<>();
@@ -320,7 +345,7 @@ public final class CoursePeople {
   }
 
   /** For each person whose identity is unclear, the reason. */
-  Map<Integer, String> doubts() {
+  public Map<Integer, String> doubts() {
     Map<Integer, Set<String>> others = new TreeMap<>();
     for (Question two : questions()) {
       add(others, two.one(), two.other());
@@ -336,8 +361,8 @@ public final class CoursePeople {
   }
 
   /**
-   * The people in the most recent roster, in its order, followed by these others and by anyone
-   * whose result was mixed up.
+   * The people on the class list, in its order, followed by these others and by anyone whose result
+   * was mixed up.
    */
   public List<Student> students(Collection<Integer> others) {
     Set<Integer> all = new LinkedHashSet<>(listed());

@@ -99,6 +99,10 @@ final class KnownPeople {
   /** Maps another list's line indexes and table names to this list's. */
   record Added(List<Integer> lines, Map<String, String> tables) {}
 
+  boolean isNamedInRoster(int line) {
+    return lines.get(line).isRow() && lines.get(line).identifiesPerson();
+  }
+
   List<Integer> rows(String table) {
     return tables.getOrDefault(table, List.of());
   }
@@ -181,12 +185,15 @@ final class KnownPeople {
     Student is = Student.of("");
     Set<List<String>> seen = new HashSet<>();
     boolean isListed = false;
+    boolean hasName = false;
     for (int at : linesOf.getOrDefault(person, List.of())) {
       PersonLine line = lines.get(at);
       // An old roster that is given again must not bring back an old name.
       boolean isNew = seen.add(List.of(line.name(), line.email())) && !line.name().isEmpty();
-      boolean takesName = is.name().isEmpty() || (isNew && (line.isRow() || !isListed));
+      boolean mayRename = (line.isRow() || !isListed) && (line.hasName() || !hasName);
+      boolean takesName = is.name().isEmpty() || (isNew && mayRename);
       isListed |= line.isRow();
+      hasName |= line.hasName();
       is = line.completing(is, takesName);
     }
     return is.name().isEmpty() ? is.as(is.submission(), is.submission()) : is;

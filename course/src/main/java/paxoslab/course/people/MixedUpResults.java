@@ -1,8 +1,5 @@
 package paxoslab.course.people;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -14,8 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import paxoslab.course.people.SamePerson.Question;
 import paxoslab.course.people.SubmissionIndex.Work;
-import paxoslab.course.results.ResultFolder;
-import paxoslab.os.HeldFiles;
 
 /**
  * Tracks the submissions of people who were once treated as one person, so that one's result
@@ -52,22 +47,21 @@ final class MixedUpResults {
     }
   }
 
-  /** Moves each result that unrelated people share to the folder of replaced results. */
-  void separate(String lab, ResultFolder results) throws IOException {
+  /**
+   * Takes each result that unrelated people share away from them; returns the names of those
+   * results.
+   */
+  Set<String> separate(String lab) {
     Map<String, List<Work>> places =
         works.all().stream()
             .filter(work -> work.lab().equals(lab) && !work.place().isEmpty())
             .collect(Collectors.groupingBy(Work::place, TreeMap::new, Collectors.toList()));
     places.values().removeIf(this::areOfOneTeam);
-    ResultFolder earlier = results.earlier().next(places.keySet());
-    for (Map.Entry<String, List<Work>> place : places.entrySet()) {
-      if (Files.exists(results.of(place.getKey()))) {
-        Path target = earlier.of(place.getKey());
-        Files.createDirectories(target.getParent());
-        HeldFiles.move(results.of(place.getKey()), target);
-      }
-      place.getValue().forEach(work -> entries.add(new Entry(lab, work.folder())));
+    for (Work work : places.values().stream().flatMap(List::stream).toList()) {
+      entries.add(new Entry(lab, work.folder()));
+      works.place(lab, work.folder(), "");
     }
+    return new HashSet<>(places.keySet());
   }
 
   /** True if shared members or unanswered questions connect all these submissions. */

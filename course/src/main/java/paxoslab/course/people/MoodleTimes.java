@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.regex.MatchResult;
@@ -90,7 +91,8 @@ record MoodleTimes(RosterTable table, int grade) {
       boolean isExtension =
           ownDue.get(i).equals(Read.NONE) && (!extension.equals(Read.NONE) || onlyExtends);
       Read due = ownDue.get(i).or(extension).or(override);
-      DateNotes notes = new DateNotes(isExtension, time.unread, due.unread, "");
+      String delivered = ownTimes.get(i).equals(Read.NONE) ? Objects.toString(time.moment, "") : "";
+      DateNotes notes = new DateNotes(isExtension, time.unread, due.unread, delivered);
       dated.add(students.get(i).withDates(time.moment, due.moment, notes));
     }
     return dated;

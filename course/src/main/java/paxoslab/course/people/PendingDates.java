@@ -3,10 +3,13 @@ package paxoslab.course.people;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
@@ -15,7 +18,7 @@ import paxoslab.course.Student;
  * Holds the dates from roster rows whose submissions haven't been graded yet. They belong to no lab
  * until the submission arrives, because only its content shows which labs it is for.
  */
-final class PendingDates {
+public final class PendingDates {
   /**
    * The saved dates of one row.
    *
@@ -30,6 +33,28 @@ final class PendingDates {
       @Nullable String due,
       @Nullable Integer lateDays,
       DateNotes notes) {
+    static Entry from(int line, String moodleNumber, Student row) {
+      return new Entry(
+          line,
+          row.submission(),
+          moodleNumber,
+          Objects.toString(row.submitted(), null),
+          Objects.toString(row.due(), null),
+          row.lateDays(),
+          row.dateNotes());
+    }
+
+    Entry withoutDeadline() {
+      return new Entry(
+          line,
+          submission,
+          moodleNumber,
+          submitted,
+          null,
+          lateDays,
+          new DateNotes(false, notes.unreadTime(), "", notes.delivered()));
+    }
+
     Student dates() {
       return new Student(submission, submission, "", "", "", "", "", null, null, lateDays, "")
           .withDates(instant(submitted), instant(due), notes);
@@ -67,7 +92,7 @@ final class PendingDates {
   }
 
   /** The pending dates that match one of a person's submissions. */
-  List<Student> of(int person, List<Student> delivered) {
+  public List<Student> of(int person, List<Student> delivered) {
     return of(person).stream()
         .filter(entry -> delivered.stream().anyMatch(entry::fits))
         .map(Entry::dates)
@@ -75,7 +100,7 @@ final class PendingDates {
   }
 
   /** Adds a table's rows. An earlier date is kept if the table has no column for it. */
-  void add(RosterFile table) {
+  public void add(RosterFile table) {
     List<Integer> lines = known.rows(known.table(table));
     boolean isMoodles = table.source() == RosterFile.Source.MOODLE;
     List<Entry> added = new ArrayList<>();
@@ -90,21 +115,13 @@ final class PendingDates {
           entries.remove(old);
         }
       }
-      added.add(
-          new Entry(
-              lines.get(i),
-              row.submission(),
-              number,
-              Objects.toString(row.submitted(), null),
-              Objects.toString(row.due(), null),
-              row.lateDays(),
-              row.dateNotes()));
+      added.add(Entry.from(lines.get(i), number, row));
     }
     added.stream().filter(entry -> !entry.isEmpty()).forEach(entries::add);
   }
 
   /** Forgets the dates for the submissions that a person has just made. */
-  void arrived(int person, List<Student> delivered) {
+  public void arrived(int person, List<Student> delivered) {
     Collection<String> names = delivered.stream().map(Student::submission).toList();
     List<Entry> its =
         of(person).stream().filter(e -> delivered.stream().anyMatch(e::fits)).toList();
@@ -112,13 +129,41 @@ final class PendingDates {
     (named.isEmpty() ? its : named).forEach(entries::remove);
   }
 
-  /** Forgets a time that a result now has, so that the person's next version doesn't inherit it. */
-  void graded(Student student) {
-    Instant time = student.submitted();
-    if (time != null && !student.submission().isEmpty()) {
-      of(student.person()).stream()
-          .filter(entry -> time.equals(entry.dates().submitted()))
-          .forEach(entries::remove);
+  /** Adds a row that an earlier release saved beside the results. */
+  public void addIfAbsent(int person, Student row) {
+    Entry entry = Entry.from(person, "", row).withoutDeadline();
+    if (!entry.isEmpty() && of(person).isEmpty()) {
+      entries.add(entry);
     }
+  }
+
+  /** Forgets the rows whose times belong to a known version of their person. */
+  public void forgetTimes(BiPredicate<Integer, Instant> isUsed) {
+    entries.removeIf(
+        entry ->
+            entry.submitted != null
+                && isUsed.test(known.same().of(entry.line), Instant.parse(entry.submitted)));
+  }
+
+  /** Forgets these people's deadlines, because it is known which lab they are for. */
+  public void forgetDeadlines(Set<Integer> people) {
+    List<Entry> affected =
+        entries.stream().filter(entry -> people.contains(known.same().of(entry.line))).toList();
+    affected.forEach(entries::remove);
+    affected.stream()
+        .map(Entry::withoutDeadline)
+        .filter(entry -> !entry.isEmpty())
+        .forEach(entries::add);
+  }
+
+  /** The free late days that wait for each person's next submission. */
+  public Map<Integer, Integer> freeDays() {
+    Map<Integer, Integer> days = new HashMap<>();
+    for (Entry entry : entries) {
+      if (entry.lateDays != null) {
+        days.put(known.same().of(entry.line), entry.lateDays);
+      }
+    }
+    return days;
   }
 }

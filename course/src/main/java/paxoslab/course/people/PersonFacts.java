@@ -3,7 +3,6 @@ package paxoslab.course.people;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -61,8 +60,7 @@ final class PersonFacts {
       put(Field.STAFFS_ID, line.isStaffsId() ? line.digitsOfId() : lettered);
       put(Field.MOODLES_NUMBER, PersonLine.number(line.number()));
     }
-    // A table without names uses the email, login or id as the name.
-    if (!List.of(line.email(), line.login(), line.id(), line.sisId()).contains(line.name())) {
+    if (line.hasName()) {
       for (String name : PersonName.keys(line.name())) {
         put(Field.NAME, name);
         put(Field.NAME_IN_A_TABLE, line.isRow() ? name : "");

@@ -158,6 +158,16 @@ record PersonLine(
     return text.isEmpty() ? other : text;
   }
 
+  /** False if the table had no name, so that an identifier stands in for it. */
+  boolean hasName() {
+    return !List.of("", email, login, id, sisId).contains(name);
+  }
+
+  /** False for a line that has only the name of a submission. */
+  boolean identifiesPerson() {
+    return !name.isEmpty() || !keys().isEmpty();
+  }
+
   /** The line's normalized ids, login and email. */
   List<Key> keys() {
     return Stream.of(

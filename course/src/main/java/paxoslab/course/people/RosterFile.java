@@ -49,6 +49,18 @@ public record RosterFile(
     LASTING
   }
 
+  public boolean isMoodles() {
+    return source == Source.MOODLE;
+  }
+
+  /**
+   * True for the staff's own table of dates, which may list only the students whose dates change.
+   */
+  boolean mayBePartial() {
+    return Stream.of(RosterColumn.SUBMITTED, RosterColumn.DUE, RosterColumn.LATE_DAYS)
+        .anyMatch(givenColumns::contains);
+  }
+
   /** A roster with only students, and no information about columns or groups. */
   static RosterFile of(List<Student> students) {
     List<RosterEntry> rows = students.stream().map(one -> new RosterEntry(one, List.of())).toList();

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -65,18 +66,8 @@ public final class SubmissionIndex {
   /** The last lab, in course order, that each of this run's submissions contains. */
   final Map<String, String> lastLabs = new HashMap<>();
 
-  /** The entries that this run's submissions have replaced. */
-  private final Map<List<String>, Work> replaced = new HashMap<>();
-
-  private boolean keepsOrder;
-
   SubmissionIndex(KnownPeople known) {
     this.known = known;
-  }
-
-  /** Declares that this run's submissions are no new download, so each stays in its own. */
-  public void keepOrder() {
-    keepsOrder = true;
   }
 
   public List<Work> all() {
@@ -145,8 +136,8 @@ public final class SubmissionIndex {
             by = students.stream().map(one -> known.add(alone(one, groups))).toList();
           }
           by.stream().filter(line -> !known.lines.get(line).isRow()).forEach(download::add);
-          replaced.put(List.of(lab, folder), old);
-          put(old.in(keepsOrder ? old.run : run, old.isChosen).by(by, isSheet ? table : old.sheet));
+
+          put(old.in(run, old.isChosen).by(by, isSheet ? table : old.sheet));
         });
     known.table(List.copyOf(download));
     // Treat the download and its own worksheet as one table: a different number there means a
@@ -156,6 +147,50 @@ public final class SubmissionIndex {
     if (!Collections.disjoint(numbers, numbers(download))) {
       download.addAll(known.rows(table));
       known.table(List.copyOf(download));
+    }
+  }
+
+  /**
+   * Takes the authors of a lab's known submissions from a roster. A table of dates may list just
+   * some members of a team.
+   */
+  public void correctAuthors(String lab, RosterFile given) {
+    List<Work> before = works(lab);
+    before.forEach(work -> lastLabs.put(work.folder, lab));
+    handedIn(lab, entries(lab), given);
+    for (Work old : before) {
+      Work stated = works.getOrDefault(List.of(lab, old.folder), old);
+      boolean listsSomeMembers =
+          given.mayBePartial() && known.people(old.by).containsAll(known.people(stated.by));
+      put(
+          old.by(
+              listsSomeMembers ? old.by : stated.by, old.sheet == null ? stated.sheet : old.sheet));
+    }
+  }
+
+  /** A lab's graded submissions, as a download would name them. */
+  public List<Student> entries(String lab) {
+    return counting(lab).values().stream().map(SubmissionIndex::entry).toList();
+  }
+
+  /** Infers a download's entry from the name of its submission. */
+  public static Student entry(String folder) {
+    return Student.of(
+        folder,
+        DownloadFormat.listsMembers(folder) ? folder : folder.replaceFirst("_\\d+$", ""),
+        "");
+  }
+
+  /**
+   * Puts graded submissions back into the downloads in which they came, after a merge has listed
+   * them together.
+   */
+  public void restoreDownloads(List<Work> before) {
+    for (Work old : before) {
+      if (!old.place.isEmpty()) {
+        works.computeIfPresent(
+            List.of(old.lab, old.folder), (key, work) -> work.in(old.run, work.isChosen));
+      }
     }
   }
 
@@ -201,9 +236,10 @@ public final class SubmissionIndex {
    * Updates the index from a lab's results folder, where the staff may have added or deleted
    * results.
    */
-  public void found(String lab, List<String> results) {
+  void found(String lab, List<String> results, Set<String> explained) {
     Set<String> there = new HashSet<>(results);
     Set<String> others = new LinkedHashSet<>(results);
+    others.removeAll(explained);
     for (Work work : works(lab)) {
       others.remove(work.place);
       others.remove(work.folder);
@@ -211,11 +247,6 @@ public final class SubmissionIndex {
     }
     handedIn(lab, others.stream().map(Student::of).toList(), null);
     others.forEach(name -> place(lab, name, name));
-  }
-
-  /** Leaves a name's result with its earlier authors, because the new submission doesn't count. */
-  public void revert(String lab, String folder) {
-    works.computeIfPresent(List.of(lab, folder), replaced::getOrDefault);
   }
 
   /** Prefers a submission to the others that its students have in the same download. */
@@ -278,6 +309,11 @@ public final class SubmissionIndex {
       List<Integer> its = submissions.getOrDefault(number, List.of());
       its = submissions.getOrDefault(PersonLine.number(folder), its);
       its = its.stream().filter(row -> !isOfAnother(known.lines.get(row), folder)).toList();
+      if (its.stream().noneMatch(known::isNamedInRoster)
+          && before.stream().anyMatch(known::isNamedInRoster)) {
+        // A row with only the submission's name and its dates says nothing about the authors.
+        its = List.of();
+      }
       List<Integer> team =
           exactGroups.getOrDefault(name, groups.getOrDefault(RosterColumn.plain(name), List.of()));
       if (!its.isEmpty() || team.isEmpty()) {
@@ -326,7 +362,7 @@ public final class SubmissionIndex {
    * False if the table is Moodle's worksheet for a different assignment than the download. Its
    * names and emails still apply, but its groups and times don't.
    */
-  boolean isOf(String lab, List<Student> handedIn, RosterFile table) {
+  public boolean isOf(String lab, List<Student> handedIn, RosterFile table) {
     if (table.source() != Source.MOODLE) {
       return true;
     }
@@ -366,7 +402,7 @@ public final class SubmissionIndex {
         .collect(Collectors.toSet());
   }
 
-  private List<Work> works(String lab) {
+  public List<Work> works(String lab) {
     return works.values().stream().filter(work -> work.lab.equals(lab)).toList();
   }
 
@@ -375,45 +411,29 @@ public final class SubmissionIndex {
    * one download.
    */
   public Map<Integer, Set<String>> results(String lab) {
-    return results(lab, Integer.MAX_VALUE);
-  }
 
-  /** Like {@link #results(String)}, ignoring the last download. */
-  public Map<Integer, Set<String>> before(String lab) {
-    return results(lab, works(lab).stream().mapToInt(Work::run).max().orElse(0));
-  }
-
-  private Map<Integer, Set<String>> results(String lab, int before) {
     Map<Integer, Set<String>> results = new HashMap<>();
-    counted(lab, before).forEach((who, its) -> results.put(who, its.keySet()));
+    counted(lab).forEach((who, its) -> results.put(who, its.keySet()));
     return results;
   }
 
   /** The names of the submissions that count in a lab, by the names of their results. */
   public Map<String, String> counting(String lab) {
     Map<String, String> all = new TreeMap<>();
-    counted(lab, Integer.MAX_VALUE).values().forEach(all::putAll);
+    counted(lab).values().forEach(all::putAll);
     return all;
-  }
-
-  /** The submissions of each person who has several results in a lab. */
-  Map<Integer, Collection<String>> rivals(String lab) {
-    Map<Integer, Collection<String>> rivals = new HashMap<>();
-    counted(lab, Integer.MAX_VALUE).forEach((who, its) -> rivals.put(who, its.values()));
-    rivals.values().removeIf(its -> its.size() < 2);
-    return rivals;
   }
 
   /**
    * Maps each person's counting results to their submissions: the last download's, or the chosen
    * one.
    */
-  private Map<Integer, Map<String, String>> counted(String lab, int before) {
+  private Map<Integer, Map<String, String>> counted(String lab) {
     Map<Integer, Map<String, String>> counted = new HashMap<>();
     Map<Integer, Work> first = new HashMap<>();
     Comparator<Work> rank = Comparator.comparingInt(Work::run).thenComparing(Work::isChosen);
     for (Work work : works(lab).stream().sorted(rank.reversed()).toList()) {
-      boolean isThere = !work.place.isEmpty() && work.run < before;
+      boolean isThere = !work.place.isEmpty();
       for (int person : isThere ? known.people(work.by) : Set.<Integer>of()) {
         if (rank.compare(work, first.computeIfAbsent(person, p -> work)) == 0) {
           counted.computeIfAbsent(person, p -> new TreeMap<>()).put(work.place, work.folder);
@@ -423,10 +443,43 @@ public final class SubmissionIndex {
     return counted;
   }
 
+  private Optional<Work> find(String lab, String folder) {
+    return Optional.ofNullable(works.get(List.of(lab, folder)));
+  }
+
   /** The authors of a submission, given its name in the download. */
   public Set<Integer> by(String lab, String folder) {
-    Work work = works.get(List.of(lab, folder));
-    return work == null ? Set.of() : known.people(work.by);
+    return known.people(authors(lab, folder));
+  }
+
+  /** The same as lines in the list of people. */
+  public List<Integer> authors(String lab, String folder) {
+    return find(lab, folder).map(Work::by).orElse(List.of());
+  }
+
+  /**
+   * True if two different submissions last came in the same download, and share an author there.
+   */
+  public boolean areInOneDownload(String lab, String folder, String other) {
+    return !folder.equals(other)
+        && find(lab, folder).map(Work::run).equals(find(lab, other).map(Work::run))
+        && !Collections.disjoint(by(lab, folder), by(lab, other));
+  }
+
+  public boolean isChosen(String lab, String folder) {
+    return find(lab, folder).filter(Work::isChosen).isPresent();
+  }
+
+  public boolean hasWorksheet(String lab, String folder) {
+    return find(lab, folder).map(Work::sheet).isPresent();
+  }
+
+  /** The names of the submissions whose authors a roster has named. */
+  Set<String> namesWithListedAuthors() {
+    return works.values().stream()
+        .filter(work -> work.by.stream().anyMatch(known::isNamedInRoster))
+        .map(Work::folder)
+        .collect(Collectors.toSet());
   }
 
   /** Records the name of a submission's result; an empty name means that it isn't graded. */

@@ -53,6 +53,22 @@ public record GradeResult(
     return with(its, status, reason, repriced, leaderboard);
   }
 
+  /** This result as it reads from a folder with another name. */
+  public GradeResult named(String name) {
+    return new GradeResult(
+        name,
+        basis,
+        graded,
+        status,
+        reason,
+        solutionSha256,
+        leftOut,
+        sandbox,
+        playedAlone,
+        parts,
+        leaderboard);
+  }
+
   /** This result with its points, marked as incomplete. */
   public GradeResult outOfTime(String why) {
     return with(basis, Status.OUT_OF_TIME, why, parts, leaderboard);

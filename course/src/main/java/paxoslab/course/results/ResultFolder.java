@@ -104,8 +104,8 @@ public record ResultFolder(Path root, UserFiles userFiles) {
         root + ": another run writes results there; wait for it, or give another --out");
   }
 
-  /** The results of trials, the versions that are graded before it is settled which count. */
-  public ResultFolder trials() {
+  /** The results of drafts, resubmissions and replaced versions. */
+  public ResultFolder otherVersions() {
     return new ResultFolder(root.resolve("other-versions"));
   }
 
@@ -197,15 +197,18 @@ public record ResultFolder(Path root, UserFiles userFiles) {
   }
 
   /**
-   * Checks that results of this lab and with these inputs can replace the ones here without a loss.
+   * Checks that results of this lab and with these inputs can replace others without a loss.
    *
+   * @param existing the results that are here, or will be before the new ones
    * @param graded null for results of a version that didn't record it
    * @param known the ids of all existing tests; others are ignored because they can't be regraded
    */
   public void requireReplaceable(
-      @Nullable GradedPart graded, ResultInputs inputs, Collection<String> known)
-      throws IOException {
-    List<GradeResult> all = all();
+      Collection<GradeResult> existing,
+      @Nullable GradedPart graded,
+      ResultInputs inputs,
+      Collection<String> known) {
+    List<GradeResult> all = new ArrayList<>(existing);
     if (graded != null) {
       requireOnly(all, graded);
     }

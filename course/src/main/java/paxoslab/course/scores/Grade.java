@@ -69,6 +69,10 @@ public record Grade(
     return of(result.only(seen), student, rubric, changes);
   }
 
+  public Grade withStudent(Student other) {
+    return new Grade(result, other, due, daysLate, inTime, changes, unreadDates);
+  }
+
   public Grade withoutLateDays() {
     return new Grade(
         result, student, due, 0, BigDecimal.valueOf(result.earned()), changes, unreadDates);
@@ -86,15 +90,7 @@ public record Grade(
     Grade first = grades.get(0);
     String names =
         grades.stream().map(grade -> grade.student().name()).collect(Collectors.joining(" and "));
-    Student all = first.student.as(first.student.submission(), names);
-    return new Grade(
-        first.result,
-        all,
-        first.due,
-        first.daysLate,
-        first.inTime,
-        first.changes,
-        first.unreadDates);
+    return first.withStudent(first.student.as(first.student.submission(), names));
   }
 
   public String name() {

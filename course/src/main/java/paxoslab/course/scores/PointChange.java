@@ -1,29 +1,18 @@
 package paxoslab.course.scores;
 
-import java.io.IOException;
 import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVPrinter;
 import paxoslab.course.CourseException;
-import paxoslab.course.CsvTable;
 import paxoslab.course.RosterColumn;
-import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
-import paxoslab.course.results.ResultFolder;
-import paxoslab.trace.files.WholeFile;
 
 /**
  * Points that the staff added or deducted manually. They are stored in a separate file beside the
@@ -35,7 +24,14 @@ import paxoslab.trace.files.WholeFile;
  */
 public record PointChange(BigDecimal points, String reason, String by) {
 
-  private static final List<String> COLUMNS = List.of("student", "points", "reason", "by");
+  /**
+   * Precedes the number in the name of a team's second result, if different versions count for its
+   * members.
+   */
+  public static final String SPLIT_TEAM = "~";
+
+  /** A row of {@link ChangesFile}, with its file and line as {@code location}. */
+  public record Row(String student, PointChange change, String location) {}
 
   /** The difference with its sign, such as {@code +15} or {@code −2.5}. */
   public String signed() {
@@ -44,59 +40,21 @@ public record PointChange(BigDecimal points, String reason, String by) {
   }
 
   /**
-   * Reads {@code changes.csv} in a results folder, creating it if it is missing.
+   * Finds the students whom the rows name.
    *
    * @param roster the lab's students, each with the name of their result
    * @param lab the lab's name in the list of people
    * @return the changes of each student in the roster who has any
    */
-  public static Map<Student, List<PointChange>> in(
-      ResultFolder results, Roster roster, CoursePeople people, String lab) throws IOException {
-    Path file = results.root().resolve(ResultFolder.CHANGES);
-    if (!Files.isRegularFile(file)) {
-      WholeFile.writeSafely(file, new CsvTable().row(COLUMNS).forExcel());
-      return Map.of();
-    }
-    RosterTable table = table(file);
-    if (!table.header().containsAll(COLUMNS.subList(0, 3))) {
-      throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
-    }
+  public static Map<Student, List<PointChange>> byStudent(
+      List<Row> rows, Roster roster, CoursePeople people, String lab) {
     Map<Student, List<PointChange>> changes = new HashMap<>();
-    for (RosterTable.Row row : table.rows()) {
-      List<String> cells = COLUMNS.stream().map(column -> table.cell(row, column)).toList();
-      String place = file + ":" + row.line() + ": ";
-      for (Student one : students(cells.get(0), roster, people, lab, place)) {
-        changes.computeIfAbsent(one, o -> new ArrayList<>()).add(change(cells, place));
+    for (Row row : rows) {
+      for (Student student : students(row.student, roster, people, lab, row.location + ": ")) {
+        changes.computeIfAbsent(student, key -> new ArrayList<>()).add(row.change);
       }
     }
     return changes;
-  }
-
-  /** Concatenates the rows of several {@code changes.csv} files, without escaping their cells. */
-  public static byte[] together(List<Path> files) throws IOException {
-    StringBuilder text = new StringBuilder();
-    try (CSVPrinter rows = new CSVPrinter(text, CSVFormat.DEFAULT)) {
-      rows.printRecord(COLUMNS);
-      for (Path file : files) {
-        RosterTable table = table(file);
-        for (RosterTable.Row row : table.rows()) {
-          rows.printRecord(COLUMNS.stream().map(column -> table.cell(row, column)));
-        }
-      }
-    }
-    return ("\uFEFF" + text).getBytes(StandardCharsets.UTF_8);
-  }
-
-  /** Reads the table, ignoring the case of column names. */
-  private static RosterTable table(Path file) throws IOException {
-    RosterTable read = RosterTable.readTyped(file, name -> COLUMNS.contains(plain(name)));
-    return new RosterTable(
-        read.file(), read.header().stream().map(PointChange::plain).toList(), read.rows());
-  }
-
-  /** Normalizes a column name. The first column may also be called "submission". */
-  private static String plain(String column) {
-    return column.strip().toLowerCase(Locale.ROOT).replace("submission", COLUMNS.get(0));
   }
 
   /** The students that a row refers to: all authors of a submission, or one person. */
@@ -109,7 +67,10 @@ public record PointChange(BigDecimal points, String reason, String by) {
     Set<Integer> called = people.named(named);
     List<Student> found =
         Stream.<Predicate<Student>>of(
-                one -> one.submission().equals(named),
+                one ->
+                    one.submission().equals(named)
+                        || (one.submission().startsWith(named + SPLIT_TEAM)
+                            && team.contains(one.person())),
                 one -> team.contains(one.person()),
                 one -> RosterColumn.plain(one.submission()).equals(plain),
                 one -> called.contains(one.person()),
@@ -144,21 +105,5 @@ public record PointChange(BigDecimal points, String reason, String by) {
               .formatted(place, named, String.join(" or ", all)));
     }
     return found;
-  }
-
-  private static PointChange change(List<String> cells, String place) {
-    String points = cells.get(1).replace(',', '.').replace('\u2212', '-');
-    if (!points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
-      throw new CourseException(
-          place + "points is '" + cells.get(1) + "'; write the difference, such as +15 or -2.5");
-    } else if (cells.get(2).isEmpty()) {
-      throw new CourseException(place + "no reason; the student will read it");
-    } else if (cells.get(2).matches("\\d+") && !points.contains(".")) {
-      // If the last column is empty, a decimal comma leaves no surplus cell.
-      throw new CourseException(
-          "%spoints is '%s' and reason is '%s'; write %s.%s if that is one number, and a reason in words"
-              .formatted(place, points, cells.get(2), points, cells.get(2)));
-    }
-    return new PointChange(new BigDecimal(points), cells.get(2), cells.get(3));
   }
 }

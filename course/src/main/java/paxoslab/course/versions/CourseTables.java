@@ -123,7 +123,7 @@ public record CourseTables(
                 rules.stream()
                     .skip(i + 1L)
                     .noneMatch(
-                        later -> IntendedLabs.isNearer(later.due(), rules.get(i).due(), median)))
+                        later -> LabSchedule.isNearer(later.due(), rules.get(i).due(), median)))
         .mapToObj(some::get)
         .toList();
   }

@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.course.Digests;
 import paxoslab.course.Submission;
-import paxoslab.course.results.GradeResult;
-import paxoslab.course.rubric.Base;
 import paxoslab.course.versions.AttemptDetector.Content;
 import paxoslab.intake.Intake;
 
@@ -88,22 +86,7 @@ public record InspectedSubmission(
     return all;
   }
 
-  /** True if a result was made from these very files. */
-  public boolean isFileOf(GradeResult result) {
-    return result.basis().submission().equals(digest);
-  }
-
-  /** True if a result was made from the same sources, so that grading them would change nothing. */
-  boolean wasGraded(String lab, GradeResult result) {
-    List<String> digests = labs.getOrDefault(lab, List.of());
-    boolean hasOwnBase = digests.size() > 1;
-    // If the better base counts, the student's own base may have improved since.
-    boolean mayImprove =
-        hasOwnBase
-            && Base.BETTER.toString().equals(result.basis().base())
-            && result.earned() < result.points();
-    return !mayImprove
-        && result.solutionSha256() != null
-        && digests.contains(result.solutionSha256());
+  public SubmissionId id() {
+    return new SubmissionId(name, digest);
   }
 }

@@ -26,7 +26,8 @@ class SubmissionFolderDetectorTest {
 
   private List<Path> submissions() throws IOException {
     ResultFolder results = new ResultFolder(Path.of("unused"));
-    return Submissions.in(folder, results, CourseZone.HERE, MAIN_CLASSES).paths();
+    return Submissions.in(folder, new HandedInFolder(results), CourseZone.HERE, MAIN_CLASSES)
+        .paths();
   }
 
   @Test

@@ -96,7 +96,8 @@ class SubmissionsTest {
   void sourcesOfOneSubmissionAreNotTakenForMany() throws IOException {
     file("PaxosPeer.java");
 
-    assertThatThrownBy(() -> Submissions.in(folder, RESULTS, CourseZone.HERE, List.of()))
+    assertThatThrownBy(
+            () -> Submissions.in(folder, new HandedInFolder(RESULTS), CourseZone.HERE, List.of()))
         .hasMessage(
             folder
                 + " has PaxosPeer.java in it, so it is one submission, not a directory of them;"
@@ -108,7 +109,8 @@ class SubmissionsTest {
     file("ada.zip");
     file(".DS_Store");
 
-    assertThat(Submissions.in(folder, RESULTS, CourseZone.HERE, List.of()).paths())
+    assertThat(
+            Submissions.in(folder, new HandedInFolder(RESULTS), CourseZone.HERE, List.of()).paths())
         .containsExactly(folder.resolve("ada.zip"));
   }
 
@@ -169,11 +171,12 @@ class SubmissionsTest {
     GradeResult result = HandedIn.job(null).notRun(ada, GradeResult.Status.REFUSED, "empty");
     ResultFolder.write(in.resolve("submissions/ada/result.json"), result);
     ResultFolder out = new ResultFolder(folder.resolve("out"));
-    assertThat(Submissions.in(in, out, CourseZone.HERE, List.of()).paths())
+    assertThat(Submissions.in(in, new HandedInFolder(out), CourseZone.HERE, List.of()).paths())
         .as("a student's folder of that name")
         .containsExactly(in.resolve("submissions"));
     new ResultFolder(in).lock().close();
-    assertThatThrownBy(() -> Submissions.in(in, out, CourseZone.HERE, List.of()))
+    assertThatThrownBy(
+            () -> Submissions.in(in, new HandedInFolder(out), CourseZone.HERE, List.of()))
         .hasMessageEndingWith(
             "in holds the results of a grading, not submissions; name the submissions themselves");
   }

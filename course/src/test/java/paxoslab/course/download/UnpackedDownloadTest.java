@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,7 @@ class UnpackedDownloadTest {
   private static final String PEER = HEAD + "public class PaxosPeer {}";
 
   @TempDir private Path dir;
+  private final List<String> notes = new ArrayList<>();
   private final Map<String, byte[]> files = new LinkedHashMap<>();
 
   private void put(String path, String text) {
@@ -76,7 +78,7 @@ class UnpackedDownloadTest {
   /** The names of the sources that count, by submission. */
   private Map<String, List<String>> sources(UnpackedDownload delivery) throws IOException {
     Map<String, List<String>> sources = new LinkedHashMap<>();
-    for (Path path : delivery.unpack(new ResultFolder(dir))) {
+    for (Path path : unpack(delivery)) {
       Intake intake = Intake.of(path, "paxoslab.student");
       sources.put(
           path.getFileName().toString().replaceFirst("\\.(zip|tar|tar\\.gz|tgz)$", ""),
@@ -508,17 +510,13 @@ class UnpackedDownloadTest {
     Path mended = Files.createDirectories(dir.resolve("handed-in/Jane Doe_102"));
     Files.writeString(mended.resolve("PaxosPeer.java"), PEER);
 
-    assertThat(moodle.unpack(new ResultFolder(dir))).containsExactly(mended);
-    assertThat(moodle.unpack(new ResultFolder(dir))).containsExactly(mended);
+    assertThat(unpack(moodle)).containsExactly(mended);
+    assertThat(unpack(moodle)).containsExactly(mended);
 
     put("Jane Doe_102_assignsubmission_file/PaxosPeer.java", "class PaxosPeer {}");
     UnpackedDownload later = delivery();
-    assertThat(later.unpack(new ResultFolder(dir)))
-        .containsExactly(dir.resolve("handed-in/Jane Doe_102.zip"));
-    assertThat(later.resubmissionNotes)
-        .singleElement()
-        .asString()
-        .contains("new version", ".mended");
+    assertThat(unpack(later)).containsExactly(dir.resolve("handed-in/Jane Doe_102.zip"));
+    assertThat(notes).singleElement().asString().contains("new version", ".mended");
     assertThat(dir.resolve("handed-in/.mended/Jane Doe_102/PaxosPeer.java")).hasContent(PEER);
   }
 
@@ -528,7 +526,7 @@ class UnpackedDownloadTest {
     Path begun = Files.createDirectories(dir.resolve("handed-in/.unpacking")).resolve("gone.zip");
     Files.writeString(begun, "PK");
 
-    assertThat(delivery().unpack(new ResultFolder(dir))).hasSize(1);
+    assertThat(unpack(delivery())).hasSize(1);
     assertThat(begun).doesNotExist();
   }
 
@@ -548,9 +546,9 @@ class UnpackedDownloadTest {
         UnpackedDownload.of(Files.write(dir.resolve("all.zip"), zip(files)), UTC, List.of())
             .orElseThrow();
 
-    zip.unpack(new ResultFolder(dir));
+    unpack(zip);
     byte[] first = Files.readAllBytes(dir.resolve("handed-in/a_b_2.zip"));
-    zip.unpack(new ResultFolder(dir));
+    unpack(zip);
 
     try (Stream<Path> all = Files.list(dir.resolve("handed-in"))) {
       assertThat(all)
@@ -558,5 +556,12 @@ class UnpackedDownloadTest {
               dir.resolve("handed-in/a_b_2.zip"), dir.resolve("handed-in/.written"));
     }
     assertThat(dir.resolve("handed-in/a_b_2.zip")).hasBinaryContent(first);
+  }
+
+  private List<Path> unpack(UnpackedDownload download) throws IOException {
+    HandedInFolder handedIn = new HandedInFolder(new ResultFolder(dir));
+    List<Path> paths = download.unpack(handedIn);
+    handedIn.commit(notes::add);
+    return paths.stream().map(handedIn::committedPath).toList();
   }
 }

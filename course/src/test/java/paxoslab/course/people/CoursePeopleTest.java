@@ -2,6 +2,7 @@ package paxoslab.course.people;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -127,7 +128,7 @@ class CoursePeopleTest {
     people.works().place("A", "a", "a");
     staffs("b,Bob Roe,b@u,t77,,|c,Cy Young,c@u,t78,,");
     ResultFolder results = new ResultFolder(root);
-    people.keep(results);
+    people.save(results, new JsonObject());
     Path file = root.resolve(".people.json");
     assertThat(CoursePeople.in(results, Map.of(), List.of()).mixedUp()).isEmpty();
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.results.ResultFolder;
@@ -31,8 +32,15 @@ class PeopleMigrationTest {
   }
 
   private List<String> students(String lab) throws IOException {
-    return new LabStudents(people(), lab, null, List.of(), Roster.EMPTY)
-        .now().students().stream().map(one -> one.email() + ": " + one.submission()).toList();
+    CoursePeople people = people();
+    Map<Integer, Set<String>> results = people.works().results(lab);
+    return people.students(results.keySet()).stream()
+        .map(
+            student ->
+                student.email()
+                    + ": "
+                    + String.join(" ", results.getOrDefault(student.person(), Set.of())))
+        .toList();
   }
 
   @Test

@@ -9,7 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +24,17 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
 import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.ResultInputs;
+import paxoslab.course.rubric.CourseRubric;
+import paxoslab.course.versions.CourseFacts;
+import paxoslab.course.versions.Delivery;
+import paxoslab.course.versions.DeliveryRecorder;
+import paxoslab.course.versions.GradeCalculator;
+import paxoslab.course.versions.InspectedSubmission;
+import paxoslab.course.versions.LabResults;
+import paxoslab.course.versions.LabSchedule;
+import paxoslab.course.versions.SubmissionId;
 
 public class RosterTest {
   @TempDir private Path folder;
@@ -36,10 +51,40 @@ public class RosterTest {
 
   /** The students of a single table and a single download. */
   public static Roster lookUp(CoursePeople people, RosterFile file, List<Student> handedIn) {
-    people.list(file);
-    people.works().handedIn("", handedIn, file);
-    handedIn.forEach(one -> people.works().place("", one.submission(), one.submission()));
-    return new LabStudents(people, "", file, handedIn, Roster.EMPTY).now();
+    return deliver(factsOfOneLab(people), file, handedIn);
+  }
+
+  private static CourseFacts factsOfOneLab(CoursePeople people) {
+    return new CourseFacts(people, new LabSchedule(Map.of("", CourseRubric.SUITE)));
+  }
+
+  private static Roster deliver(CourseFacts facts, RosterFile file, List<Student> handedIn) {
+    List<InspectedSubmission> submissions = new ArrayList<>();
+    Map<SubmissionId, GradeResult> results = new HashMap<>();
+    for (String name : handedIn.stream().map(Student::submission).distinct().toList()) {
+      submissions.add(new InspectedSubmission(name, name, false, Map.of("", List.of()), true, ""));
+      ResultInputs inputs = new ResultInputs("", "", "", "", name);
+      results.put(
+          new SubmissionId(name, name),
+          new GradeResult(
+              name,
+              inputs,
+              null,
+              GradeResult.Status.GRADED,
+              null,
+              null,
+              List.of(),
+              null,
+              0,
+              List.of(),
+              List.of()));
+    }
+    new DeliveryRecorder(
+            facts, new Delivery(submissions, handedIn, null, Set.of(), Instant.EPOCH), file, "")
+        .record();
+    return GradeCalculator.calculate(facts, Map.of("", new LabResults(results, Map.of())), Map.of())
+        .get("")
+        .roster();
   }
 
   @Test
@@ -95,18 +140,16 @@ public class RosterTest {
   @Test
   void laterRosterKeepsPartnersAndExtensionsThatItHasNoColumnFor() throws IOException {
     List<Student> team = List.of(Student.of("team"));
-    CoursePeople people = new CoursePeople();
-    Roster earlier =
-        lookUp(people, table("submission,name,late_days\nteam,Ada,2\nteam,Max,\n"), team);
+    CourseFacts facts = factsOfOneLab(new CoursePeople());
+    deliver(facts, table("submission,name,late_days\nteam,Ada,2\nteam,Max,\n"), team);
 
     RosterFile names = table("name,section\nAda,B\nMax,B\n");
-    people.works().handedIn("", team, names);
-    Roster kept = new LabStudents(people, "", names, team, earlier).now();
+    Roster kept = deliver(facts, names, team);
     assertThat(kept.students("team")).extracting(Student::name).containsExactly("Ada", "Max");
     assertThat(kept.students("team").get(0).lateDays()).isEqualTo(2);
 
     RosterFile none = table("submission,name,late_days\nteam,Ada,\n");
-    assertThat(new LabStudents(people, "", none, team, earlier).now().students("team").get(0))
+    assertThat(deliver(facts, none, team).students("team").get(0))
         .extracting(Student::lateDays)
         .isNull();
   }

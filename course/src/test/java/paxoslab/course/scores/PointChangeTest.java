@@ -24,6 +24,7 @@ import paxoslab.course.people.Roster;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.RosterTest;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.trace.files.WholeFile;
 
 /** A change by hand is looked up in the list of people. */
 class PointChangeTest {
@@ -53,7 +54,8 @@ class PointChangeTest {
             people,
             RosterFile.read(table, List.of(), CourseZone.HERE),
             Stream.of("Team 7_701", "doe-1", "doe_1").map(Student::of).toList());
-    return PointChange.in(new ResultFolder(root), roster, people, "");
+    return PointChange.byStudent(
+        new ChangesFile(new ResultFolder(root)).rows(), roster, people, "");
   }
 
   @ParameterizedTest
@@ -115,21 +117,29 @@ class PointChangeTest {
 
   @Test
   void missingFileIsCreatedWithItsColumns() throws IOException {
-    assertThat(PointChange.in(new ResultFolder(root), Roster.EMPTY, new CoursePeople(), ""))
-        .isEmpty();
+    new ChangesFile(new ResultFolder(root)).save();
 
     assertThat(root.resolve("changes.csv")).content(UTF_8).contains("student,points,reason,by");
   }
 
   @Test
-  void joinedFilesKeepEveryRowInTheUsualColumns() throws IOException {
-    Path first =
-        Files.writeString(root.resolve("1.csv"), "Submission;POINTS;reason\nann;-2;late\n");
-    Path second =
-        Files.writeString(root.resolve("2.csv"), "by,reason,points,student\nta,help,+1,bob\n");
+  void mergeAddsEachNewRowOnceAndKeepsTheStaffsColumns() throws IOException {
+    Path file =
+        Files.writeString(
+            root.resolve("changes.csv"), "student;points;reason;note\nann;-2;late;asked\n");
+    WholeFile.write(
+        root.resolve("part/changes.csv"), "reason,points,student\nhelp,+1,bob\nlate,-3,ann\n");
 
-    assertThat(new String(PointChange.together(List.of(first, second)), UTF_8).lines())
-        .containsExactly("\uFEFFstudent,points,reason,by", "ann,-2,late,", "bob,+1,help,ta");
+    for (int merge = 0; merge < 2; merge++) {
+      ChangesFile changes = new ChangesFile(new ResultFolder(root));
+      assertThat(changes.addAll(new ChangesFile(new ResultFolder(root.resolve("part")))))
+          .extracting(PointChange.Row::student)
+          .containsExactly("ann");
+      changes.save();
+    }
+
+    assertThat(Files.readAllLines(file))
+        .containsExactly("\uFEFFstudent,points,reason,note", "ann,-2,late,asked", "bob,+1,help,");
   }
 
   @ParameterizedTest
@@ -137,9 +147,8 @@ class PointChangeTest {
       strings = {"ada,-2,5,late,Ray", "ada,-2,5,late,", "ada,-2,5,late", "ada,-2,late, sorry,Ray"})
   void commaInsideAValueIsRejected(String row) throws IOException {
     Files.writeString(root.resolve("changes.csv"), "student,points,reason,by\n" + row);
-    Roster roster = new Roster(List.of(Student.of("ada")), false);
 
-    assertThatThrownBy(() -> PointChange.in(new ResultFolder(root), roster, new CoursePeople(), ""))
+    assertThatThrownBy(() -> new ChangesFile(new ResultFolder(root)))
         .hasMessageContainingAll("changes.csv:2", "-2");
   }
 }

@@ -1,0 +1,112 @@
+package paxoslab.cli.grade;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.ScoreChange;
+import paxoslab.course.versions.VersionDecision;
+import paxoslab.course.versions.VersionVerdict;
+import paxoslab.pipeline.Course;
+import paxoslab.pipeline.CourseLab;
+import paxoslab.pipeline.LabGrades;
+import paxoslab.pipeline.SavedGradingInputs;
+import paxoslab.pipeline.UngradedList;
+import paxoslab.report.Shell;
+
+/**
+ * Names the students whose rows this command couldn't bring up to date, and the command that can.
+ */
+record OutdatedGrades(Surroundings surroundings, Course course) {
+  /** Returns true if there are any. */
+  boolean print(List<LabGrades> labs) throws IOException {
+    boolean isOutdated = false;
+    for (LabGrades grades : labs) {
+      isOutdated |= printUngraded(grades);
+      isOutdated |= !course.hasTotal() && printStaleSums(grades);
+    }
+    return isOutdated;
+  }
+
+  private boolean printUngraded(LabGrades grades) {
+    List<VersionDecision> ungraded = grades.outcome().decisions(VersionVerdict.UNGRADED);
+    if (ungraded.isEmpty()) {
+      return false;
+    }
+    CourseLab lab = grades.lab();
+    PrintWriter out = surroundings.out();
+    out.printf(
+        "%n%s: these versions may count, but have no result, so don't upload yet:%n", lab.title());
+    ungraded.forEach(
+        version ->
+            out.println(
+                "  " + GradeProgress.line(UngradedList.describe(version, lab.rubric().zone()))));
+    out.println(
+        "  Grade their download: ./lab grade --in DOWNLOAD --out "
+            + argument(course.results().root()));
+    out.println(
+        "  To drop them instead, delete "
+            + surroundings.named(new UngradedList(lab.results()).file()));
+    return true;
+  }
+
+  private boolean printStaleSums(LabGrades grades) throws IOException {
+    Set<String> changedResults =
+        grades.changed().stream().map(ScoreChange::submission).collect(Collectors.toSet());
+    Set<String> students = new TreeSet<>();
+    for (VersionDecision version : grades.outcome().decisions(VersionVerdict.COUNTS)) {
+      if (version.previousVerdict != VersionVerdict.COUNTS
+          || changedResults.contains(version.resultName)) {
+        students.add(version.student.inFull());
+      }
+    }
+    grades.changed().stream()
+        .filter(change -> change.cause() == ScoreChange.Cause.REMOVED)
+        .forEach(change -> students.add(change.student()));
+    List<String> remedies = students.isEmpty() ? List.of() : commandsForSums();
+    if (remedies.isEmpty()) {
+      return false;
+    }
+    PrintWriter out = surroundings.out();
+    out.printf("%nThe sum of the stages (sum.csv) lacks the new grades of:%n");
+    students.forEach(student -> out.println("  " + GradeProgress.line(student)));
+    remedies.forEach(remedy -> out.println("  To update it: " + remedy));
+    return true;
+  }
+
+  /**
+   * The commands that rewrite the sums which include this stage. Only stages in the same folder can
+   * be found.
+   */
+  private List<String> commandsForSums() throws IOException {
+    Path here = course.results().root().toAbsolutePath().normalize();
+    List<String> commands = new ArrayList<>();
+    // Earlier releases wrote a sum without remembering its stages.
+    if (Files.exists(here.resolve("sum.csv")) && course.saved().earlierStages().isEmpty()) {
+      commands.add("./lab grade --out " + argument(here) + " --after EARLIER_RESULTS");
+    }
+    Path parent = here.getParent();
+    if (parent != null && Files.isReadable(parent)) {
+      try (Stream<Path> siblings = Files.list(parent)) {
+        for (Path sibling : siblings.sorted().toList()) {
+          if (new SavedGradingInputs(new ResultFolder(sibling)).earlierStages().contains(here)) {
+            commands.add("./lab grade --out " + argument(sibling));
+          }
+        }
+      }
+    }
+    return commands;
+  }
+
+  private String argument(Path folder) {
+    return Shell.ofProcess().path(surroundings.named(folder));
+  }
+}

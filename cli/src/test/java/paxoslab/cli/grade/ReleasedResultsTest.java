@@ -1,0 +1,70 @@
+package paxoslab.cli.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.cli.common.VerdictWorkers;
+import paxoslab.config.ProjectRoot;
+
+/** The folders and parts of released versions open whole, and a term can continue in them. */
+@Tag("slow")
+class ReleasedResultsTest {
+  @TempDir private Path root;
+  private GradingFolder folder;
+
+  @BeforeEach
+  void open() throws IOException {
+    folder = new GradingFolder(root);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"751631b69", "30db568f2", "cc2603f9b", "b73435f96", "b7e288bf1"})
+  void openingAFolderChangesNoGrade(String release) throws IOException {
+    folder.unpackReleased(release);
+    VerdictWorkers.copy(
+        ProjectRoot.ofProcess().resolve("labs/counter"), root.resolve("labs/counter"));
+    List<String> before = scores();
+
+    for (int time = 0; time < 2; time++) {
+      folder.grade(0, "--out results --rubric rubric.json");
+      assertThat(scores()).isEqualTo(before);
+    }
+  }
+
+  /**
+   * The rows up to the score or the total. Later columns have comments, whose wording may change.
+   */
+  private List<String> scores() throws IOException {
+    return folder
+        .read("results/grades.csv")
+        .lines()
+        .skip(1)
+        .map(row -> List.of(row.split(",", -1)).subList(0, 5).toString())
+        .toList();
+  }
+
+  /** Ada has a late day, an extension and an appeal. Dev's correct version was ignored as late. */
+  @ParameterizedTest
+  @ValueSource(strings = {"--merge part", "--in second --roster second.csv"})
+  void extensionAfterTheUpgradeMakesTheLateVersionCount(String lateVersion) throws IOException {
+    folder.unpackReleased("b7e288bf1");
+    String before = folder.read("results/grades.csv");
+
+    folder.grade(0, "--out results --roster second.csv --lab A");
+    folder.grade(0, "--out results " + lateVersion);
+    assertThat(folder.read("results/grades.csv")).isEqualTo(before);
+
+    folder.write("extension.csv", "email,due\ndev@example.edu,2020-11-02T10:00Z\n");
+    folder.grade(0, "--out results --roster extension.csv --lab A");
+    assertThat(folder.read("results/grades.csv"))
+        .contains("ada@example.edu,58,", "Dev Marsh,dev@example.edu,60,", "Ivy Stone");
+  }
+}

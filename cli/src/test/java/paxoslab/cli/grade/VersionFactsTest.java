@@ -1,0 +1,139 @@
+package paxoslab.cli.grade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import paxoslab.course.grading.HandedIn;
+import paxoslab.trace.files.Folders;
+
+/** Teams, corrections and removals, which the generated terms don't have. */
+@Tag("slow")
+class VersionFactsTest {
+  @TempDir private Path root;
+  private GradingFolder folder;
+
+  @BeforeEach
+  void open() throws IOException {
+    folder = new GradingFolder(root);
+  }
+
+  private void gradePunctualAndLateVersionOfATeam() throws IOException {
+    HandedIn.promiseBreaker(root.resolve("first"), "team");
+    folder.handIn("second", "team");
+    String rows = "submission,name,submitted\nteam,Ann,%s\nteam,Bob,%<s\n";
+    folder.write("first.csv", rows.formatted("2020-10-28T10:00Z"));
+    folder.write("second.csv", rows.formatted("2020-10-31T10:00Z"));
+    folder.grade(0, "--in first --roster first.csv --out r");
+    folder.grade(0, "--in second --roster second.csv --out r");
+  }
+
+  private List<String> rows() throws IOException {
+    return folder.read("r/grades.csv").lines().skip(1).toList();
+  }
+
+  @Test
+  void extensionForATeamCanBeGrantedAndWithdrawn() throws IOException {
+    gradePunctualAndLateVersionOfATeam();
+
+    folder.write("due.csv", "submission,due\nteam,2020-11-02T10:00Z\n");
+    folder.grade(0, "--roster due.csv --lab A --out r");
+    assertThat(rows()).containsExactly("Ann,,60,,60", "Bob,,60,,60");
+
+    Folders.delete(root.resolve("r/labs/A/earlier"));
+    folder.write("due.csv", "submission,due\nteam,\n");
+    folder.grade(0, "--roster due.csv --lab A --out r");
+    assertThat(rows()).containsExactly("Ann,,20,,20", "Bob,,20,,20");
+  }
+
+  @Test
+  void extensionForOneMemberKeepsThePartnerAndTheTeamsAppeal() throws IOException {
+    gradePunctualAndLateVersionOfATeam();
+    folder.write("r/labs/A/changes.csv", "student,points,reason\nteam,+1,Appeal\n");
+    folder.write("due.csv", "submission,name,due\nteam,Ann,2020-11-02T10:00Z\n");
+
+    folder.grade(0, "--roster due.csv --lab A --out r");
+    folder.grade(0, "--out r");
+
+    assertThat(rows()).containsExactly("Ann,,64,,64", "Bob,,24,,24");
+  }
+
+  @Test
+  void deletedResultRemovesAllVersionsUntilItIsPutBack() throws IOException {
+    folder.handIn("other", "cyd");
+    folder.grade(0, "--in other --out r");
+    gradePunctualAndLateVersionOfATeam();
+    Path result = root.resolve("r/labs/A/submissions/team");
+
+    Files.move(result, root.resolve("away"));
+    folder.grade(0, "--out r");
+    assertThat(rows()).contains("Ann,,,,");
+
+    Files.move(root.resolve("away"), result);
+    folder.grade(0, "--out r");
+    assertThat(rows()).contains("Ann,,20,,20");
+
+    folder.write("due.csv", "submission,due\nteam,2020-11-02T10:00Z\n");
+    folder.grade(0, "--roster due.csv --lab A --out r");
+    assertThat(rows()).contains("Ann,,60,,60");
+  }
+
+  @Test
+  void ungradedVersionIsNamedUntilItsListIsDeleted() throws IOException {
+    folder.handIn("in", "ada", "bob");
+    folder.grade(0, "--in in --out part --shard 1/2");
+    folder.grade(1, "--merge part --out r");
+
+    assertThat(folder.grade(1, "--out r")).contains("bob");
+    Files.delete(root.resolve("r/labs/A/ungraded.txt"));
+    assertThat(folder.grade(0, "--out r")).doesNotContain("bob");
+  }
+
+  @Test
+  void correctedTimeSurvivesTheOriginalRoster() throws IOException {
+    folder.handIn("in", "ada");
+    folder.write("roster.csv", "submission,submitted\nada,2020-10-31T10:00Z\n");
+    folder.write("right.csv", "submission,submitted\nada,2020-10-30T10:00Z\n");
+    folder.grade(0, "--in in --roster roster.csv --out r");
+
+    folder.grade(0, "--roster right.csv --lab A --out r");
+    folder.grade(0, "--in in --roster roster.csv --out r");
+
+    assertThat(rows()).containsExactly("ada,,54,,54");
+  }
+
+  @Test
+  void rosterOfAMergeDatesOnlyTheNewestFilesOfAName() throws IOException {
+    folder.handIn("first", "ada");
+    HandedIn.store(root.resolve("second"), "ada");
+    folder.write("first.csv", "submission,submitted\nada,2020-10-30T10:00Z\n");
+    folder.write("second.csv", "submission,submitted\nada,2020-12-01T10:00Z\n");
+    folder.grade(0, "--in first --roster first.csv --out p1 --shard 1/1");
+    folder.grade(0, "--in second --out p2 --shard 1/1");
+
+    folder.grade(0, "--merge p1 p2 --roster second.csv --out r");
+
+    assertThat(rows()).containsExactly("ada,,54,36,90");
+  }
+
+  @Test
+  void labWithOnlyDraftsDoesNotStayPublished() throws IOException {
+    folder.write(
+        "course.json",
+        folder.read("course.json").replaceFirst("\\{", "{\"visibility\": \"after_published\", "));
+    HandedIn.store(root.resolve("in"), "ada");
+    folder.write("roster.csv", "submission,submitted\nada,2020-10-28T10:00Z\n");
+    folder.grade(0, "--in in --roster roster.csv --out r --publish");
+
+    folder.grade(0, "--out r");
+
+    assertThat(folder.read("r/labs/A/html/students/ada.html")).contains("15 of 15");
+    assertThat(folder.read("r/labs/B/html/students/ada.html")).doesNotContain("5 of 5");
+  }
+}

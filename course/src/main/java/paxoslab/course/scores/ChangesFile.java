@@ -1,0 +1,133 @@
+package paxoslab.course.scores;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.apache.commons.csv.CSVFormat;
+import org.apache.commons.csv.CSVPrinter;
+import paxoslab.course.CourseException;
+import paxoslab.course.RosterTable;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.trace.files.WholeFile;
+
+/**
+ * A lab's {@code changes.csv}, in which the staff adjust points. The grader only ever adds rows to
+ * it.
+ */
+public final class ChangesFile {
+  private static final List<String> COLUMNS = List.of("student", "points", "reason", "by");
+
+  private final Path file;
+  private final RosterTable table;
+  private final List<PointChange.Row> rows = new ArrayList<>();
+
+  /** Reads and checks the file, which may be missing. */
+  public ChangesFile(ResultFolder results) throws IOException {
+    file = results.root().resolve(ResultFolder.CHANGES);
+    table =
+        Files.isRegularFile(file)
+            ? RosterTable.readTyped(file, name -> COLUMNS.contains(plain(name)))
+            : new RosterTable(file.toString(), COLUMNS, List.of());
+    RosterTable normalized =
+        new RosterTable(
+            table.file(), table.header().stream().map(ChangesFile::plain).toList(), table.rows());
+    if (!normalized.header().containsAll(COLUMNS.subList(0, 3))) {
+      throw new CourseException(file + ": the columns must be " + String.join(", ", COLUMNS));
+    }
+    for (RosterTable.Row row : table.rows()) {
+      List<String> cells = COLUMNS.stream().map(column -> normalized.cell(row, column)).toList();
+      String location = file + ":" + row.line();
+      rows.add(new PointChange.Row(cells.get(0), change(cells, location + ": "), location));
+    }
+  }
+
+  public List<PointChange.Row> rows() {
+    return List.copyOf(rows);
+  }
+
+  /** The rows that were added since the file was read. */
+  public List<PointChange.Row> added() {
+    return rows().subList(table.rows().size(), rows.size());
+  }
+
+  /**
+   * Adds a part's rows, except those whose student and reason are here already.
+   *
+   * @return the rows that were left out although their points differ
+   */
+  public List<PointChange.Row> addAll(ChangesFile part) {
+    List<PointChange.Row> unmatched = new ArrayList<>(rows);
+    List<PointChange.Row> conflicting = new ArrayList<>();
+    for (PointChange.Row row : part.rows) {
+      Optional<PointChange.Row> known =
+          unmatched.stream()
+              .filter(
+                  other ->
+                      other.student().equalsIgnoreCase(row.student())
+                          && other.change().reason().equals(row.change().reason()))
+              .findFirst();
+      known.ifPresentOrElse(unmatched::remove, () -> rows.add(row));
+      if (known.isPresent()
+          && known.get().change().points().compareTo(row.change().points()) != 0) {
+        conflicting.add(row);
+      }
+    }
+    return conflicting;
+  }
+
+  /** Creates the file, or writes it with the added rows. The staff's own columns stay. */
+  public void save() throws IOException {
+    if (Files.isRegularFile(file) && added().isEmpty()) {
+      return;
+    }
+    StringBuilder text = new StringBuilder("\uFEFF");
+    // CsvTable would escape a cell such as +15, which this file must read back.
+    try (CSVPrinter printer = new CSVPrinter(text, CSVFormat.DEFAULT)) {
+      printer.printRecord(table.header());
+      for (RosterTable.Row row : table.rows()) {
+        printer.printRecord(row.cells());
+      }
+      for (PointChange.Row row : added()) {
+        printer.printRecord(table.header().stream().map(column -> cell(row, plain(column))));
+      }
+    }
+    WholeFile.writeSafely(file, text.toString().getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static String cell(PointChange.Row row, String column) {
+    return switch (column) {
+      case "student" -> row.student();
+      case "points" -> row.change().signed().replace('\u2212', '-');
+      case "reason" -> row.change().reason();
+      case "by" -> row.change().by();
+      default -> "";
+    };
+  }
+
+  /** Normalizes a column name. The first column may also be called "submission". */
+  private static String plain(String column) {
+    return column.strip().toLowerCase(Locale.ROOT).replace("submission", COLUMNS.get(0));
+  }
+
+  private static PointChange change(List<String> cells, String place) {
+    String points = cells.get(1).replace(',', '.').replace('\u2212', '-');
+    if (!points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
+      throw new CourseException(
+          place + "points is '" + cells.get(1) + "'; write the difference, such as +15 or -2.5");
+    } else if (cells.get(2).isEmpty()) {
+      throw new CourseException(place + "no reason; the student will read it");
+    } else if (cells.get(2).matches("\\d+") && !points.contains(".")) {
+      // If the last column is empty, a decimal comma leaves no surplus cell.
+      throw new CourseException(
+          "%spoints is '%s' and reason is '%s'; write %s.%s if that is one number, and a reason in words"
+              .formatted(place, points, cells.get(2), points, cells.get(2)));
+    }
+    return new PointChange(new BigDecimal(points), cells.get(2), cells.get(3));
+  }
+}

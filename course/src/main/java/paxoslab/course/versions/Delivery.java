@@ -1,0 +1,41 @@
+package paxoslab.course.versions;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.Student;
+
+/**
+ * The submissions and the roster that arrive together. Either may be absent.
+ *
+ * @param students the authors as the download names them, at least one for each submission
+ * @param regraded the names given with {@code --regrade}
+ * @param firstSeen when the grader, or a shard, listed the files
+ */
+public record Delivery(
+    List<InspectedSubmission> submissions,
+    List<Student> students,
+    @Nullable Path roster,
+    Set<String> regraded,
+    Instant firstSeen) {
+  public static Delivery rosterOnly(Path roster) {
+    return new Delivery(List.of(), List.of(), roster, Set.of(), Instant.now());
+  }
+
+  /** Some of these submissions, with another roster. */
+  public Delivery part(Predicate<InspectedSubmission> isIncluded, @Nullable Path otherRoster) {
+    return new Delivery(
+        submissions.stream().filter(isIncluded).toList(),
+        students,
+        otherRoster,
+        regraded,
+        firstSeen);
+  }
+
+  @Nullable String rosterName() {
+    return roster == null ? null : String.valueOf(roster.getFileName());
+  }
+}

@@ -1,0 +1,281 @@
+package paxoslab.course.versions;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import paxoslab.course.Student;
+import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.Roster;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
+import paxoslab.course.versions.VersionChoice.Chosen;
+import paxoslab.intake.Intake;
+
+/**
+ * Computes all grades from the facts. It reads no file and no clock, and changes nothing, so the
+ * grades don't depend on the commands that brought the facts. An instance works on one lab.
+ */
+public final class GradeCalculator {
+  private final CourseFacts facts;
+  private final CoursePeople people;
+  private final String lab;
+  private final LabResults results;
+
+  /** By person: first the class list, then everybody else who has a version. */
+  private final Map<Integer, VersionChoice> choices = new LinkedHashMap<>();
+
+  /** By person: the version that counts, or several while the staff must still choose one. */
+  private final Map<Integer, List<Chosen>> counting = new LinkedHashMap<>();
+
+  /** The name under which each counting result is stored and shown. */
+  private final Map<SubmissionId, String> resultNames = new LinkedHashMap<>();
+
+  private GradeCalculator(CourseFacts facts, String lab, LabResults results) {
+    this.facts = facts;
+    this.people = facts.people;
+    this.lab = lab;
+    this.results = results;
+  }
+
+  /**
+   * The outcome of each lab. All maps are by lab.
+   *
+   * @throws paxoslab.course.CourseException if a manual change names nobody, or several people
+   */
+  public static Map<String, LabOutcome> calculate(
+      CourseFacts facts,
+      Map<String, LabResults> results,
+      Map<String, List<PointChange.Row>> changes) {
+    Map<String, LabOutcome> outcomes = new LinkedHashMap<>();
+    Map<Integer, Map<String, VersionChoice>> choicesByPerson = new HashMap<>();
+    for (String lab : facts.schedule.labs()) {
+      GradeCalculator calculator =
+          new GradeCalculator(facts, lab, results.getOrDefault(lab, LabResults.NONE));
+      calculator.chooseVersions(choicesByPerson);
+      calculator.nameResults();
+      outcomes.put(lab, calculator.outcome(changes.getOrDefault(lab, List.of())));
+    }
+    return outcomes;
+  }
+
+  /** Adds each person's choice in this lab to their choices in the earlier ones. */
+  private void chooseVersions(Map<Integer, Map<String, VersionChoice>> choicesByPerson) {
+    Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
+    Map<Integer, List<PersonalDeadline>> deadlines =
+        facts.lab(lab).deadlines().stream()
+            .collect(Collectors.groupingBy(deadline -> people.personAt(deadline.student())));
+    Map<Integer, String> doubts = people.doubts();
+    Set<Integer> everybody = new LinkedHashSet<>(people.listed());
+    everybody.addAll(versionsByPerson.keySet());
+    for (int person : everybody) {
+      Student student = people.student(person).in(person, doubts.getOrDefault(person, ""));
+      Map<String, VersionChoice> byLab =
+          choicesByPerson.computeIfAbsent(person, key -> new HashMap<>());
+      VersionChoice choice =
+          new VersionChoice(
+              facts.schedule,
+              lab,
+              student,
+              deadlines.getOrDefault(person, List.of()),
+              Map.copyOf(byLab));
+      List<SubmittedVersion> versions = versionsByPerson.getOrDefault(person, List.of());
+      for (SubmittedVersion version : SubmittedVersion.oldestFirst(versions)) {
+        if (version.isActive() && !hasPreferredRival(version, versions)) {
+          choice.consider(version, results.results().get(version.files));
+        } else if (version.state != SubmittedVersion.State.REMOVED) {
+          choice.verdicts.put(version, VersionVerdict.SET_ASIDE);
+        }
+      }
+      byLab.put(lab, choice);
+      choices.put(person, choice);
+      choice.chosen().ifPresent(chosen -> counting.put(person, withRivals(chosen, choice)));
+    }
+  }
+
+  /** Rivals are submissions that one student has in the same download. */
+  private boolean areRivals(SubmittedVersion version, SubmittedVersion other) {
+    return people.works().areInOneDownload(lab, version.files.name(), other.files.name());
+  }
+
+  private boolean hasPreferredRival(SubmittedVersion version, List<SubmittedVersion> versions) {
+    return !people.works().isChosen(lab, version.files.name())
+        && versions.stream()
+            .anyMatch(
+                other ->
+                    other.isActive()
+                        && areRivals(version, other)
+                        && people.works().isChosen(lab, other.files.name()));
+  }
+
+  /** Adds the newest version of each rival, because only the staff can choose between them. */
+  private List<Chosen> withRivals(Chosen chosen, VersionChoice choice) {
+    Map<String, SubmittedVersion> rivals = new TreeMap<>();
+    choice.verdicts.forEach(
+        (version, verdict) -> {
+          boolean isUselessDraft =
+              verdict == VersionVerdict.NOT_BETTER && facts.schedule.isDraft(version, lab);
+          if (verdict != VersionVerdict.SET_ASIDE
+              && !isUselessDraft
+              && areRivals(chosen.version(), version)) {
+            rivals.put(version.files.name(), version);
+          }
+        });
+    List<Chosen> all = new ArrayList<>(List.of(chosen));
+    for (SubmittedVersion rival : rivals.values()) {
+      GradeResult result = results.results().get(rival.files);
+      choice.verdicts.put(rival, result == null ? VersionVerdict.UNGRADED : VersionVerdict.COUNTS);
+      if (result != null) {
+        all.add(new Chosen(rival, result, choice.withDatesOf(rival)));
+      }
+    }
+    return all;
+  }
+
+  /** A result keeps its name, and a new version takes over the name of the one that it replaces. */
+  private void nameResults() {
+    for (Chosen chosen : counting.values().stream().flatMap(List::stream).toList()) {
+      String storedName = results.resultNames().get(chosen.version().files);
+      if (storedName != null) {
+        resultNames.put(chosen.version().files, storedName);
+      }
+    }
+    // Some file systems ignore letter case.
+    Set<String> taken = new TreeSet<>(Comparator.comparing(Intake::folded));
+    taken.addAll(resultNames.values());
+    choices.forEach(
+        (person, choice) -> {
+          for (Chosen chosen : counting.getOrDefault(person, List.of())) {
+            taken.add(
+                resultNames.computeIfAbsent(
+                    chosen.version().files, files -> freeName(files, choice, taken)));
+          }
+        });
+  }
+
+  private static String freeName(SubmissionId files, VersionChoice choice, Set<String> taken) {
+    for (SubmittedVersion version : choice.verdicts.keySet()) {
+      if (version.resultName != null && !taken.contains(version.resultName)) {
+        return version.resultName;
+      }
+    }
+    String name = files.name();
+    for (int number = 2; taken.contains(name); number++) {
+      name = files.name() + PointChange.SPLIT_TEAM + number;
+    }
+    return name;
+  }
+
+  private String resultName(Chosen chosen) {
+    return Objects.requireNonNull(resultNames.get(chosen.version().files));
+  }
+
+  private LabOutcome outcome(List<PointChange.Row> changeRows) {
+    Roster roster = roster();
+    List<VersionDecision> decisions = decisions();
+    Map<Student, List<PointChange>> changes =
+        PointChange.byStudent(changeRows, roster.and(awaitingFirstResult(decisions)), people, lab);
+    Map<String, SubmissionId> filesByResultName = new TreeMap<>();
+    resultNames.forEach((files, name) -> filesByResultName.put(name, files));
+    List<Grade> grades = new ArrayList<>();
+    filesByResultName.forEach(
+        (name, files) -> {
+          GradeResult result = Objects.requireNonNull(results.results().get(files)).named(name);
+          for (Student student : roster.students(name)) {
+            grades.add(
+                Grade.of(
+                    result,
+                    student,
+                    facts.schedule.rubric(lab),
+                    changes.getOrDefault(student, List.of())));
+          }
+        });
+    return new LabOutcome(roster, grades, filesByResultName, decisions);
+  }
+
+  private Roster roster() {
+    Set<Integer> classList = people.listed();
+    Map<Integer, Integer> pendingFreeDays = people.pending.freeDays();
+    List<Student> listed = new ArrayList<>();
+    List<Student> others = new ArrayList<>();
+    choices.forEach(
+        (person, choice) -> {
+          List<Student> rows = rows(counting.getOrDefault(person, List.of()));
+          if (!classList.contains(person)) {
+            others.addAll(rows);
+          } else if (rows.isEmpty()) {
+            Student student = choice.withoutVersion().withLateDays(pendingFreeDays.get(person));
+            listed.add(student.as("", student.name()));
+          } else {
+            listed.addAll(rows);
+          }
+        });
+    others.sort(Comparator.comparing(Student::submission).thenComparing(Student::person));
+    listed.addAll(others);
+    return new Roster(listed, true);
+  }
+
+  /** A student's row for each of their results. With several, the grade is on hold. */
+  private List<Student> rows(List<Chosen> versions) {
+    Map<String, Student> byResultName = new TreeMap<>();
+    versions.forEach(chosen -> byResultName.putIfAbsent(resultName(chosen), chosen.student()));
+    List<Student> rows = new ArrayList<>();
+    byResultName.forEach(
+        (name, student) -> {
+          String doubt =
+              byResultName.size() > 1
+                  ? "handed in several times: " + String.join(" and ", byResultName.keySet())
+                  : student.doubt();
+          rows.add(student.as(name, student.name()).in(student.person(), doubt));
+        });
+    return rows;
+  }
+
+  private List<VersionDecision> decisions() {
+    List<VersionDecision> decisions = new ArrayList<>();
+    choices.forEach(
+        (person, choice) -> {
+          String studentsResult = choice.chosen().map(this::resultName).orElse(null);
+          choice.verdicts.forEach(
+              (version, verdict) -> {
+                String name =
+                    choice.hasCounted(version)
+                        ? resultNames.getOrDefault(version.files, studentsResult)
+                        : null;
+                decisions.add(
+                    new VersionDecision(
+                        version,
+                        choice.withoutVersion(),
+                        verdict,
+                        name,
+                        facts.schedule.isDraft(version, lab)));
+              });
+        });
+    return decisions;
+  }
+
+  /** A manual change may name these students, although they have no grade yet. */
+  private Roster awaitingFirstResult(List<VersionDecision> decisions) {
+    Map<Integer, Student> waiting = new LinkedHashMap<>();
+    for (VersionDecision decision : decisions) {
+      Student student = decision.student;
+      if (decision.verdict == VersionVerdict.UNGRADED && !counting.containsKey(student.person())) {
+        waiting.putIfAbsent(
+            student.person(),
+            student.as(
+                Objects.requireNonNullElse(decision.version.resultName, decision.files().name()),
+                student.name()));
+      }
+    }
+    return new Roster(List.copyOf(waiting.values()), true);
+  }
+}

@@ -1,0 +1,34 @@
+package paxoslab.course.versions;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import paxoslab.course.people.Roster;
+import paxoslab.course.scores.Grade;
+
+/**
+ * One lab's grades, and the decisions behind them.
+ *
+ * @param roster the class list, followed by all others who have a result
+ * @param grades sorted by the names of their results
+ * @param counting the files that count for somebody, by the name of their result
+ */
+public record LabOutcome(
+    Roster roster,
+    List<Grade> grades,
+    Map<String, SubmissionId> counting,
+    List<VersionDecision> decisions) {
+  public List<VersionDecision> decisions(VersionVerdict verdict) {
+    return decisions.stream().filter(decision -> decision.verdict == verdict).toList();
+  }
+
+  /** The files on whose results a grade may depend. */
+  public Set<SubmissionId> relevantFiles() {
+    return decisions.stream()
+        .filter(decision -> decision.verdict.needsResult() || decision.resultName != null)
+        .map(VersionDecision::files)
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+}

@@ -1,0 +1,98 @@
+package paxoslab.course.versions;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.rubric.CourseRubric;
+
+/**
+ * Infers from the deadlines which lab a version or an extension was meant for. A download doesn't
+ * name its lab, and a submission often also contains earlier labs and drafts of later ones.
+ *
+ * @param rubrics by lab, in course order. The key is empty in a results folder for one lab
+ */
+public record LabSchedule(Map<String, CourseRubric> rubrics) {
+  CourseRubric rubric(String lab) {
+    return Objects.requireNonNull(rubrics.get(lab));
+  }
+
+  @Nullable Instant due(String lab) {
+    return rubric(lab).due();
+  }
+
+  boolean isSingleLab() {
+    return rubrics.containsKey("");
+  }
+
+  List<String> labs() {
+    return List.copyOf(rubrics.keySet());
+  }
+
+  List<String> labsBefore(String lab) {
+    return labs().subList(0, labs().indexOf(lab));
+  }
+
+  Stream<String> earlierLabsIn(SubmittedVersion version, String lab) {
+    return labsBefore(lab).stream().filter(version.labs::contains);
+  }
+
+  private Stream<String> laterLabsIn(SubmittedVersion version, String lab) {
+    return labs().stream().skip(labs().indexOf(lab) + 1L).filter(version.labs::contains);
+  }
+
+  /** True if it was handed in nearer to the deadline of an earlier lab that it contains. */
+  boolean isDraft(SubmittedVersion version, String lab) {
+    return earlierLabsIn(version, lab)
+        .anyMatch(earlier -> isNearer(due(earlier), due(lab), version.timeOrFirstSeen()));
+  }
+
+  boolean isLastAndNoDraft(SubmittedVersion version, String lab) {
+    return laterLabsIn(version, lab).findAny().isEmpty() && !isDraft(version, lab);
+  }
+
+  /** True if each later lab that it contains is due with this one, or further from its time. */
+  boolean mayBeFor(SubmittedVersion version, String lab) {
+    return laterLabsIn(version, lab)
+        .allMatch(
+            later ->
+                areDueTogether(lab, later)
+                    || isNearer(due(lab), due(later), version.timeOrFirstSeen()));
+  }
+
+  boolean areDueTogether(String lab, String other) {
+    return due(lab) != null && Objects.equals(due(lab), due(other));
+  }
+
+  /** True if a personal deadline would shorten this lab's, and extends an earlier lab's instead. */
+  boolean extendsEarlierLab(Instant deadline, SubmittedVersion version, String lab) {
+    Instant due = due(lab);
+    if (due == null || !deadline.isBefore(due)) {
+      return false;
+    }
+    return labsBefore(lab).stream()
+        .filter(earlier -> version.labs.contains(earlier) || isNearer(due(earlier), due, deadline))
+        .anyMatch(earlier -> isExtendedBy(earlier, deadline));
+  }
+
+  boolean extendsLaterLab(Instant deadline, SubmittedVersion version, String lab) {
+    return isExtendedBy(lab, deadline)
+        && laterLabsIn(version, lab)
+            .anyMatch(later -> !areDueTogether(lab, later) && isExtendedBy(later, deadline));
+  }
+
+  private boolean isExtendedBy(String lab, Instant deadline) {
+    Instant due = due(lab);
+    return due != null && due.isBefore(deadline);
+  }
+
+  /** True if a time is nearer to the first deadline than to the second. */
+  static boolean isNearer(@Nullable Instant first, @Nullable Instant second, Instant time) {
+    return first != null
+        && second != null
+        && Duration.between(first, time).abs().compareTo(Duration.between(second, time).abs()) < 0;
+  }
+}

@@ -1,0 +1,55 @@
+package paxoslab.course.versions;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.DateNotes;
+import paxoslab.course.Student;
+
+/**
+ * The fact that a table gave a student their own deadline for a lab.
+ *
+ * @param student the student's line in the list of people
+ * @param table the table's file name, if it is known
+ * @param due null if the date is unreadable
+ * @param notes whether it is a platform's extension, and the cell of an unreadable date
+ * @param onlyFor the digest of the files, if the deadline is for a later lab in them. It then
+ *     applies to this lab only if those files are the student's first version, because one
+ *     assignment may collect both labs
+ */
+record PersonalDeadline(
+    int student,
+    @Nullable String table,
+    @Nullable Instant due,
+    DateNotes notes,
+    @Nullable String onlyFor) {
+  static Optional<PersonalDeadline> statedIn(Student row, int student, @Nullable String table) {
+    DateNotes notes =
+        new DateNotes(row.dateNotes().isExtension(), "", row.dateNotes().unreadDue(), "");
+    if (row.due() == null && notes.unreadDue().isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(new PersonalDeadline(student, table, row.due(), notes, null));
+  }
+
+  /** The deadline that applies: an unreadable one, which holds the grade, or else the latest. */
+  static Optional<PersonalDeadline> latest(Stream<PersonalDeadline> deadlines) {
+    return deadlines.max(
+        Comparator.comparing(deadline -> Objects.requireNonNullElse(deadline.due, Instant.MAX)));
+  }
+
+  boolean isFromStaff() {
+    return due != null && !notes.isExtension();
+  }
+
+  PersonalDeadline limitedTo(SubmissionId files) {
+    return new PersonalDeadline(student, table, due, notes, files.digest());
+  }
+
+  PersonalDeadline copyFor(int otherStudent) {
+    return new PersonalDeadline(otherStudent, table, due, notes, onlyFor);
+  }
+}

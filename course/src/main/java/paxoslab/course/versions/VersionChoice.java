@@ -1,0 +1,250 @@
+package paxoslab.course.versions;
+
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import paxoslab.course.DateNotes;
+import paxoslab.course.Student;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.GradeResult.Status;
+import paxoslab.course.scores.Grade;
+import paxoslab.course.versions.SubmittedVersion.Acceptance;
+
+/**
+ * Chooses the version that counts for one student in one lab. It goes through the versions from the
+ * oldest to the newest, and {@link #rule} says whether each replaces the choice so far.
+ */
+final class VersionChoice {
+  private enum Rule {
+    COUNTS,
+    IF_IT_EARNS_MORE,
+    TOO_LATE,
+    UNCHANGED
+  }
+
+  /** A version with its result, and the student with that version's dates. */
+  record Chosen(SubmittedVersion version, GradeResult result, Student student) {}
+
+  /** The verdict on each version, oldest first. */
+  final Map<SubmittedVersion, VersionVerdict> verdicts = new LinkedHashMap<>();
+
+  private final LabSchedule schedule;
+  private final String lab;
+  private final Student student;
+  private final List<PersonalDeadline> deadlines;
+
+  /** The same student's choices in earlier labs. */
+  private final Map<String, VersionChoice> earlierLabs;
+
+  private @Nullable SubmittedVersion first;
+  private @Nullable Chosen current;
+
+  VersionChoice(
+      LabSchedule schedule,
+      String lab,
+      Student student,
+      List<PersonalDeadline> deadlines,
+      Map<String, VersionChoice> earlierLabs) {
+    this.schedule = schedule;
+    this.lab = lab;
+    this.student = student;
+    this.deadlines = deadlines;
+    this.earlierLabs = earlierLabs;
+  }
+
+  /** Takes the next newer version, with its result if it has one. */
+  void consider(SubmittedVersion version, @Nullable GradeResult result) {
+    first = first == null ? version : first;
+    Rule rule = rule(version);
+    if (rule == Rule.UNCHANGED) {
+      verdicts.put(version, VersionVerdict.UNCHANGED);
+    } else if (rule == Rule.TOO_LATE) {
+      verdicts.put(
+          version,
+          schedule.mayBeFor(version, lab) ? VersionVerdict.LATE : VersionVerdict.FOR_LATER_LAB);
+    } else if (result == null) {
+      verdicts.put(version, VersionVerdict.UNGRADED);
+    } else if (rule == Rule.IF_IT_EARNS_MORE && !earnsMore(version, result)) {
+      verdicts.put(version, VersionVerdict.NOT_BETTER);
+    } else {
+      if (current != null) {
+        verdicts.put(current.version, VersionVerdict.REPLACED);
+      }
+      verdicts.put(version, VersionVerdict.COUNTS);
+      current = new Chosen(version, result, withDatesOf(version));
+    }
+  }
+
+  /** The table "Which version counts" in the manual. */
+  private Rule rule(SubmittedVersion next) {
+    Chosen previous = current;
+    boolean isLabCertain = schedule.isSingleLab() || next.acceptance == Acceptance.FOR_THIS_LAB;
+    if (previous != null
+        && (isLabCertain
+            ? next.files.equals(previous.version.files)
+            : next.hasSameBytes(previous.version))) {
+      boolean suppliesTime =
+          next.time.isKnown() && !previous.version.time.isKnown() && schedule.mayBeFor(next, lab);
+      return suppliesTime ? Rule.COUNTS : Rule.UNCHANGED;
+    }
+    if (isLabCertain) {
+      return Rule.COUNTS;
+    }
+    if (previous == null) {
+      return schedule.isDraft(next, lab) && !next.isImported ? Rule.IF_IT_EARNS_MORE : Rule.COUNTS;
+    }
+    if (previous.result.status() != Status.GRADED) {
+      return ruleAfterUnusable(previous, next);
+    }
+    boolean isRegraded = next.acceptance == Acceptance.REGRADED;
+    if (isRegraded && isForThisLab(next)) {
+      return Rule.COUNTS;
+    }
+    if (next.hasSourcesOf(previous.result)) {
+      return Rule.UNCHANGED;
+    }
+    if (daysLate(next.timeOrFirstSeen(), withDatesOf(next)) == 0) {
+      return isForThisLab(next) ? Rule.COUNTS : Rule.IF_IT_EARNS_MORE;
+    }
+    boolean replacesDraft = schedule.mayBeFor(next, lab) && cameWithEarlierLab(previous.version);
+    return isRegraded || next.isImported || replacesDraft ? Rule.IF_IT_EARNS_MORE : Rule.TOO_LATE;
+  }
+
+  private Rule ruleAfterUnusable(Chosen previous, SubmittedVersion next) {
+    Student dated = withDatesOf(next);
+    Instant time = next.time.isUnreadable() ? next.firstSeen : dated.submitted();
+    if (isForThisLab(next)
+        || next.isImported
+        || daysLate(time, dated) <= daysLate(previous.student.submitted(), previous.student)) {
+      return Rule.COUNTS;
+    }
+    // An open grade must not be settled with the late days of a submission for a later lab.
+    return previous.result.status().needsStaff() ? Rule.TOO_LATE : Rule.IF_IT_EARNS_MORE;
+  }
+
+  /** True if nothing suggests that the student handed it in for another lab. */
+  private boolean isForThisLab(SubmittedVersion version) {
+    for (VersionChoice earlier : earlierLabs.values()) {
+      if (earlier.isFirst(version)) {
+        return false;
+      }
+    }
+    return schedule.isLastAndNoDraft(version, lab);
+  }
+
+  private boolean isFirst(SubmittedVersion version) {
+    return first != null && first.hasSameBytes(version);
+  }
+
+  private boolean cameWithEarlierLab(SubmittedVersion version) {
+    Instant time = version.time.value();
+    for (String earlier : schedule.labsBefore(lab)) {
+      Instant due = schedule.due(earlier);
+      VersionChoice choice = earlierLabs.get(earlier);
+      boolean metItsDeadline = time != null && due != null && !time.isAfter(due);
+      boolean countedThere = choice != null && choice.hasCounted(version);
+      if ((metItsDeadline || countedThere) && !schedule.areDueTogether(earlier, lab)) {
+        return true;
+      }
+    }
+    return schedule.isDraft(version, lab);
+  }
+
+  /** True if these files count, or did until a newer version came. */
+  boolean hasCounted(SubmittedVersion files) {
+    for (Map.Entry<SubmittedVersion, VersionVerdict> entry : verdicts.entrySet()) {
+      VersionVerdict verdict = entry.getValue();
+      if (entry.getKey().hasSameBytes(files)
+          && (verdict == VersionVerdict.COUNTS || verdict == VersionVerdict.REPLACED)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private boolean earnsMore(SubmittedVersion version, GradeResult result) {
+    if (result.status().needsStaff() || (current != null && version.time.isUnreadable())) {
+      return false;
+    }
+    BigDecimal toBeat = current == null ? BigDecimal.ZERO : share(current.result, current.student);
+    return share(result, withDatesOf(version)).compareTo(toBeat) > 0;
+  }
+
+  /**
+   * The fraction of the points left after the late penalty. Two results may have different totals.
+   */
+  private BigDecimal share(GradeResult result, Student dated) {
+    return Grade.of(result, dated, schedule.rubric(lab), List.of())
+        .inTime()
+        .divide(BigDecimal.valueOf(Math.max(1, result.points())), MathContext.DECIMAL64);
+  }
+
+  private int daysLate(@Nullable Instant time, Student dated) {
+    return schedule.rubric(lab).late().daysLate(time, dated.dueOr(schedule.due(lab)));
+  }
+
+  /** A version without a time is at least as late as the one that it replaces. */
+  Student withDatesOf(SubmittedVersion version) {
+    Student previous = current == null ? student : current.student;
+    Instant time = version.time.isKnown() ? version.time.value() : previous.submitted();
+    Student dated =
+        withDeadline(time, isFirst(version) ? version.files.digest() : null)
+            .withLateDays(version.freeDays == null ? previous.lateDays() : version.freeDays)
+            .withReplyTo(version.replyTo.isEmpty() ? previous.replyTo() : version.replyTo);
+    return version.time.isUnreadable()
+        ? withUnreadableTime(dated.withDates(null, dated.due(), dated.dateNotes()), version)
+        : dated;
+  }
+
+  /** The student with only their personal deadline, for when no version counts. */
+  Student withoutVersion() {
+    return withDeadline(null, null);
+  }
+
+  private Student withDeadline(@Nullable Instant time, @Nullable String firstDigest) {
+    return PersonalDeadline.latest(
+            deadlines.stream()
+                .filter(
+                    deadline ->
+                        deadline.onlyFor() == null || deadline.onlyFor().equals(firstDigest)))
+        .map(deadline -> student.withDates(time, deadline.due(), deadline.notes()))
+        .orElseGet(() -> student.withDates(time, null, DateNotes.NONE));
+  }
+
+  private static Student withUnreadableTime(Student dated, SubmittedVersion version) {
+    DateNotes notes = dated.dateNotes();
+    String cell = Objects.requireNonNull(version.time.unreadable());
+    return dated.withDates(
+        dated.submitted(),
+        dated.due(),
+        new DateNotes(notes.isExtension(), cell, notes.unreadDue(), ""));
+  }
+
+  /**
+   * The version that counts. Its grade is held if a newer one with an unreadable time might count.
+   */
+  Optional<Chosen> chosen() {
+    Chosen chosen = current;
+    if (chosen == null) {
+      return Optional.empty();
+    }
+    List<SubmittedVersion> versions = List.copyOf(verdicts.keySet());
+    for (SubmittedVersion newer :
+        versions.subList(versions.indexOf(chosen.version) + 1, versions.size())) {
+      VersionVerdict verdict = verdicts.get(newer);
+      boolean dependsOnTime =
+          verdict == VersionVerdict.LATE || verdict == VersionVerdict.NOT_BETTER;
+      if (dependsOnTime && newer.time.isUnreadable() && schedule.mayBeFor(newer, lab)) {
+        return Optional.of(
+            new Chosen(chosen.version, chosen.result, withUnreadableTime(chosen.student, newer)));
+      }
+    }
+    return Optional.of(chosen);
+  }
+}

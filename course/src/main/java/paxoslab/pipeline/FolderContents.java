@@ -1,0 +1,53 @@
+package paxoslab.pipeline;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.ChangesFile;
+import paxoslab.course.scores.PointChange;
+import paxoslab.course.versions.CourseFacts;
+import paxoslab.course.versions.GradeCalculator;
+import paxoslab.course.versions.LabOutcome;
+import paxoslab.course.versions.LabResults;
+import paxoslab.course.versions.LabSchedule;
+
+/**
+ * The facts, results and manual changes of a results folder or a part. Reading them writes nothing.
+ */
+final class FolderContents {
+  final ResultFolder top;
+  final CourseFacts facts;
+  private final Map<String, ResultStore> stores = new HashMap<>();
+  private final Map<String, ChangesFile> changes = new HashMap<>();
+
+  FolderContents(Course course, ResultFolder top) throws IOException {
+    this.top = top;
+    facts = new CourseFacts(course.people(top), new LabSchedule(course.rubrics()));
+    for (CourseLab lab : course.labs()) {
+      stores.put(lab.key(), new ResultStore(lab.in(top), facts, lab.key()));
+      changes.put(lab.key(), new ChangesFile(lab.in(top)));
+    }
+  }
+
+  ResultStore store(CourseLab lab) {
+    return Objects.requireNonNull(stores.get(lab.key()));
+  }
+
+  ChangesFile changes(CourseLab lab) {
+    return Objects.requireNonNull(changes.get(lab.key()));
+  }
+
+  /** Each lab's grades, as the facts and results are now. */
+  Map<String, LabOutcome> outcomes() throws IOException {
+    Map<String, LabResults> results = new HashMap<>();
+    for (Map.Entry<String, ResultStore> store : stores.entrySet()) {
+      results.put(store.getKey(), store.getValue().results());
+    }
+    Map<String, List<PointChange.Row>> rows = new HashMap<>();
+    changes.forEach((lab, file) -> rows.put(lab, file.rows()));
+    return GradeCalculator.calculate(facts, results, rows);
+  }
+}

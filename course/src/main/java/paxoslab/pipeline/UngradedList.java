@@ -1,0 +1,44 @@
+package paxoslab.pipeline;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import paxoslab.course.CourseZone;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.course.versions.VersionDecision;
+import paxoslab.trace.files.WrittenFiles;
+
+/**
+ * A lab's {@value #FILE}, which lists the versions that still need a result. Deleting it tells the
+ * grader to forget them.
+ */
+public record UngradedList(ResultFolder results) {
+  private static final String FILE = "ungraded.txt";
+
+  public Path file() {
+    return results.root().resolve(FILE);
+  }
+
+  public static String describe(VersionDecision version, CourseZone zone) {
+    return version.student.inFull()
+        + ": "
+        + version.files().name()
+        + version.submitted().map(time -> " of " + zone.day(time)).orElse("");
+  }
+
+  void write(List<VersionDecision> ungraded, CourseZone zone) throws IOException {
+    WrittenFiles written = new WrittenFiles(results.root(), FILE, results.userFiles());
+    if (!ungraded.isEmpty()) {
+      String lines =
+          ungraded.stream()
+              .map(version -> describe(version, zone) + "\n")
+              .collect(Collectors.joining());
+      written.replace(results.root(), Map.of(FILE, lines.getBytes(StandardCharsets.UTF_8)));
+    } else if (written.hasManifest()) {
+      written.keepOnly(List.of());
+    }
+  }
+}
