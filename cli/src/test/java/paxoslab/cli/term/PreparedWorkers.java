@@ -1,0 +1,56 @@
+package paxoslab.cli.term;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import paxoslab.cli.common.Surroundings;
+import paxoslab.cli.common.VerdictWorkers;
+import paxoslab.cli.common.WorkerCommands;
+import paxoslab.course.Submission;
+import paxoslab.course.grading.EndedProcess;
+import paxoslab.course.grading.GradingSettings;
+import paxoslab.course.grading.Verdicts;
+import paxoslab.course.grading.WorkerHeaps;
+import paxoslab.course.grading.WorkerLauncher;
+import paxoslab.course.results.GradeResult;
+import paxoslab.course.results.ResultFolder;
+import paxoslab.solution.SolutionFinder;
+
+/** Workers that run no test, and read the points off the sources of {@link TermFiles}. */
+final class PreparedWorkers implements WorkerCommands.Maker {
+  private final Map<List<String>, GradingSettings> settingsByOptions = new HashMap<>();
+
+  /** The number of results after which the workers are interrupted. */
+  int resultsLeft = Integer.MAX_VALUE;
+
+  @Override
+  public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {
+    return (submission, resultFile, slot) -> {
+      if (resultsLeft-- <= 0) {
+        return EndedProcess.stopped();
+      }
+      GradingSettings settings = settingsByOptions.get(options);
+      if (settings == null) {
+        settings = VerdictWorkers.job(surroundings, options, resultFile, submission, null);
+        settingsByOptions.put(options, settings);
+      }
+      GradeResult result = Verdicts.pointsIn(settings, submission, settings.graded().part());
+      if (isRejected(submission)) {
+        result =
+            settings
+                .notRun(submission, GradeResult.Status.REFUSED, "forbidden")
+                .with(result.basis(), List.of(result.parts().get(0).with(1000, 0, null)));
+      }
+      ResultFolder.write(resultFile, result);
+      return EndedProcess.doing(secret -> {});
+    };
+  }
+
+  private static boolean isRejected(Submission submission) {
+    return SolutionFinder.sources(submission.path().toString(), submission.path())
+        .files()
+        .values()
+        .stream()
+        .anyMatch(source -> source.contains("System.exit"));
+  }
+}
