@@ -38,8 +38,8 @@
 
     <!-- JUnit tag expressions: "mvn test" runs the first with Surefire, and "mvn verify" adds the
          second with Failsafe. -->
-    <lab.quickTests>!slow &amp; !ci</lab.quickTests>
-    <lab.slowTests>slow &amp; !ci</lab.slowTests>
+    <lab.quickTests>!slow &amp; !ci &amp; !nightly</lab.quickTests>
+    <lab.slowTests>slow &amp; !ci &amp; !nightly</lab.slowTests>
     <!-- -DskipTests skips the slow tests too. -->
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
@@ -316,12 +316,12 @@
 
   <profiles>
     <profile>
-      <!-- The tests of "ci" with all their cases, and without the linters. -->
+      <!-- Every test with all its cases, and without the linters. -->
       <id>nightly</id>
       <properties>
         <lab.ci>true</lab.ci>
         <lab.nightly>true</lab.nightly>
-        <lab.slowTests>slow | ci</lab.slowTests>
+        <lab.slowTests>slow | ci | nightly</lab.slowTests>
         <forkCount>2</forkCount>
         <lab.parallelModules>false</lab.parallelModules>
         <lab.random.runs>1000</lab.random.runs>
@@ -329,15 +329,14 @@
       </properties>
     </profile>
     <profile>
-      <!-- The linters and every test, with a sample of the largest sets of cases. -->
+      <!-- The linters and the tests of every feature, with a sample of their cases. -->
       <id>ci</id>
       <properties>
         <lab.ci>true</lab.ci>
-        <lab.slowTests>slow | ci</lab.slowTests>
+        <lab.slowTests>(slow | ci) &amp; !nightly</lab.slowTests>
         <!-- These tests run long enough to pay for a second JVM, and need a heap each. -->
         <forkCount>2</forkCount>
         <lab.parallelModules>false</lab.parallelModules>
-        <lab.random.runs>100</lab.random.runs>
         <lab.testSeconds>4500</lab.testSeconds>
         <!-- Checks of Error Prone's that are off everywhere; what a single class does on purpose is
              said there, with @SuppressWarnings and a reason.

@@ -41,7 +41,7 @@ import paxoslab.trace.files.Folders;
 /** However a term is graded, it gets the same grades, pages and upload files. */
 @Tag("slow")
 class GradingPipelineTest {
-  private static final int TERMS = Integer.getInteger("lab.terms", TestLevel.NIGHTLY ? 100 : 25);
+  private static final int TERMS = Integer.getInteger("lab.terms", TestLevel.NIGHTLY ? 100 : 6);
   private static final int UNINTERRUPTED = Integer.MAX_VALUE;
   private static final Map<Part, GradingSettings> JOBS = new EnumMap<>(Part.class);
 

@@ -3,7 +3,7 @@ package paxoslab.endtoend;
 import org.junit.jupiter.api.Tag;
 
 /** A course without {@code course.json}. */
-@Tag("ci")
+@Tag("nightly")
 class DefaultCourseIT extends CourseScenario {
   DefaultCourseIT() {
     super(Solution.PAXOS, 760);

@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
 /** A course of Paxos and the final project; the student works on the project. */
-@Tag("ci")
+@Tag("nightly")
 class DesignCourseIT extends CourseScenario {
   DesignCourseIT() {
     // A client that numbers each retry anew has its operations executed twice.

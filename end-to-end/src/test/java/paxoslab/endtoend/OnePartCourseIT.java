@@ -4,7 +4,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 
 /** A course that teaches only part B of Paxos. */
-@Tag("ci")
+@Tag("nightly")
 class OnePartCourseIT extends CourseScenario {
   OnePartCourseIT() {
     super(Solution.STORE, 65);

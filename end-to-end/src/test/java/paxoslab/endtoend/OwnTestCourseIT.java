@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** A course that grades a test of its own, for 15 more points. */
-@Tag("ci")
+@Tag("nightly")
 class OwnTestCourseIT extends CourseScenario {
   OwnTestCourseIT() {
     super(Solution.PAXOS, 85);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A course without Paxos, from its release through the site's zip to the staff's package. */
-@Tag("ci")
+@Tag("nightly")
 class RaftCourseIT extends CourseScenario {
   RaftCourseIT() {
     super(new Solution("raft", "RaftServer.java", " && free && ", " && "), 12);

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** A course whose students build a store on the Raft that they are given. */
-@Tag("ci")
+@Tag("nightly")
 class StoreCourseIT extends CourseScenario {
   StoreCourseIT() {
     super(new Solution("kv", "Values.java", "List.copyOf(latest.values())", "List.of()"), 8);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A course of parts A and B. The student has written both, so part B is the one to grade. */
-@Tag("ci")
+@Tag("nightly")
 class TwoPartsCourseIT extends CourseScenario {
   TwoPartsCourseIT() {
     super(Solution.STORE, 65);

@@ -23,7 +23,7 @@ import paxoslab.junit.TestLevel;
  */
 @Tag("slow")
 class DamagedArchivesTest {
-  private static final int TRIES = TestLevel.CI ? 2_000 : 400;
+  private static final int TRIES = TestLevel.NIGHTLY ? 2_000 : 400;
   private static final String HELPER = "package paxoslab.student;";
 
   @TempDir private Path dir;

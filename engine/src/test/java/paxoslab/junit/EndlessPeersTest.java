@@ -15,7 +15,7 @@ class EndlessPeersTest extends MisbehavingPeers {
   static Stream<Case> cases() {
     return Stream.of(loops(), recursions(), waits(), floods(), excesses())
         .flatMap(List::stream)
-        .filter(one -> TestLevel.CI || !one.fact().equals(LONGEST));
+        .filter(one -> TestLevel.NIGHTLY || !one.fact().equals(LONGEST));
   }
 
   private static List<Case> loops() {

@@ -29,12 +29,13 @@ import paxoslab.trace.TraceReader;
 /**
  * A correct solution passes all tests of its lab, whatever its style.
  *
- * <p>The nightly build runs all tests on all {@link LabStyles}. CI runs every second test, and a
- * usual build every sixth and no variants. Styles begin at different tests.
+ * <p>The nightly build runs all tests on all {@link LabStyles}. Other builds run every twelfth
+ * test, and only CI has the variants. Styles begin at different tests.
  */
 @Tag("slow")
 class OtherSolutionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
+  private static final int STEP = TestLevel.NIGHTLY ? 1 : 12;
 
   /** By lab, because finding these servers runs most tests, and every solution gives the same. */
   private static final Map<String, Set<String>> CRASHING = new HashMap<>();
@@ -50,16 +51,9 @@ class OtherSolutionsTest {
   void correctSolutionPasses(String solution) throws IOException {
     InstalledLab lab = labOf(solution);
     passes(solution, lab);
-    if (TestLevel.CI && !lab.origin().equals(lab.folder())) {
+    if (TestLevel.NIGHTLY && !lab.origin().equals(lab.folder())) {
       passes(solution, Labs.find(lab.kit().origin(), ROOT));
     }
-  }
-
-  private static int step() {
-    if (TestLevel.NIGHTLY) {
-      return 1;
-    }
-    return TestLevel.CI ? 2 : 6;
   }
 
   private static void passes(String solution, InstalledLab lab) throws IOException {
@@ -74,7 +68,9 @@ class OtherSolutionsTest {
       if (!crashing.isEmpty()) {
         lessons.add(AnyOperations.withCrashes(lab.crashing(crashing)));
       }
-      for (int i = solutions().indexOf(solution) % step(); i < lessons.size(); i += step()) {
+      for (int i = solutions().indexOf(solution) % Math.min(STEP, lessons.size());
+          i < lessons.size();
+          i += STEP) {
         LessonMethod lesson = lessons.get(i);
         assertThat(LongStream.rangeClosed(1, seeds).mapToObj(seed -> runner.run(lesson, seed)))
             .as(lesson.id())

@@ -40,7 +40,7 @@ class ReportFactsTest {
     assertThat(run.failure().orElseThrow().text()).doesNotContain("lost", "deleted");
   }
 
-  @Tag("ci")
+  @Tag("nightly")
   @Test
   void serversAreNotBlamedForTheMessagesThatAnAnsweredClientCauses() throws IOException {
     String returns = "return reply.get().config().groups();";

@@ -47,11 +47,13 @@ class SwarmOnBasesTest {
     assertThat(run("kv", "raft", REFERENCE, "J11", 428).failure()).isEmpty();
   }
 
+  @Tag("nightly")
   @Test
   void aBareMajorityCatchesUpOnHundredsOfInstances() throws IOException {
     assertThat(run("kv", "paxos", style("kv/plain-gets"), "J11", 4290).failure()).isEmpty();
   }
 
+  @Tag("nightly")
   @Test
   void aHistoryThatIsTooHardToCheckIsOnlyAWarning() throws IOException {
     SeedRun run = run("shards", "multipaxos", REFERENCE, "W19", 3041);
@@ -60,6 +62,7 @@ class SwarmOnBasesTest {
   }
 
   /** 300 writes on a bare majority take more events than one wait may have. */
+  @Tag("nightly")
   @Test
   void hundredsOfSlowWritesStayWithinTheLimits() throws IOException {
     SeedRun run = run("shards", "paxos", style("shards/pulls"), "W19", 463);

@@ -69,7 +69,7 @@ class ManyTasksTest {
     }
   }
 
-  @Tag("ci")
+  @Tag("nightly")
   @Test
   void handlersThatPileUpAreLaidOnTheSenderThatFloodsThem() {
     Finding full =

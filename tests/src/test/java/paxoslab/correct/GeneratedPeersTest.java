@@ -56,7 +56,7 @@ class GeneratedPeersTest {
 
   static IntStream seeds() {
     Integer only = Integer.getInteger("lab.random.seed");
-    int combinations = TestLevel.NIGHTLY ? 200 : SHARES;
+    int combinations = TestLevel.NIGHTLY ? 200 : 8;
     return only == null ? IntStream.rangeClosed(1, combinations) : IntStream.of(only);
   }
 

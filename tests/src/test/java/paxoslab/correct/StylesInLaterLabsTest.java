@@ -202,6 +202,7 @@ class StylesInLaterLabsTest {
         .filter(one -> TestLevel.NIGHTLY || folder(one.service).equals("B"));
   }
 
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("exemptions")
   void exemptedCombinationStillFails(OverALimit known, @TempDir Path folder) throws IOException {

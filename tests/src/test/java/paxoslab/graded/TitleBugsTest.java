@@ -34,7 +34,7 @@ class TitleBugsTest {
       ROOT.resolve("tests/src/test/resources/paxoslab/graded/title-bugs.txt");
 
   /** CI runs one pair in this many. */
-  private static final int SAMPLE_STEP = 10;
+  private static final int SAMPLE_STEP = 30;
 
   /** CI also runs the tests of crash points, which pass everything if they crash nobody. */
   private static final Set<String> ALWAYS =

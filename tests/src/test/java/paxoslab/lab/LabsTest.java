@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -89,7 +90,7 @@ class LabsTest {
     InstalledLab lab = Labs.find(name, ROOT);
     LessonRunner staff = new LessonRunner(solution(lab, "reference"), pool);
     LessonRunner stub = new LessonRunner(solution(lab, "skeleton"), pool);
-    RunOptions seeds = TestLevel.CI ? RunOptions.defaults() : new RunOptions(1, null, false);
+    RunOptions seeds = TestLevel.NIGHTLY ? RunOptions.defaults() : new RunOptions(1, null, false);
     List<LessonMethod> all = LessonMethod.of(lab);
     for (int i = 0; i < all.size(); i += TestLevel.CI ? 1 : 2) {
       LessonMethod lesson = all.get(i);
@@ -134,7 +135,11 @@ class LabsTest {
     List<FaultFile> faults = FaultFile.all(lab.faults());
     assertThat(faults).hasSizeGreaterThanOrEqualTo(10);
     FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
-    List<FaultFile> played = TestLevel.CI ? faults : faults.subList(0, 1);
+    List<FaultFile> played =
+        IntStream.range(0, TestLevel.CI ? faults.size() : 1)
+            .filter(index -> TestLevel.NIGHTLY || index % 6 == 0)
+            .mapToObj(faults::get)
+            .toList();
     assertThat(played)
         .map(trial::runUntilDetected)
         .allMatch(FaultVerdict::asDemanded)
@@ -223,7 +228,7 @@ class LabsTest {
 
   /** A usual build plays one lab whose servers have peers, and one whose servers have none. */
   static List<String> labsInProcesses() {
-    return TestLevel.CI ? labs() : List.of("counter", "shards");
+    return TestLevel.NIGHTLY ? labs() : List.of("counter", "shards");
   }
 
   @ParameterizedTest

@@ -18,7 +18,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.faults.FaultFile;
 import paxoslab.graded.GradedSuite;
 import paxoslab.host.CarrierPool;
-import paxoslab.junit.TestLevel;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
@@ -50,7 +49,6 @@ class MendingTest {
           .filter(Files::isDirectory)
           .map(directory -> directory.getFileName().toString())
           .sorted()
-          .limit(TestLevel.NIGHTLY ? Long.MAX_VALUE : 2)
           .toList();
     }
   }
@@ -61,7 +59,7 @@ class MendingTest {
     earnsPointsWithEachMistakeMended("resent-accepts", lesson -> few.contains(lesson.id()));
   }
 
-  @Tag("ci")
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("students")
   void mendingEachMistakeEarnsPoints(String student) throws IOException {

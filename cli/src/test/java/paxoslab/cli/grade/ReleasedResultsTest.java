@@ -25,8 +25,7 @@ class ReleasedResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {"751631b69", "30db568f2", "cc2603f9b", "b73435f96", "b7e288bf1"})
+  @ValueSource(strings = {"751631b69", "30db568f2", "cc2603f9b", "b73435f96", "b7e288bf1"})
   void openingAFolderChangesNoGrade(String release) throws IOException {
     folder.unpackReleased(release);
     VerdictWorkers.copy(

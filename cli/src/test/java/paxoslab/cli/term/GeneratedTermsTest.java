@@ -39,7 +39,7 @@ import paxoslab.pipeline.InMemoryTempDir;
  */
 @Tag("slow")
 class GeneratedTermsTest {
-  private static final int TERMS = Integer.getInteger("lab.terms", TestLevel.NIGHTLY ? 1000 : 12);
+  private static final int TERMS = Integer.getInteger("lab.terms", TestLevel.NIGHTLY ? 1000 : 8);
   private static final int STEPS = 10;
 
   /** Leaves few tests in each lab, because every command reads their settings. */
