@@ -30,9 +30,6 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
   /** The file that names the folders of the project's jars and of JavaFX. */
   static final String INDEX = LIB + "jars.txt";
 
-  /** The splash image that Java shows until the visualizer opens. */
-  private static final String SPLASH = "paxoslab/visualizer/view/splash.png";
-
   /**
    * Packs the running program.
    *
@@ -58,9 +55,6 @@ record LabJars(String folder, SortedMap<String, byte[]> files, SortedMap<String,
       SortedMap<String, byte[]> sources = part.getKey().sources(root);
       classes.forEach((path, content) -> own.put(name + ".jar/" + path, content));
       sources.forEach((path, content) -> own.put(name + "-sources.jar/" + path, content));
-      if (classes.containsKey(SPLASH)) {
-        jars.put("splash.png", classes.get(SPLASH));
-      }
       if (part.getKey() == JarKind.HARNESS) {
         // The manifest makes this jar pull all others onto the class path.
         classes.put(JarFile.MANIFEST_NAME, manifest(manifest));

@@ -55,9 +55,6 @@ public final class Build {
   /** Omitted from the jars, because the grader compiles the student's sources itself. */
   private static final String STUDENT = "paxoslab/student/";
 
-  /** The splash image that Java shows until the visualizer opens. */
-  private static final String SPLASH = "paxoslab/visualizer/view/splash.png";
-
   /** The content of the stamp while a build runs, and after a build that failed or was killed. */
   private static final String UNFINISHED = "unfinished";
 
@@ -239,7 +236,6 @@ public final class Build {
     for (String module : MODULES) {
       pack(classes(module), libraries.resolve(module + ".jar"));
     }
-    Files.copy(classes("visualizer").resolve(SPLASH), libraries.resolve("splash.png"));
   }
 
   private Path classes(String module) {

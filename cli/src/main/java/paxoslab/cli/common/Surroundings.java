@@ -53,12 +53,10 @@ public record Surroundings(
 
   /**
    * Otherwise AWT connects to DISPLAY even to draw into a file, and fails if that screen is gone.
-   * The window uses JavaFX, which ignores this setting; only its splash image belongs to AWT.
+   * The window uses JavaFX, which ignores this setting.
    */
   private static void drawWithoutDisplay() {
-    if (!Boolean.getBoolean("lab.splash")) {
-      System.setProperty("java.awt.headless", "true");
-    }
+    System.setProperty("java.awt.headless", "true");
   }
 
   static List<Path> classPathOfProcess() {

@@ -24,8 +24,6 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
       if [ -p gate ]; then read -r open <gate; fi
       if [ -f says ]; then cat says; exit 1; fi
       for module in lab-skeleton engine tests course cli visualizer; do mkdir -p $module/target/classes; done
-      mkdir -p visualizer/target/classes/paxoslab/visualizer/view
-      touch visualizer/target/classes/paxoslab/visualizer/view/splash.png
       mkdir -p target/lab/lib
       """;
 

@@ -133,6 +133,7 @@ final class ViewCommand implements Callable<Integer> {
     if (!screen()) {
       throw new UserError("there is no screen (DISPLAY is not set)" + remedy());
     }
+    spec.commandLine().getErr().println("opening the visualizer...");
     NativeLibraries.makeLoadable();
     // The toolkit warns that it runs from the class path; it does so on purpose.
     Logger toolkit = Logger.getLogger("javafx");

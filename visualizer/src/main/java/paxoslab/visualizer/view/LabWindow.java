@@ -1,13 +1,10 @@
 package paxoslab.visualizer.view;
 
-import java.awt.GraphicsEnvironment;
-import java.awt.SplashScreen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import javafx.animation.PauseTransition;
 import javafx.application.Application;
 import javafx.application.Platform;
@@ -50,13 +47,6 @@ public final class LabWindow extends Application {
   private static final double LEAST_WIDTH = 640;
 
   private static final double LEAST_HEIGHT = 480;
-
-  /** The picture that the launcher had Java show while the toolkit was loaded. */
-  private static void closeSplash() {
-    if (Boolean.getBoolean("lab.splash") && !GraphicsEnvironment.isHeadless()) {
-      Optional.ofNullable(SplashScreen.getSplashScreen()).ifPresent(SplashScreen::close);
-    }
-  }
 
   /**
    * Under Openbox a window can fall to 200 by 200 just after it is shown, so it asks for its size
@@ -169,7 +159,6 @@ public final class LabWindow extends Application {
     stage.setOnHidden(e -> pane.leave());
     // Esc first closes what is open; the pane leaves full screen last.
     stage.setFullScreenExitKeyCombination(KeyCombination.NO_MATCH);
-    stage.setOnShown(e -> closeSplash());
     stage.show();
     keepSizeWhileOpening(stage);
     pane.news.poll();
