@@ -49,8 +49,8 @@ record CoursePages(String title, List<Assignment> labs, Path root) {
       messages. It reports the first violated invariant, with a line of your code to look at. You can watch
       every run, and replay it exactly, also in a debugger.
 
-      You need a JDK, 17 or newer, and your code must be Java 17. On Windows on ARM, use an x64 JDK, because
-      the visualizer has no build for ARM there. Type these commands in a terminal, in this folder:
+      You need a JDK, 17 or newer ([how to install one](docs/student/jdk.md)), and your code must be Java 17.
+      Type these commands in a terminal, in this folder:
 
       ```sh
       ./lab test                                      # grade the lab that you have begun
