@@ -1,7 +1,7 @@
 @echo off
 rem Runs the lab's command line. ".\lab --help" says what there is.
 rem
-rem   JAVA_HOME       the JDK to use; if it has none, the java that is found first
+rem   JAVA_HOME       the JDK to use; if it is unusable, the PATH's
 rem   LAB_MAVEN_ARGS  in a checkout: more arguments for Maven, such as --offline
 rem   LAB_JAVA_ARGS   more arguments for Java, such as -Xmx8g
 
@@ -10,9 +10,6 @@ setlocal DisableDelayedExpansion
 for %%I in ("%~dp0.") do set "ROOT=%%~fI"
 rem Without Git Bash's variable, which a terminal may inherit, commands are printed for this shell.
 set "MSYSTEM="
-set "JAVA=java"
-rem JAVA_HOME may be that of a runtime, which can't compile a peer.
-if defined JAVA_HOME if exist "%JAVA_HOME%\bin\javac.exe" set "JAVA=%JAVA_HOME%\bin\java.exe"
 set "JVM=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
 
 rem Java loses the characters of its arguments that the system's code page lacks, as in many users'
@@ -37,6 +34,31 @@ goto climb
 :shared
 set "NEAR=%UP%%DOWN%"
 :located
+
+rem A class path can't contain its separator, and an exclamation mark ends the name of a jar in a URL.
+set "FOLDERS=%ROOT%\"
+if not "%FOLDERS:!\=%"=="%FOLDERS%" goto badfolder
+if not "%NEAR:;=%"=="%NEAR%" goto badfolder
+
+if not defined JAVA_HOME goto onpath
+set "JAVA=%JAVA_HOME:"=%\bin\java.exe"
+if not exist "%JAVA%" goto onpath
+call :tryjava
+if %ERRORLEVEL%==0 goto found
+:onpath
+set "JAVA=java"
+call :tryjava
+if not %ERRORLEVEL%==0 goto nojava
+:found
+
+rem The lab and its child processes use the serial collector, and Java rejects a second one.
+set "VARIABLE="
+for %%I in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do if defined %%I call :findcollector %%I
+if not defined VARIABLE goto checked
+cmd /d /c ""%JAVA%" %JVM% -version" >nul 2>&1
+if not %ERRORLEVEL%==0 goto badcollector
+:checked
+
 set "OUT=%NEAR%\target\lab"
 if not exist "%ROOT%\lib\jars.txt" goto checkout
 
@@ -47,17 +69,54 @@ set "CLASSES=%JARS%\*;%TOOLKIT%\javafx.jar;%TOOLKIT%\javafx-win.jar"
 rem The staff's package may be read-only, and serve many: results go to the current directory.
 if exist "%ROOT%\reference-solution" set "OUT=.\target\lab"
 if exist "%OUT%" goto run
-rem The first start. No Java before 14 has the second module, and only a JDK has the first.
-cmd /d /c ""%JAVA%" --add-modules jdk.compiler,jdk.nio.mapmode -version" >nul 2>&1
-if not %ERRORLEVEL%==0 goto nojava
 rem Compiled code is cached only if this folder exists. It doesn't belong among staff's submissions.
 if not exist "%ROOT%\reference-solution" mkdir "%OUT%" 2>nul
 for %%I in (test view) do if "%~1"=="%%I" mkdir "%OUT%" 2>nul
 goto run
+
+rem Succeeds if JAVA is 17 or newer and can compile. The quickest checks come first.
+:tryjava
+setlocal
+set "PROGRAM=%JAVA%"
+if "%JAVA%"=="java" for %%I in (java.exe) do set "PROGRAM=%%~$PATH:I"
+rem A bad option of the user's would make every JDK look unusable.
+for %%I in (JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS) do set "%%I="
+if not defined PROGRAM goto startjvm
+for %%I in ("%PROGRAM%") do set "BIN=%%~dpI"
+if not exist "%BIN%javac.exe" goto startjvm
+set "VERSION=0"
+if exist "%BIN%..\release" for /f "usebackq tokens=1,2 delims==" %%I in ("%BIN%..\release") do if "%%I"=="JAVA_VERSION" set VERSION=%%J
+set "VERSION=%VERSION:"=%"
+for /f "delims=.-" %%I in ("%VERSION%") do set "VERSION=%%I"
+if %VERSION% GEQ 17 exit /b 0
+rem HotSpot replies without starting a JVM, and rejects the first option before version 17.
+cmd /d /c ""%JAVA%" --enable-native-access=ALL-UNNAMED -Xinternalversion" >nul 2>&1
+if %ERRORLEVEL%==0 exit /b 0
+:startjvm
+cmd /d /c ""%JAVA%" --enable-native-access=ALL-UNNAMED --add-modules jdk.compiler -version" >nul 2>&1
+exit /b %ERRORLEVEL%
+
+rem Sets VARIABLE to the given name if that variable mentions a collector. Its value may hold quotes.
+:findcollector
+setlocal EnableDelayedExpansion
+if "!%1:GC=!"=="!%1!" exit /b
+endlocal
+set "VARIABLE=%1"
+exit /b
+
+:badfolder
+echo lab: Java can't use a folder whose name contains ";" or ends in "!"; 1>&2
+echo rename it in this path: "%ROOT%" 1>&2
+exit /b 2
 :nojava
-set "REMEDY=install one, or set JAVA_HOME"
-if defined JAVA_HOME set "REMEDY=JAVA_HOME names none: unset it, or set it to a JDK"
-echo lab: no JDK, 17 or newer, found; %REMEDY% 1>&2
+echo lab: no JDK, 17 or newer, found; set JAVA_HOME to one, or install one 1>&2
+echo and then open a new terminal: 1>&2
+echo   winget install EclipseAdoptium.Temurin.21.JDK -a x64 1>&2
+exit /b 2
+:badcollector
+echo lab: %VARIABLE% selects a garbage collector that the lab can't use; run: 1>&2
+echo   in cmd:         set "%VARIABLE%=" 1>&2
+echo   in PowerShell:  $env:%VARIABLE%=$null 1>&2
 exit /b 2
 
 rem Each Java gets a cmd of its own, because "java" may be a script, which would not return here.
@@ -71,8 +130,7 @@ if %ERRORLEVEL%==0 goto built
 :build
 cmd /d /c ""%JAVA%" %JVM% --source 17 %BUILD%"
 if %ERRORLEVEL%==0 goto built
-rem The build itself ends with 2, and has said why.
-if not %ERRORLEVEL%==2 goto nojava
+rem The build has said why it failed.
 exit /b 2
 :built
 popd

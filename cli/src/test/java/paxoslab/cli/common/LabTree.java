@@ -66,6 +66,8 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
     tree.source("visualizer/src/main/Window.java", "");
     tree.tool("mvn", MAVEN);
     tree.tool("java", JAVA.formatted(System.getProperty("java.home"), classes()));
+    tree.tool("javac", "");
+    tree.tool("java_home", "#!/bin/sh\nexit 1\n");
     return tree;
   }
 
@@ -83,8 +85,9 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
   }
 
   void tool(String name, String script) throws IOException {
-    Files.createDirectories(tools);
-    Path file = Files.writeString(tools.resolve(name), script);
+    Path file = tools.resolve(name);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, script);
     if (!file.toFile().setExecutable(true)) {
       throw new IOException("can't make " + file + " executable");
     }
@@ -124,6 +127,7 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
     ProcessBuilder builder = new ProcessBuilder(command);
     builder.environment().remove("JAVA_HOME");
     builder.environment().remove("LAB_MAVEN_ARGS");
+    builder.environment().put("HOMEBREW_PREFIX", tools.resolve("homebrew").toString());
     builder.environment().compute("PATH", (name, path) -> tools + ":" + path);
     Process process = builder.redirectErrorStream(true).start();
     started.add(process);

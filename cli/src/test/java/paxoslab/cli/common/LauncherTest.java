@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.config.ProjectRoot;
 
 /** The launcher for Linux and macOS, and the build that it shares with the one for Windows. */
 @Timeout(120)
@@ -129,7 +131,6 @@ class LauncherTest {
   @Test
   void inGitBashJavaGetsAClassPathForWindows() throws IOException {
     tree.source("lib/jars.txt", "lab-1 fx\n");
-    tree.source("target/lab/results.json", "");
     tree.tool("uname", "#!/bin/sh\necho MINGW64_NT-10.0\n");
     tree.tool("cygpath", "#!/bin/sh\necho \"$2/.\"\n");
     tree.tool(
@@ -142,7 +143,6 @@ class LauncherTest {
   @Test
   void oneJobPinsTheProcessAndSeveralPinTheirThreads() throws IOException {
     tree.source("lib/jars.txt", "lab-1 fx\n");
-    tree.source("target/lab/results.json", "");
     tree.tool("taskset", "#!/bin/sh\n[ $1 = -cp ] && echo 'list: 0-3' || echo process\n");
     tree.tool("java", "#!/bin/sh\ncase $* in *-Dlab.pin=true*) echo threads ;; esac\n");
 
@@ -159,7 +159,6 @@ class LauncherTest {
   @Test
   void packagedLabStartsWithoutABuildAndWithTheToolkitOfItsSystem() throws IOException {
     tree.source("lib/jars.txt", "lab-3f2a9c1 javafx-21\n");
-    tree.source("target/lab/results.json", "");
     tree.tool(
         "java", "#!/bin/sh\nfor last; do case $last in */lib/*) echo \"$last\" ;; esac; done\n");
 
@@ -182,7 +181,6 @@ class LauncherTest {
   void toolkitFitsTheJdkAndNotTheShell(
       String system, String shell, String option, String reply, String jar) throws IOException {
     tree.source("lib/jars.txt", "lab-1 fx\n");
-    tree.source("target/lab/results.json", "");
     tree.tool(
         "uname",
         "#!/bin/sh\ncase $1 in -s) echo %s ;; *) echo %1$s %2$s ;; esac\n"
@@ -201,30 +199,136 @@ class LauncherTest {
     assertThat(build(Map.of("PATH", "a\0b:\"" + tree.tools() + "\""))).startsWith("0 building");
   }
 
-  @Test
-  void firstStartOfAPackagedLabAsksForAJdk() throws IOException {
-    tree.source("lib/jars.txt", "lab-3f2a9c1 javafx-21\n");
-    tree.tool("java", "#!/bin/sh\necho java.base@17.0.9\n");
-
-    assertThat(lab()).isEqualTo("lab: no JDK, 17 or newer, found; install one, or set JAVA_HOME");
+  /** Installs a stand-in for a JDK, which prints its folder's name in place of running the lab. */
+  private Path jdk(String name, int version) throws IOException {
+    tree.tool(
+        name + "/bin/java",
+        """
+        #!/bin/sh
+        echo "$*" >>"$0.calls"
+        case $* in
+          *paxoslab.cli.Main*) echo '%s' ;;
+          --list-modules) echo jdk.compiler@%d.0.1 ;;
+          --enable-native-access*) [ %2$d -ge 17 ] && echo 'VM for linux-amd64 JRE (%2$d)' ;;
+        esac
+        """
+            .formatted(name, version));
+    tree.tool(name + "/bin/javac", "");
+    return tree.tools().resolve(name);
   }
 
-  /** A folder whose Java can't compile is no JDK, although it may be what JAVA_HOME says. */
-  @Test
-  void javaHomeWithoutACompilerIsPassedOver() throws IOException {
-    tree.source("lib/jars.txt", "lab-3f2a9c1 javafx-21\n");
-    tree.source("runtime/bin/java", "");
-    String home = tree.root().resolve("runtime").toString();
-    List<String> launcher = List.of("env", "JAVA_HOME=" + home, tree.root() + "/lab");
+  private void linkOnPath(Path javaHome) throws IOException {
+    Files.delete(tree.tools().resolve("java"));
+    Files.createSymbolicLink(tree.tools().resolve("java"), javaHome.resolve("bin/java"));
+  }
 
-    assertThat(LabTree.rest(tree.start(launcher, "why"))).isEqualTo("<paxoslab.cli.Main><why>");
-    // Only the first start, which makes this folder, checks the JDK.
-    Files.delete(tree.root().resolve("target/lab"));
-    tree.tool("java", "#!/bin/sh\necho java.base@17.0.9\n");
-    assertThat(LabTree.rest(tree.start(launcher, "why")))
-        .isEqualTo(
-            "lab: no JDK, 17 or newer, found; JAVA_HOME, %s, is none: unset it, or set it to a JDK"
-                .formatted(home));
+  /** Starts a students' tree in which Maven has run; returns the exit status and the output. */
+  private String startPackaged(String... variables) throws Exception {
+    tree.source("lib/jars.txt", "lab-1 fx\n");
+    tree.source("target/lab/results.json", "");
+    List<String> environment = new ArrayList<>(List.of("env"));
+    environment.addAll(List.of(variables));
+    return statusAndOutput(tree.start(environment, tree.root() + "/lab"));
+  }
+
+  private static String statusAndOutput(Process process) throws Exception {
+    String output = LabTree.rest(process);
+    return process.waitFor() + " " + output;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Linux, apt install", "Darwin, brew install", "MINGW64_NT-10.0, winget install"})
+  void oldJavaIsRejectedWithTheDocumentedCommandForThisSystem(String system, String installer)
+      throws Exception {
+    tree.tool("uname", "#!/bin/sh\necho " + system + "\n");
+    tree.tool("cygpath", "#!/bin/sh\necho \"$2\"\n");
+    linkOnPath(jdk("old", 11));
+
+    String output = startPackaged();
+
+    assertThat(output).startsWith("2 lab: ");
+    String command = output.substring(output.lastIndexOf('\n')).strip();
+    assertThat(command).contains(installer);
+    assertThat(ProjectRoot.ofProcess().resolve("docs/student/jdk.md")).content().contains(command);
+  }
+
+  @Test
+  void builtCheckoutRejectsAnOldJava() throws Exception {
+    build();
+    linkOnPath(jdk("old", 11));
+
+    assertThat(statusAndOutput(tree.start())).startsWith("2 lab: ");
+  }
+
+  @Test
+  void runtimeIsRejectedAlthoughAnotherJavacIsOnThePath() throws Exception {
+    tree.tool("runtime/bin/java", "#!/bin/sh\necho java.base@21.0.1\n");
+    linkOnPath(tree.tools().resolve("runtime"));
+
+    assertThat(startPackaged()).startsWith("2 lab: ");
+  }
+
+  @Test
+  void runtimeWithTheCompilersModuleIsUsed() throws Exception {
+    Path runtime = jdk("runtime", 17);
+    Files.delete(runtime.resolve("bin/javac"));
+    linkOnPath(runtime);
+
+    assertThat(startPackaged()).isEqualTo("0 runtime");
+  }
+
+  @Test
+  void firstUsableJdkIsChosen() throws Exception {
+    String oldHome = "JAVA_HOME=" + jdk("old", 11);
+    tree.tool("uname", "#!/bin/sh\necho Darwin\n");
+    tree.tool("java", "#!/bin/sh\necho 'Unable to locate a Java Runtime.' >&2\nexit 1\n");
+    tree.tool("java_home", "#!/bin/sh\necho '" + jdk("registered", 17) + "'\n");
+    jdk("homebrew/opt/openjdk@11", 11);
+    assertThat(startPackaged(oldHome)).isEqualTo("0 registered");
+
+    jdk("homebrew/opt/openjdk@21", 21);
+    assertThat(startPackaged(oldHome)).isEqualTo("0 homebrew/opt/openjdk@21");
+
+    linkOnPath(jdk("on path", 17));
+    assertThat(startPackaged(oldHome)).isEqualTo("0 on path");
+    assertThat(startPackaged("JAVA_HOME=" + folder.resolve("gone"))).isEqualTo("0 on path");
+    assertThat(startPackaged("JAVA_HOME=" + jdk("my home", 25))).isEqualTo("0 my home");
+  }
+
+  @Test
+  void usableJdkStartsOnlyOneJvm() throws Exception {
+    linkOnPath(jdk("usable", 17));
+    startPackaged("JAVA_TOOL_OPTIONS=-Xmx1g");
+
+    assertThat(Files.readAllLines(tree.tools().resolve("java.calls")))
+        .hasSize(2)
+        .anyMatch(call -> call.endsWith("-Xinternalversion"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "JAVA_TOOL_OPTIONS, -Xmx1g -XX:+UseG1GC",
+    "JDK_JAVA_OPTIONS, -XX:+UseParallelGC",
+    "_JAVA_OPTIONS, -XX:+UseConcMarkSweepGC"
+  })
+  void variableThatSelectsAnotherCollectorIsNamed(String name, String options) throws Exception {
+    assertThat(startPackaged(name + "=" + options)).startsWith("2 lab: ").endsWith("unset " + name);
+  }
+
+  @Test
+  void variableThatSelectsTheSameCollectorIsAccepted() throws Exception {
+    assertThat(startPackaged("JAVA_TOOL_OPTIONS=-XX:+UseSerialGC")).startsWith("0 ");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Fall 26:27/lab, 2", "labs!/lab, 2", "labs/done!, 2", "a!b;c/lab, 0"})
+  void onlyFolderNamesThatJavaCannotUseAreRejected(String name, int status) throws Exception {
+    tree.source("lib/jars.txt", "lab-1 fx\n");
+    Path moved = folder.resolve(name);
+    Files.createDirectories(moved.getParent());
+    Files.move(tree.root(), moved);
+
+    assertThat(statusAndOutput(tree.start(List.of(moved + "/lab")))).startsWith(status + " ");
   }
 
   /** The shell makes the folder, for this JVM may run in the plain locale too. */
