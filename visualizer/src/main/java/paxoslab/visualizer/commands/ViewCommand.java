@@ -133,6 +133,7 @@ final class ViewCommand implements Callable<Integer> {
     if (!screen()) {
       throw new UserError("there is no screen (DISPLAY is not set)" + remedy());
     }
+    checkProcessor();
     spec.commandLine().getErr().println("opening the visualizer...");
     NativeLibraries.makeLoadable();
     // The toolkit warns that it runs from the class path; it does so on purpose.
@@ -205,6 +206,21 @@ final class ViewCommand implements Callable<Integer> {
       Files.copy(in, copy, StandardCopyOption.REPLACE_EXISTING);
     }
     return copy;
+  }
+
+  /** With libraries for another processor, JavaFX prints pages of errors before it fails. */
+  private void checkProcessor() {
+    String processor = System.getProperty("os.arch", "");
+    if (processor.equals("amd64") || processor.equals("x86_64")) {
+      return;
+    }
+    String problem = "the visualizer has no build for this JDK's processor (" + processor + ")";
+    if (System.getProperty("os.name", "").startsWith("Windows")) {
+      throw new UserError(
+          problem + "; install an x64 JDK and set JAVA_HOME to it (see docs/student/jdk.md)");
+    } else if (!processor.equals("aarch64")) {
+      throw new UserError(problem + remedy());
+    }
   }
 
   private boolean screen() {

@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import paxoslab.cli.common.UserError;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -64,7 +65,12 @@ public record ImagePainter(Graphics2D graphics) {
   private static java.awt.Font read(Typeface face) {
     try (InputStream in = face.open()) {
       return java.awt.Font.createFont(java.awt.Font.TRUETYPE_FONT, in);
-    } catch (IOException | FontFormatException e) {
+    } catch (IOException e) {
+      // Java loads even a bundled font only if the system has fonts, and the libraries for them.
+      throw new UserError(
+          "Java can't load fonts (%s); export .svg or .html, or install fonts, as on Debian or Ubuntu: sudo apt install fontconfig"
+              .formatted(e.getMessage()));
+    } catch (FontFormatException e) {
       throw new IllegalStateException("the lab's face " + face.family() + " can't be read", e);
     }
   }

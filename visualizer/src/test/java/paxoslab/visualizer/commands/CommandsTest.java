@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,10 +19,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import paxoslab.cli.common.ClassArchive;
 import paxoslab.cli.common.CommandProvider;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
@@ -235,6 +238,47 @@ class CommandsTest {
     Files.writeString(trace, Files.readString(trace).substring(0, 900));
     assertThat(export(trace, "--to", directory.resolve("x.png"))).isZero();
     assertThat(err.toString()).contains("run.jsonl is cut short");
+  }
+
+  @Test
+  void viewOnWindowsForArmNamesTheJdkToInstall() {
+    String os = System.setProperty("os.name", "Windows 11");
+    String processor = System.setProperty("os.arch", "aarch64");
+    try {
+      assertThat(run(new ViewCommand(Map.of()), trace)).isEqualTo(2);
+    } finally {
+      System.setProperty("os.name", os);
+      System.setProperty("os.arch", processor);
+    }
+    assertThat(err.toString()).hasLineCount(1).contains("x64");
+  }
+
+  /** Java looks for the system's fonts only once, so this needs a separate process. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void exportWithoutFontsNamesThePackagesToInstall() throws Exception {
+    Path noFonts = Files.writeString(directory.resolve("fonts.conf"), "<fontconfig/>");
+    ProcessBuilder builder =
+        new ProcessBuilder(
+            ClassArchive.java(),
+            "-XX:TieredStopAtLevel=1",
+            "-Duser.home=" + directory,
+            "-Dlab.root=" + directory,
+            "-cp",
+            System.getProperty("java.class.path"),
+            "paxoslab.cli.Main",
+            "export",
+            trace.toString(),
+            "--to",
+            directory.resolve("run.png").toString());
+    builder.environment().put("FONTCONFIG_FILE", noFonts.toString());
+    Process export = builder.redirectErrorStream(true).start();
+
+    assertThat(export.getInputStream())
+        .asString(StandardCharsets.UTF_8)
+        .contains("install fontconfig")
+        .doesNotContain("Exception");
+    assertThat(export.waitFor()).isEqualTo(2);
   }
 
   @Test
