@@ -10,7 +10,6 @@ import javafx.application.Application;
 import javafx.application.Platform;
 import javafx.beans.value.ChangeListener;
 import javafx.geometry.Rectangle2D;
-import javafx.scene.Scene;
 import javafx.scene.input.KeyCombination;
 import javafx.stage.Screen;
 import javafx.stage.Stage;
@@ -47,6 +46,22 @@ public final class LabWindow extends Application {
   private static final double LEAST_WIDTH = 640;
 
   private static final double LEAST_HEIGHT = 480;
+
+  /** Room for the title bar and borders, whose size is unknown until the window is shown. */
+  private static final double DECORATION = 60;
+
+  /** Where the screen is tight, sizes the stage, which includes the title bar and borders. */
+  static void fitToScreen(Stage stage, Rectangle2D screen) {
+    double width = Math.min(stage.getScene().getWidth() + DECORATION, screen.getWidth());
+    double height = Math.min(stage.getScene().getHeight() + DECORATION, screen.getHeight());
+    if (width == screen.getWidth() || height == screen.getHeight()) {
+      stage.setWidth(width);
+      stage.setHeight(height);
+      // On Linux, JavaFX's own centring can push the title bar off the screen.
+      stage.setX(screen.getMinX() + (screen.getWidth() - width) / 2);
+      stage.setY(screen.getMinY() + (screen.getHeight() - height) / 2);
+    }
+  }
 
   /**
    * Under Openbox a window can fall to 200 by 200 just after it is shown, so it asks for its size
@@ -150,11 +165,12 @@ public final class LabWindow extends Application {
     }
     open(pane, parameters);
     Rectangle2D screen = Screen.getPrimary().getVisualBounds();
-    double width = present ? screen.getWidth() : Math.min(WIDTH, screen.getWidth());
-    double height = present ? screen.getHeight() : Math.min(HEIGHT, screen.getHeight());
-    Scene scene = pane.inScene(width, height);
     stage.setTitle(course);
-    stage.setScene(scene);
+    stage.setScene(
+        present
+            ? pane.inScene(screen.getWidth(), screen.getHeight())
+            : pane.inScene(WIDTH, HEIGHT));
+    fitToScreen(stage, screen);
     stage.setMaximized(present);
     stage.setOnHidden(e -> pane.leave());
     // Esc first closes what is open; the pane leaves full screen last.

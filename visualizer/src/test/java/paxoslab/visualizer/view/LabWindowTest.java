@@ -7,9 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicReference;
+import javafx.geometry.Rectangle2D;
+import javafx.scene.Scene;
+import javafx.scene.layout.Pane;
 import javafx.stage.Stage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.course.CourseException;
 
 class LabWindowTest {
@@ -25,6 +30,21 @@ class LabWindowTest {
     assertThatThrownBy(() -> LabWindow.course(directory))
         .isInstanceOf(CourseException.class)
         .hasMessageContaining("assignments");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1280, 672", "1366, 728", "1080, 1872"})
+  void theWindowFitsATightScreenWithItsTitleBar(double width, double height) throws Exception {
+    Rectangle2D screen = new Rectangle2D(0, 25, width, height);
+    Toolkit.onScreen(
+        () -> {
+          Stage stage = new Stage();
+          stage.setScene(new Scene(new Pane(), 1280, 720));
+          LabWindow.fitToScreen(stage, screen);
+          assertThat(
+                  new Rectangle2D(stage.getX(), stage.getY(), stage.getWidth(), stage.getHeight()))
+              .matches(screen::contains);
+        });
   }
 
   @Test
