@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntConsumer;
+import java.util.function.DoubleConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.debug.NodeFields.Field;
@@ -34,7 +34,7 @@ final class CardMarks {
   private final int index;
 
   private final List<Target<Runnable>> buttons = new ArrayList<>();
-  private final List<Target<IntConsumer>> scrollers = new ArrayList<>();
+  private final List<Target<DoubleConsumer>> scrollers = new ArrayList<>();
 
   private record Target<T>(Box box, T action) {}
 
@@ -174,9 +174,17 @@ final class CardMarks {
       String more = next == 0 ? "↑ back to the top" : "↓ " + (lastFirst - first) + " more";
       Point at = new Point(line.x() + INDENT, line.y() + ROW / 2);
       pen.text(more, at, Pen.SMALL, pen.theme.muted(), Pen.LEFT);
-      buttons.add(new Target<>(line, () -> card.scrollTo().accept(next)));
+      buttons.add(new Target<>(line, () -> card.scroll().accept(position -> next)));
     }
-    IntConsumer scroll = by -> card.scrollTo().accept(Math.max(0, Math.min(lastFirst, first + by)));
+    DoubleConsumer scroll =
+        pixels ->
+            card.scroll()
+                .accept(
+                    position -> {
+                      // The card may have lost rows since it was last scrolled.
+                      double moved = Math.min(position, lastFirst) + pixels / ROW;
+                      return Math.max(0, Math.min(lastFirst, moved));
+                    });
     scrollers.add(new Target<>(body, scroll));
   }
 
@@ -225,7 +233,7 @@ final class CardMarks {
   }
 
   /** Scrolls the card at a point by a number of rows. */
-  Optional<IntConsumer> scrollerAt(Point point) {
+  Optional<DoubleConsumer> scrollerAt(Point point) {
     return at(point, scrollers);
   }
 

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntConsumer;
+import java.util.function.DoubleConsumer;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
@@ -111,8 +111,8 @@ public final class ClusterTargets {
     return cards.buttonAt(unscaled(point));
   }
 
-  /** Scrolls the card at a point by a number of rows. */
-  public Optional<IntConsumer> scrollerAt(Point point) {
+  /** Scrolls the card at a point down by a distance in pixels. */
+  public Optional<DoubleConsumer> scrollerAt(Point point) {
     return cards.scrollerAt(unscaled(point));
   }
 }

@@ -335,15 +335,13 @@ public final class Diagram {
     return layOut(frame, present, content).eventAt(x, y);
   }
 
-  /**
-   * How far to zoom when somebody asks for wider or narrower steps.
-   *
-   * @param by so many times twice as wide, half as wide if negative; 0 for as they can be read
-   */
-  public double zoom(DrawingOptions frame, int by) {
+  /** Multiplies the zoom by a factor, but zooms out no further than to the whole run. */
+  public double zoom(DrawingOptions frame, double factor) {
     Box lanes = lanesAlone(new Sketch(frame, measure), Content.Run.WHOLE);
     double least = framing.view(frame, lanes, 0, Content.Run.WHOLE).leastZoom();
-    return by == 0 ? 1 : Math.max(least, Math.min(WIDEST_ZOOM, frame.zoom() * Math.pow(2, by)));
+    double zoom = Math.max(least, Math.min(WIDEST_ZOOM, frame.zoom() * factor));
+    // Only a zoom of exactly 1 shows a page of steps, so rounding errors must not add up.
+    return Math.abs(zoom - 1) < 1e-9 ? 1 : zoom;
   }
 
   /** Leaves room below the lanes for the object that clients ask about, if there is one. */

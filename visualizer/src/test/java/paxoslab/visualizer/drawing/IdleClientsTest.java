@@ -110,7 +110,7 @@ class IdleClientsTest {
   void aWholeRunInBarsHasALaneForEachThatDoesSomething() {
     Diagram diagram = new Diagram(run, MEASURE);
     DrawingOptions narrow = new DrawingOptions(300, 720, Theme.DARK, 1);
-    DrawingOptions whole = narrow.zoomed(diagram.zoom(narrow, -40));
+    DrawingOptions whole = narrow.zoomed(diagram.zoom(narrow, 0));
     assertThat(texts(diagram.drawLanes(whole, 0, Content.Run.PROOF)))
         .contains("c0", "c19")
         .noneMatch(text -> text.contains("not shown"));

@@ -79,7 +79,7 @@ class LongRunDrawingTest {
   @Test
   void wholeRunIsDrawnAsBarsAndTakesNoMoreMarksIfItIsLonger() {
     Diagram diagram = new Diagram(longer, MEASURE);
-    DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, -40));
+    DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, 0));
     Drawing drawing = diagram.drawLanes(whole, PLACE, Content.Run.PROOF);
 
     // A bar of six kinds at most every four pixels for each lane, and what frames them.
@@ -92,7 +92,7 @@ class LongRunDrawingTest {
     assertThat(last.x()).isGreaterThan(1_200);
 
     Diagram shorter = new Diagram(run, MEASURE);
-    DrawingOptions all = FRAME.zoomed(shorter.zoom(FRAME, -40));
+    DrawingOptions all = FRAME.zoomed(shorter.zoom(FRAME, 0));
     int marks = shorter.drawLanes(all, PLACE, Content.Run.PROOF).marks().size();
     assertThat(drawing.marks()).hasSizeLessThan(marks + marks / 2);
   }
@@ -105,7 +105,7 @@ class LongRunDrawingTest {
   @Test
   void lossesHangBelowTheLane() {
     Diagram diagram = new Diagram(run, MEASURE);
-    DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, -40));
+    DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, 0));
     List<Double> lanes =
         diagram.drawLanes(whole, run.size() - 1, Content.Run.PROOF).marks(Mark.Line.class).stream()
             .filter(line -> line.ink() == Theme.DARK.lane())
@@ -120,29 +120,28 @@ class LongRunDrawingTest {
   @Test
   void everyZoomBetweenStaysWithinBounds() {
     Diagram diagram = new Diagram(longer, MEASURE);
-    for (double zoom = 4; zoom > diagram.zoom(FRAME, -40); zoom /= 2) {
+    for (double zoom = 4; zoom > diagram.zoom(FRAME, 0); zoom /= 2) {
       Drawing drawing = diagram.drawLanes(FRAME.zoomed(zoom), PLACE, Content.Run.PROOF);
       assertThat(drawing.marks()).as("zoom %s", zoom).hasSizeBetween(50, 8_000);
     }
   }
 
   @Test
-  void zoomEndsWhereTheWholeRunIsSeenAndReturnsToWhatCanBeRead() {
+  void zoomEndsWhereTheWholeRunIsSeen() {
     Diagram diagram = new Diagram(run, MEASURE);
-    double least = diagram.zoom(FRAME, -40);
+    double least = diagram.zoom(FRAME, 0);
     assertThat(least).isLessThan(0.01);
-    assertThat(diagram.zoom(FRAME.zoomed(least), -1)).isEqualTo(least);
-    assertThat(diagram.zoom(FRAME.zoomed(least), 1)).isEqualTo(2 * least);
-    assertThat(diagram.zoom(FRAME.zoomed(least), 0)).isEqualTo(1);
+    assertThat(diagram.zoom(FRAME.zoomed(least), 0.5)).isEqualTo(least);
+    assertThat(diagram.zoom(FRAME.zoomed(least), 2)).isEqualTo(2 * least);
     assertThat(diagram.zoom(FRAME, 40)).isEqualTo(4);
     Diagram small = new Diagram(timeline(12), MEASURE);
-    assertThat(small.zoom(FRAME, -1)).isEqualTo(1);
+    assertThat(small.zoom(FRAME, 0.5)).isEqualTo(1);
   }
 
   @Test
   void aPlaceOnTheBarsIsAnEventThere() {
     Diagram diagram = new Diagram(longer, MEASURE);
-    DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, -40));
+    DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, 0));
     assertThat(diagram.eventAt(whole, 0, Content.Run.PROOF, 770, 300).getAsInt())
         .isBetween(45_000, 55_000);
     assertThat(diagram.eventAt(whole, 0, Content.Run.PROOF, 20, 300)).isEmpty();

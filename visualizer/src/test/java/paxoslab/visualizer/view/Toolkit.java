@@ -16,6 +16,8 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.input.MouseButton;
 import javafx.scene.input.MouseEvent;
+import javafx.scene.input.ScrollEvent;
+import javafx.scene.input.ZoomEvent;
 import javafx.scene.layout.Pane;
 import org.testfx.util.WaitForAsyncUtils;
 import paxoslab.cli.run.Debuggers;
@@ -180,6 +182,55 @@ public final class Toolkit {
             false,
             false,
             true,
+            null));
+  }
+
+  /** Scrolls up by a distance in pixels, with the mouse at a point of the node. */
+  static void scroll(Node node, double x, double y, double pixels, boolean control) {
+    Point2D at = node.localToScene(x, y);
+    Event.fireEvent(
+        node,
+        new ScrollEvent(
+            ScrollEvent.SCROLL,
+            at.getX(),
+            at.getY(),
+            0,
+            0,
+            false,
+            control,
+            false,
+            false,
+            false,
+            false,
+            0,
+            pixels,
+            0,
+            pixels,
+            ScrollEvent.HorizontalTextScrollUnits.NONE,
+            0,
+            ScrollEvent.VerticalTextScrollUnits.NONE,
+            0,
+            0,
+            null));
+  }
+
+  static void pinch(Node node, double factor) {
+    Event.fireEvent(
+        node,
+        new ZoomEvent(
+            ZoomEvent.ZOOM,
+            0,
+            0,
+            0,
+            0,
+            false,
+            false,
+            false,
+            false,
+            false,
+            false,
+            factor,
+            factor,
             null));
   }
 

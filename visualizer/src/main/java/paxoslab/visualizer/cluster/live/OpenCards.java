@@ -22,7 +22,7 @@ public final class OpenCards {
   private static final class State {
     int lane;
     boolean kept;
-    int firstRow;
+    double firstRow;
     final Set<String> opened = new HashSet<>();
   }
 
@@ -76,9 +76,9 @@ public final class OpenCards {
         card.lane,
         controls,
         acts ? actions(card.lane) : List.of(),
-        card.firstRow,
+        (int) Math.round(card.firstRow),
         card.opened,
-        row -> card.firstRow = row,
+        move -> card.firstRow = move.applyAsDouble(card.firstRow),
         path -> {
           if (!card.opened.remove(path)) {
             card.opened.add(path);

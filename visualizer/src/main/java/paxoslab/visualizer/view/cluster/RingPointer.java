@@ -101,7 +101,7 @@ final class RingPointer {
     if (targets != null && wheel.getDeltaY() != 0) {
       targets
           .scrollerAt(new Point(wheel.getX(), wheel.getY()))
-          .ifPresent(card -> card.accept(wheel.getDeltaY() < 0 ? 1 : -1));
+          .ifPresent(card -> card.accept(-wheel.getDeltaY()));
       changed.run();
     }
   }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BiFunction;
+import java.util.function.DoubleConsumer;
 import java.util.function.IntConsumer;
 import java.util.function.IntSupplier;
 import javafx.geometry.Insets;
@@ -14,6 +15,7 @@ import javafx.geometry.Pos;
 import javafx.scene.Cursor;
 import javafx.scene.control.ToggleButton;
 import javafx.scene.control.Tooltip;
+import javafx.scene.input.ScrollEvent;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.Diagram;
@@ -66,11 +68,15 @@ public final class LanesView extends CanvasView {
 
   private static final double BUTTON = 32;
 
+  /** The scrolled pixels that double the zoom. One notch of a mouse wheel scrolls about 40. */
+  private static final double SCROLL_TO_DOUBLE = 80;
+
   private final Tooltip hint = new Tooltip();
   private Content content = Content.Run.PROOF;
   private @Nullable BitSet lit;
   private @Nullable Snippet code;
   private double zoom = 1;
+  private DoubleConsumer zoomListener = newZoom -> {};
   private RunScreen run = RunScreen.NONE;
   private IntSupplier present = () -> 0;
 
@@ -121,15 +127,17 @@ public final class LanesView extends CanvasView {
           grabbed = mouse.getX();
         });
     setOnMouseReleased(e -> setCursor(null));
-    setOnScroll(
-        wheel -> {
-          if ((wheel.isControlDown() || wheel.isMetaDown()) && wheel.getDeltaY() != 0) {
-            zoom(wheel.getDeltaY() > 0 ? 1 : -1);
-            wheel.consume();
-          } else {
-            panBy(-wheel.getDeltaX() - wheel.getDeltaY());
-          }
-        });
+    setOnScroll(this::scroll);
+    setOnZoom(pinch -> zoomBy(pinch.getZoomFactor()));
+  }
+
+  private void scroll(ScrollEvent wheel) {
+    if (wheel.isControlDown() || wheel.isMetaDown()) {
+      zoomBy(Math.pow(2, wheel.getDeltaY() / SCROLL_TO_DOUBLE));
+      wheel.consume();
+    } else {
+      panBy(-wheel.getDeltaX() - wheel.getDeltaY());
+    }
   }
 
   public void show(RunScreen newRun) {
@@ -236,12 +244,24 @@ public final class LanesView extends CanvasView {
 
   /** Doubles the step width, or halves it if negative. Zero resets it to a legible width. */
   public void zoom(int by) {
-    zoomTo(diagram().zoom(frame(), by));
+    pan = 0;
+    zoomBy(by == 0 ? 1 / zoom : Math.pow(2, by));
   }
 
+  private void zoomBy(double factor) {
+    zoomTo(diagram().zoom(frame(), factor));
+    zoomListener.accept(zoom);
+  }
+
+  /** Reports each zoom that the user chooses with a key or a gesture. */
+  public void whenZoomed(DoubleConsumer listener) {
+    zoomListener = listener;
+  }
+
+  /** Sets the zoom. A dragged diagram stays at the same part of the run. */
   public void zoomTo(double newZoom) {
+    pan *= newZoom / zoom;
     zoom = newZoom;
-    pan = 0;
     repaint();
   }
 

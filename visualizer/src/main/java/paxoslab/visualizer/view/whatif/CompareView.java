@@ -92,6 +92,8 @@ final class CompareView extends BorderPane {
       half.setPrefHeight(0);
       VBox.setVgrow(half, Priority.ALWAYS);
     }
+    lower.whenZoomed(upper::zoomTo);
+    upper.whenZoomed(lower::zoomTo);
     runs.layoutBoundsProperty().addListener((o, was, is) -> fit());
   }
 
@@ -253,6 +255,5 @@ final class CompareView extends BorderPane {
   /** Zooms both runs, so that they keep the same columns. */
   void zoom(int by) {
     lower.zoom(by);
-    upper.zoomTo(lower.frame().zoom());
   }
 }

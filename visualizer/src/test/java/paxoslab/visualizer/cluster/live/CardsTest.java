@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.function.DoubleConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,6 +21,7 @@ import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.RunFields;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.ImagePainter;
 
@@ -115,6 +117,34 @@ class CardsTest {
       cards.open(lane);
       assertThat(texts(room, fields, cards)).containsSequence("commitIndex", "0 → 1");
     }
+  }
+
+  @Test
+  void aCardScrollsByTheDistanceOfAGesture() {
+    Classroom room = new Classroom("raft");
+    OpenCards cards = new OpenCards(room.player, room.commands);
+    cards.open(room.leader());
+    DrawingOptions frame = new DrawingOptions(1280, 400, Theme.DARK, 1);
+    ClusterDrawing drawing =
+        new ClusterDrawing(room.timeline(), room.player.now(), frame, ImagePainter.measure());
+    Point onCard =
+        drawing
+            .inspect(fields(room, ROOT), cards.cards(), null)
+            .draw(ClusterDrawing.Overlay.of(null))
+            .marks(Mark.Words.class)
+            .stream()
+            .filter(words -> words.text().startsWith("↓"))
+            .findFirst()
+            .orElseThrow()
+            .left();
+    DoubleConsumer scroller = drawing.targets().scrollerAt(onCard).orElseThrow();
+
+    for (int pixel = 0; pixel < 40; pixel++) {
+      scroller.accept(1);
+    }
+    assertThat(cards.cards().get(0).firstRow()).isEqualTo(2);
+    scroller.accept(-1_000);
+    assertThat(cards.cards().get(0).firstRow()).isZero();
   }
 
   @Test
