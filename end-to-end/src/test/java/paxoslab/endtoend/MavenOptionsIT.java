@@ -126,6 +126,7 @@ class MavenOptionsIT {
     assertThat(screen.text()).contains("same trace", "NullPointerException");
   }
 
+  @Tag("nightly")
   @Test
   @Order(7)
   void aWildcardAndFailFastGiveAPartialRun() throws Exception {
@@ -134,6 +135,7 @@ class MavenOptionsIT {
         .doesNotContain("Total");
   }
 
+  @Tag("nightly")
   @Test
   @Order(8)
   void aWrongOptionEndsOnItsRemedy() throws Exception {
@@ -158,12 +160,14 @@ class MavenOptionsIT {
   @Test
   @Order(10)
   void aCheckoutGradesTheReferenceUntilItsStubIsEdited() throws Exception {
-    Screen untouched = staff.succeed("mvn test -Dlab.only=A01");
+    // Maven would otherwise compile the whole copied project again, twice.
+    String maven = "mvn test -Dmaven.compiler.useIncrementalCompilation=false ";
+    Screen untouched = staff.succeed(maven + "-Dlab.only=A01");
     assertThat(untouched.total()).isEqualTo(new Score(5, 5));
     assertThat(untouched.text()).containsPattern("graded +the reference");
 
     staff.edit(PEER, START, "");
-    Screen edited = staff.run("mvn test -Dlab.grade").exitsWith(1);
+    Screen edited = staff.run(maven + "-Dlab.grade").exitsWith(1);
     assertThat(edited.total()).isEqualTo(new Score(0, 760));
     staff.run("test -e engine/target/surefire-reports").exitsWith(1);
     assertThat(edited.text()).doesNotContainPattern("graded +the reference");

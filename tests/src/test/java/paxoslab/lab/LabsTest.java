@@ -137,7 +137,7 @@ class LabsTest {
     FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
     List<FaultFile> played =
         IntStream.range(0, TestLevel.CI ? faults.size() : 1)
-            .filter(index -> TestLevel.NIGHTLY || index % 6 == 0)
+            .filter(index -> TestLevel.NIGHTLY || index % 10 == 0)
             .mapToObj(faults::get)
             .toList();
     assertThat(played)
