@@ -193,9 +193,10 @@ final class ResultStore {
       Map<String, StoredResult> others = new TreeMap<>();
       prepareSlots(batch.values())
           .forEach(
-              (files, slot) ->
-                  (slot.folder.equals(folder) ? counting : others)
-                      .put(slot.name, incoming.get(files)));
+              (files, slot) -> {
+                Map<String, StoredResult> target = slot.folder.equals(folder) ? counting : others;
+                target.put(slot.name, incoming.get(files));
+              });
       StoredResult.copy(others, otherVersions);
       StoredResult.copy(counting, folder);
       reload(counting.keySet());

@@ -48,8 +48,9 @@ record StoredResult(GradeResult result, Path files, boolean isRepriced) {
     try (Replacement replacement = new Replacement(into, results.keySet())) {
       for (Map.Entry<String, StoredResult> entry : results.entrySet()) {
         Path copy = replacement.begin(entry.getKey(), entry.getValue().files);
-        if (entry.getValue().isRepriced) {
-          ResultFolder.write(ResultFolder.fileIn(copy), entry.getValue().result);
+        GradeResult result = entry.getValue().result;
+        if (entry.getValue().isRepriced || !result.submission().equals(entry.getKey())) {
+          ResultFolder.write(ResultFolder.fileIn(copy), result.named(entry.getKey()));
         }
         replacement.put(entry.getKey());
       }

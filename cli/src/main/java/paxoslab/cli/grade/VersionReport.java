@@ -50,7 +50,11 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
           .println("  --regrade NAME accepts a new version; one without a time is treated as late");
     }
     if (print(delivered(VersionVerdict.REPLACED), "A newer version counts instead of %s")) {
-      surroundings.out().println("  --regrade NAME makes the older version count");
+      String option =
+          grades.lab().key().isEmpty() ? "--regrade NAME" : "--lab " + grades.lab().key();
+      surroundings
+          .out()
+          .println("  to make an older version count, grade just its files with " + option);
     }
     if (print(
         grades.outcome().decisions(VersionVerdict.SET_ASIDE),

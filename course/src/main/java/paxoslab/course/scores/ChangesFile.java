@@ -52,7 +52,7 @@ public final class ChangesFile {
   }
 
   /** The rows that were added since the file was read. */
-  public List<PointChange.Row> added() {
+  private List<PointChange.Row> added() {
     return rows().subList(table.rows().size(), rows.size());
   }
 

@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseZone;
 import paxoslab.course.CsvTable;
@@ -122,10 +124,15 @@ public record ScoreHistory(
     List<WrittenScore> written = new ArrayList<>();
     List<ScoreChange> changes = new ArrayList<>();
     Set<WrittenScore> followed = new HashSet<>();
+    Map<String, List<Grade>> teams = grades.stream().collect(Collectors.groupingBy(Grade::name));
+    Map<String, List<WrittenScore>> lastBySubmission =
+        last.stream().collect(Collectors.groupingBy(WrittenScore::submission));
     for (Grade grade : grades) {
       WrittenScore score = WrittenScore.of(grade);
       written.add(score);
-      WrittenScore old = previousScore(grade, grades).orElse(null);
+      WrittenScore old =
+          previousScore(grade, lastBySubmission.getOrDefault(grade.name(), List.of()), teams)
+              .orElse(null);
       String before = old == null ? "" : old.score();
       followed.add(old);
       if (old != null && old.isGone() && score.score().equals(before) && !before.isEmpty()) {
@@ -180,11 +187,10 @@ public record ScoreHistory(
    * A student's previous score. Names and ids get corrected, and a group's members are unknown
    * until there is a roster, so a score that matches nobody else is assumed to be this student's.
    */
-  private Optional<WrittenScore> previousScore(Grade grade, List<Grade> all) {
+  private Optional<WrittenScore> previousScore(
+      Grade grade, List<WrittenScore> scores, Map<String, List<Grade>> teams) {
     List<Student> members =
-        all.stream().filter(g -> g.name().equals(grade.name())).map(Grade::student).toList();
-    List<WrittenScore> scores =
-        last.stream().filter(old -> old.submission().equals(grade.name())).toList();
+        teams.getOrDefault(grade.name(), List.of()).stream().map(Grade::student).toList();
     Comparator<WrittenScore> fit =
         Comparator.comparing((WrittenScore one) -> !one.isOfAnother(grade.student()))
             .thenComparing(one -> !one.isGone());
@@ -196,7 +202,11 @@ public record ScoreHistory(
     Optional<WrittenScore> moved =
         last.stream()
             .filter(old -> !old.isGone() && Objects.equals(old.who(), grade.student().person()))
-            .filter(old -> all.stream().noneMatch(one -> isOf(old, one)))
+            .filter(
+                old ->
+                    teams.getOrDefault(old.submission(), List.of()).stream()
+                        .map(Grade::student)
+                        .noneMatch(old::isOf))
             .findFirst();
     List<WrittenScore> free =
         scores.stream().filter(score -> members.stream().noneMatch(score::isOf)).toList();
@@ -208,10 +218,6 @@ public record ScoreHistory(
     boolean isOnlyCandidate =
         free.size() == 1 && (scores.size() == 1 || !free.get(0).isOfAnother(grade.student()));
     return isOnlyCandidate ? Optional.of(free.get(0)) : Optional.empty();
-  }
-
-  private static boolean isOf(WrittenScore score, Grade grade) {
-    return score.submission().equals(grade.name()) && score.isOf(grade.student());
   }
 
   /** Combines the histories of the merged folders, unless the target already has one. */

@@ -264,11 +264,13 @@ final class StudentRecorder {
   private void recordDeadlineWithFiles(Student row, SubmittedVersion version) {
     PersonalDeadline stated = PersonalDeadline.statedIn(row, line, table).orElse(null);
     Instant due = row.due();
+    boolean isForLaterLab =
+        due == null
+            ? !schedule.mayBeFor(version, lab)
+            : schedule.extendsLaterLab(due, version, lab);
     if (context.namedLab != null) {
       replaceDeadline(stated);
-    } else if (due == null
-        ? !schedule.mayBeFor(version, lab)
-        : schedule.extendsLaterLab(due, version, lab)) {
+    } else if (isForLaterLab) {
       replaceDeadline(
           stated == null ? null : stated.limitedTo(version.files),
           earlier -> version.files.digest().equals(earlier.onlyFor()));

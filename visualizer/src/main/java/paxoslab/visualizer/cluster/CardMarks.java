@@ -232,7 +232,7 @@ final class CardMarks {
     return at(point, buttons);
   }
 
-  /** Scrolls the card at a point by a number of rows. */
+  /** Scrolls the card at a point by a distance in pixels. */
   Optional<DoubleConsumer> scrollerAt(Point point) {
     return at(point, scrollers);
   }
