@@ -1,6 +1,6 @@
 # Shared by the scripts in this folder, which set "out" to the folder for logs.
 
-say() { printf '\n== %s\n' "$*"; }
+say() { printf '\n== %(%T)T %s\n' -1 "$*"; }
 
 # Runs a step with its output in a file; shows its end if the status is not the expected one.
 step() {

@@ -55,6 +55,7 @@ class OneScoreTest {
 
   @TempDir private Path root;
 
+  @Tag("nightly")
   @Test
   void withPartialCreditAfterManyTimeouts() throws IOException {
     Map<String, Integer> points =
@@ -66,6 +67,7 @@ class OneScoreTest {
     assertThat(points.get("D11")).isBetween(1, 9);
   }
 
+  @Tag("nightly")
   @Test
   void withFilledMemory() throws IOException {
     String fills =
@@ -81,6 +83,7 @@ class OneScoreTest {
         .contains(HostRules.RUN_LIMITS.id());
   }
 
+  @Tag("nightly")
   @Test
   void withLivelock() throws IOException {
     assertOneScore(

@@ -46,11 +46,11 @@ class RandomTermsTest {
     assertThat(broken).isEmpty();
   }
 
-  @Tag("ci")
+  @Tag("nightly")
   @Test
   void termOfSevenLabsNeedsNothingButAnswers() throws IOException {
     VerdictWorkers.copy(ProjectRoot.ofProcess().resolve("labs"), project.resolve("labs"));
-    int people = TestLevel.NIGHTLY ? 40 : 10;
+    int people = 40;
 
     assertThat(play(RandomTerm.of(FIRST_SEED, TermPlatform.MOODLE, people, 7))).isEmpty();
   }

@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
 /** A student reads the Paxos lectures of a released site with only a keyboard. */
@@ -74,10 +73,18 @@ class SiteIT {
     frontPage = folder.resolve("release/site/index.html").toUri().toString();
   }
 
-  @ParameterizedTest
-  @CsvSource({"1280, 720, dark", "375, 550, light"})
-  void theKeyboardLeadsFromTheFrontPageThroughEveryLecture(int width, int height, String theme)
-      throws IOException {
+  @Test
+  void theKeyboardLeadsThroughEveryLectureOnAPhone() throws IOException {
+    readFromTheFrontPage(375, 550, "light");
+  }
+
+  @Tag("nightly")
+  @Test
+  void theKeyboardLeadsThroughEveryLectureOnALaptop() throws IOException {
+    readFromTheFrontPage(1280, 720, "dark");
+  }
+
+  private void readFromTheFrontPage(int width, int height, String theme) throws IOException {
     try (Browser browser = new Browser(chromedriver, width, height, theme)) {
       browser.open(frontPage);
       browser.assertAccessible();

@@ -105,7 +105,7 @@ class CorrectStoresTest {
     assertThat(alarms).isEmpty();
   }
 
-  @Tag("ci")
+  @Tag("nightly")
   @ParameterizedTest
   @MethodSource("styles")
   void stylePassesWhereEverythingChangesAllTheTime(String style) throws IOException {

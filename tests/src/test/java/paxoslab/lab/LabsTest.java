@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -135,11 +134,7 @@ class LabsTest {
     List<FaultFile> faults = FaultFile.all(lab.faults());
     assertThat(faults).hasSizeGreaterThanOrEqualTo(10);
     FaultTrial trial = new FaultTrial(lab.referenceAsStudents(ROOT), LessonMethod.of(lab));
-    List<FaultFile> played =
-        IntStream.range(0, TestLevel.CI ? faults.size() : 1)
-            .filter(index -> TestLevel.NIGHTLY || index % 10 == 0)
-            .mapToObj(faults::get)
-            .toList();
+    List<FaultFile> played = TestLevel.CI ? faults : faults.subList(0, 1);
     assertThat(played)
         .map(trial::runUntilDetected)
         .allMatch(FaultVerdict::asDemanded)

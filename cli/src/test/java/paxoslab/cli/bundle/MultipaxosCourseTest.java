@@ -39,6 +39,7 @@ class MultipaxosCourseTest {
   @TempDir private Path results;
   @TempDir private Path student;
 
+  @Tag("nightly")
   @Test
   void studentsWriteTheirOwnBase() throws IOException {
     bundle("", "A", "multipaxos", "kv", "shards");

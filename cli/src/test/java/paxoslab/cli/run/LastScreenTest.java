@@ -48,7 +48,7 @@ class LastScreenTest {
       }
     }
     Collections.shuffle(names, new Random(1));
-    return names.subList(0, TestLevel.NIGHTLY ? 60 : 4);
+    return names.subList(0, TestLevel.NIGHTLY ? 60 : 1);
   }
 
   @ParameterizedTest

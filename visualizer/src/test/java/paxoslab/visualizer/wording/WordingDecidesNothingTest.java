@@ -34,7 +34,7 @@ class WordingDecidesNothingTest {
     compare(Decisions.ofBug(lab, fault, tests), scrambled("ofBug", lab, fault, tests));
   }
 
-  @Tag("ci")
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
     "A, acceptor-refuses-after-own-done, F01 F21",
