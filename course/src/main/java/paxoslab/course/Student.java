@@ -231,7 +231,8 @@ public record Student(
     return with(itsSubmission, known, id, person, doubt);
   }
 
-  public Student withLateDays(@Nullable Integer days) {
+  /** Returns this student with the free late days and the feedback prefix of one submission. */
+  public Student withSubmissionDetails(@Nullable Integer freeDays, String replyPrefix) {
     return new Student(
         submission,
         name,
@@ -242,26 +243,8 @@ public record Student(
         section,
         submitted,
         due,
-        days,
-        replyTo,
-        person,
-        doubt,
-        dateNotes);
-  }
-
-  public Student withReplyTo(String prefix) {
-    return new Student(
-        submission,
-        name,
-        email,
-        id,
-        sisId,
-        login,
-        section,
-        submitted,
-        due,
-        lateDays,
-        prefix,
+        freeDays,
+        replyPrefix,
         person,
         doubt,
         dateNotes);

@@ -50,4 +50,8 @@ final class FolderContents {
     changes.forEach((lab, file) -> rows.put(lab, file.rows()));
     return GradeCalculator.calculate(facts, results, rows);
   }
+
+  LabOutcome outcome(CourseLab lab) throws IOException {
+    return Objects.requireNonNull(outcomes().get(lab.key()));
+  }
 }

@@ -50,7 +50,9 @@ public final class MergedFolders {
     }
     if (!hasResults) {
       throw folders.isEmpty()
-          ? new CourseException("no submissions; name some, or their directory with --in")
+          ? new CourseException(
+              "no submissions; name some, or their directory with --in (%s has no results yet)"
+                  .formatted(course.results().root()))
           : withoutResults(folders.get(0));
     }
   }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.grading.Repricing;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
@@ -54,10 +55,7 @@ public final class PartMerge {
     if (!folders.unrecorded.isEmpty()) {
       addUnrecorded(roster);
     } else if (folders.shards.isEmpty() && roster != null) {
-      pipeline.add(Delivery.rosterOnly(roster));
-      if (!course.isLabNamed()) {
-        listener.warn("the dates in " + roster + " change no grade; name their lab with --lab");
-      }
+      addRoster(roster);
     }
     List<MergedDownload> downloads = addShards(roster);
     checkIncoming();
@@ -78,6 +76,24 @@ public final class PartMerge {
     }
     for (MergedDownload download : downloads) {
       download.shards.explain(missing(download, labs)).forEach(listener::missing);
+    }
+  }
+
+  private void addRoster(Path roster) throws IOException {
+    CoursePeople people = pipeline.contents.facts.people;
+    int knownLines = people.lineCount();
+    pipeline.add(Delivery.rosterOnly(roster));
+    // A person's number is that of their first line.
+    List<String> unknown =
+        people.listed().stream()
+            .filter(person -> person >= knownLines)
+            .map(person -> people.student(person).name())
+            .toList();
+    if (!unknown.isEmpty()) {
+      listener.newStudents(roster, unknown);
+    }
+    if (!course.isLabNamed()) {
+      listener.warn("the dates in " + roster + " change no grade; name their lab with --lab");
     }
   }
 
@@ -172,6 +188,7 @@ public final class PartMerge {
    */
   private void restore(CourseLab lab) throws IOException {
     Map<String, StoredResult> restored = new TreeMap<>();
+    List<ResultImporter> importers = new ArrayList<>();
     for (ResultFolder folder : folders.earlier) {
       if (lab.results().earlier().contains(folder)) {
         Map<String, String> digests = new HashMap<>();
@@ -184,11 +201,16 @@ public final class PartMerge {
                 });
         SavedGradingInputs dates =
             Files.exists(folder.roster()) ? new SavedGradingInputs(folder) : lab.saved();
-        new ResultImporter(pipeline.contents.facts, lab.key(), dates.roster())
-            .restore(digests, lab.results().names());
+        ResultImporter importer =
+            new ResultImporter(pipeline.contents.facts, lab.key(), dates.roster());
+        importer.restore(digests, lab.results().names());
+        importers.add(importer);
       }
     }
     pipeline.contents.store(lab).replace(restored);
+    for (ResultImporter importer : importers) {
+      importer.enforceRestored(pipeline.contents.outcome(lab));
+    }
   }
 
   /**

@@ -24,6 +24,9 @@ public interface PipelineListener {
   default void rosterRead(Path file, RosterFile roster, List<Student> handedIn)
       throws IOException {}
 
+  /** A roster without submissions has students whom the folder didn't know. */
+  default void newStudents(Path roster, List<String> names) {}
+
   /** The rubric that had these weights for the labs with results is replaced. */
   default void weightsReplaced(Map<String, Optional<Integer>> before) {}
 

@@ -62,7 +62,7 @@ record WorkerResults(
       Set<SubmissionId> remaining = new LinkedHashSet<>(lab.select(delivery.submissions()));
       // A new result can make a further version relevant, so ask again after each batch.
       while (!remaining.isEmpty()) {
-        LabOutcome outcome = Objects.requireNonNull(pipeline.contents.outcomes().get(lab.key()));
+        LabOutcome outcome = pipeline.contents.outcome(lab);
         Set<SubmissionId> needed = outcome.relevantFiles();
         outcome.decisions(VersionVerdict.LATE).forEach(late -> needed.add(late.files()));
         List<SubmissionId> batch = remaining.stream().filter(needed::contains).toList();

@@ -111,6 +111,14 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
+  public void newStudents(Path roster, List<String> names) {
+    warn(
+        surroundings.named(roster)
+            + " has new students; check their spelling: "
+            + GradeProgress.some(names));
+  }
+
+  @Override
   public void weightsReplaced(Map<String, Optional<Integer>> before) {
     lowered.add(before, course.labs());
   }
@@ -135,7 +143,7 @@ final class GradeConsole implements PipelineListener {
   @Override
   public void labWritten(LabGrades grades, Set<SubmissionId> delivered) throws IOException {
     printHeading(grades.lab());
-    lowered.add(grades);
+    lowered.add(grades, delivered);
     sandboxes.addAll(GradeReport.sandboxes(grades.grades()));
     VersionReport versions = new VersionReport(surroundings, grades, delivered);
     versions.print();

@@ -51,7 +51,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     List<GradeResult> all = lab.results();
     List<Grade> students = lab.grades();
     if (old == null) {
-      printRaised(lab.changed());
+      printRaised(lab.changed(), submissions);
     } else {
       compare(ScoreComparison.between(old, students));
     }
@@ -233,14 +233,15 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
   /**
    * Lists the grades that rose without a new result. {@link LoweredGrades} lists those that fell.
    */
-  private void printRaised(List<ScoreChange> changes) {
+  private void printRaised(List<ScoreChange> changes, List<String> submissions) {
     List<ScoreComparison> raised =
         changes.stream()
             .filter(one -> !one.isLoss())
             .filter(
                 one ->
                     one.cause() == ScoreChange.Cause.DATES
-                        || one.cause() == ScoreChange.Cause.BY_HAND)
+                        || one.cause() == ScoreChange.Cause.BY_HAND
+                        || (one.cause() == ScoreChange.Cause.VERSION && submissions.isEmpty()))
             .map(
                 one ->
                     new ScoreComparison(

@@ -8,10 +8,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreChange.Cause;
+import paxoslab.course.versions.SubmissionId;
 import paxoslab.pipeline.CourseLab;
 import paxoslab.pipeline.LabGrades;
 import paxoslab.report.Shell;
@@ -33,12 +35,12 @@ final class LoweredGrades {
   }
 
   /** Records the score changes that are losses, grouped by their remedy. */
-  void add(LabGrades grades) {
+  void add(LabGrades grades, Set<SubmissionId> delivered) {
     Map<String, List<String>> losses = new LinkedHashMap<>();
     for (ScoreChange change : grades.changed()) {
       if (change.isLoss()) {
         losses
-            .computeIfAbsent(remedy(change, grades), remedy -> new ArrayList<>())
+            .computeIfAbsent(remedy(change, grades, delivered), remedy -> new ArrayList<>())
             .add(line(grades.lab().key(), change));
       }
     }
@@ -67,7 +69,10 @@ final class LoweredGrades {
   }
 
   /** Says "To undo" only where one command restores the grade. */
-  private String remedy(ScoreChange change, LabGrades grades) {
+  private String remedy(ScoreChange change, LabGrades grades, Set<SubmissionId> delivered) {
+    if (change.cause() == Cause.VERSION && delivered.isEmpty()) {
+      return "If that is wrong, correct the dates, or grade the right files again.";
+    }
     boolean isReplaced =
         grades.replaced().stream().anyMatch(old -> Files.exists(old.file(change.submission())));
     if (isReplaced && (change.cause() == Cause.VERSION || change.cause() == Cause.REGRADED)) {

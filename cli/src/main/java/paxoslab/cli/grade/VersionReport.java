@@ -47,7 +47,7 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
         "%s arrived again after the due date, so earlier grades stay")) {
       surroundings
           .out()
-          .println("  --regrade NAME accepts a new version; one without a time is treated as late");
+          .println("  --regrade NAME accepts a late version; --roster supplies a missing time");
     }
     if (print(delivered(VersionVerdict.REPLACED), "A newer version counts instead of %s")) {
       String option =
@@ -58,7 +58,7 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
     }
     if (print(
         grades.outcome().decisions(VersionVerdict.SET_ASIDE),
-        "%s can't count, because you chose another version")) {
+        "You have set aside a version of %s")) {
       surroundings.out().println("  to change that, grade the files again with --regrade NAME");
     }
   }

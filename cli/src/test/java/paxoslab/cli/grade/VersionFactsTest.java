@@ -10,6 +10,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.course.grading.HandedIn;
 import paxoslab.trace.files.Folders;
 
@@ -135,5 +138,56 @@ class VersionFactsTest {
 
     assertThat(folder.read("r/labs/A/html/students/ada.html")).contains("15 of 15");
     assertThat(folder.read("r/labs/B/html/students/ada.html")).doesNotContain("5 of 5");
+  }
+
+  @Test
+  void undoneRegradeLeavesAnOrdinaryLateVersion() throws IOException {
+    gradePunctualAndLateVersionOfATeam();
+    folder.grade(0, "--in second --regrade team --out r");
+    folder.grade(0, "--merge r/labs/A/earlier/1 --out r");
+    VerdictWorkers.copy(root.resolve("r"), root.resolve("copy"));
+
+    folder.grade(0, "--in second --out r");
+    assertThat(rows()).contains("Ann,,20,,20");
+
+    folder.write("due.csv", "submission,due\nteam,2020-11-02T10:00Z\n");
+    folder.grade(0, "--roster due.csv --lab A --out copy");
+    assertThat(folder.read("copy/grades.csv")).contains("Ann,,60,,60");
+  }
+
+  @Test
+  void timeThatWasFirstGivenWithoutItsFilesStillCorrectsThem() throws IOException {
+    gradePunctualAndLateVersionOfATeam();
+    folder.write("time.csv", "submission,submitted\nteam,2020-10-29T10:00Z\n");
+
+    folder.grade(0, "--roster time.csv --lab A --out r");
+    folder.grade(0, "--in second --roster time.csv --lab A --out r");
+
+    assertThat(rows()).contains("Ann,,60,,60");
+  }
+
+  @Test
+  void extensionWithAnEmptyTimeKeepsTheTimeAndNamesUnknownStudents() throws IOException {
+    folder.handIn("in", "ada");
+    folder.write("roster.csv", "submission,email,submitted\nada,ada@x,2020-10-31T10:00Z\n");
+    folder.write(
+        "due.csv", "email,submitted,due\nada@x,,2020-10-30T23:59Z\ntypo@x,,2020-10-30T23:59Z\n");
+    folder.grade(0, "--in in --roster roster.csv --out r");
+
+    assertThat(folder.grade(0, "--roster due.csv --lab A --out r")).contains("typo@x");
+    assertThat(folder.read("r/grades.csv")).contains("ada@x,54,");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"first, second", "second, first", "second --roster roster.csv, first"})
+  void labsWithoutTimesGetTheSameGradesInAnyOrder(String earlier, String later) throws IOException {
+    HandedIn.promiseBreaker(root.resolve("first"), "ada");
+    HandedIn.store(root.resolve("second"), "ada");
+    folder.write("roster.csv", "submission,submitted\nada,2020-11-28T10:00Z\n");
+
+    folder.grade(0, "--out r --in " + earlier);
+    folder.grade(0, "--out r --in " + later);
+
+    assertThat(rows()).containsExactly("ada,,20,40,60");
   }
 }

@@ -169,6 +169,10 @@ public final class CoursePeople {
     return known.rows(known.table(file));
   }
 
+  public int lineCount() {
+    return known.lines.size();
+  }
+
   /** The number of the person whom a line mentions. */
   public int personAt(int line) {
     return known.same().of(line);

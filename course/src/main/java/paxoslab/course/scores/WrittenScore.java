@@ -103,7 +103,7 @@ record WrittenScore(
   /** Explains why the submission was regraded, given the previous result's inputs. */
   String whyAgain(ResultInputs before) {
     if (basis == null || !basis.submission().equals(before.submission())) {
-      return "a new version was submitted";
+      return "another version counts";
     }
     List<String> differences = basis.differencesTo(before);
     return "graded again"

@@ -89,7 +89,7 @@ public final class GradeCalculator {
               deadlines.getOrDefault(person, List.of()),
               Map.copyOf(byLab));
       List<SubmittedVersion> versions = versionsByPerson.getOrDefault(person, List.of());
-      for (SubmittedVersion version : SubmittedVersion.oldestFirst(versions)) {
+      for (SubmittedVersion version : facts.schedule.oldestFirst(versions, lab)) {
         if (version.isActive() && !hasPreferredRival(version, versions)) {
           choice.consider(version, results.results().get(version.files));
         } else if (version.state != SubmittedVersion.State.REMOVED) {
@@ -213,7 +213,8 @@ public final class GradeCalculator {
           if (!classList.contains(person)) {
             others.addAll(rows);
           } else if (rows.isEmpty()) {
-            Student student = choice.withoutVersion().withLateDays(pendingFreeDays.get(person));
+            Student student =
+                choice.withoutVersion().withSubmissionDetails(pendingFreeDays.get(person), "");
             listed.add(student.as("", student.name()));
           } else {
             listed.addAll(rows);

@@ -2,6 +2,7 @@ package paxoslab.course.versions;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -61,6 +62,34 @@ public record LabSchedule(Map<String, CourseRubric> rubrics) {
             later ->
                 areDueTogether(lab, later)
                     || isNearer(due(lab), due(later), version.timeOrFirstSeen()));
+  }
+
+  /**
+   * Sorts a student's versions by time. One without a time follows those that arrived before it,
+   * except those for a later lab.
+   */
+  List<SubmittedVersion> oldestFirst(List<SubmittedVersion> inArrivalOrder, String lab) {
+    List<SubmittedVersion> sorted = new ArrayList<>();
+    for (SubmittedVersion version : inArrivalOrder) {
+      int index = sorted.size();
+      for (int position = sorted.size() - 1; position >= 0; position--) {
+        SubmittedVersion other = sorted.get(position);
+        if (isOlder(version, other, lab)) {
+          index = position;
+        } else if (other.time.isKnown() || !version.time.isKnown()) {
+          break;
+        }
+      }
+      sorted.add(index, version);
+    }
+    return sorted;
+  }
+
+  private boolean isOlder(SubmittedVersion version, SubmittedVersion other, String lab) {
+    if (version.time.isKnown() && other.time.isKnown()) {
+      return version.timeOrFirstSeen().isBefore(other.timeOrFirstSeen());
+    }
+    return mayBeFor(version, lab) && !mayBeFor(other, lab);
   }
 
   boolean areDueTogether(String lab, String other) {

@@ -34,6 +34,9 @@ public final class ResultImporter {
   private final String lab;
   private final Roster savedRoster;
 
+  /** By person: the digests of the files that were imported or restored. */
+  private final Map<Integer, Set<String>> wantedDigests = new HashMap<>();
+
   /** The saved roster supplies the dates of imported versions. */
   public ResultImporter(CourseFacts facts, String lab, Roster savedRoster) {
     this.facts = facts;
@@ -74,7 +77,8 @@ public final class ResultImporter {
     if (all.isEmpty() && people.savedFacts().isEmpty()) {
       importDatesWithoutResults();
     }
-    makeCount(digests);
+    activate(digests);
+    setAsideOthers();
   }
 
   /** Deleting a student's result removes their versions, and putting it back undoes that. */
@@ -115,8 +119,8 @@ public final class ResultImporter {
   }
 
   /**
-   * Makes restored results count, even if the staff had deleted their students' results. {@code
-   * names} are the folders in {@code submissions}.
+   * Activates the versions of restored results, even if the staff had deleted their students'
+   * results. {@code names} are the folders in {@code submissions}.
    */
   public void restore(Map<String, String> digests, List<String> names) {
     for (SubmittedVersion version : facts.lab(lab).versions()) {
@@ -127,14 +131,33 @@ public final class ResultImporter {
     }
     people.findResults(
         lab, Stream.concat(names.stream(), digests.keySet().stream()).toList(), Set.copyOf(names));
-    makeCount(digests);
+    activate(digests);
   }
 
   /**
-   * Makes results count for their students. Takes the digests of their files, by the results'
-   * names.
+   * Completes {@link #restore}: where a restored version doesn't count by itself, sets the
+   * student's others aside.
    */
-  private void makeCount(Map<String, String> digests) {
+  public void enforceRestored(LabOutcome outcome) {
+    for (VersionDecision counting : outcome.decisions(VersionVerdict.COUNTS)) {
+      wantedDigests.remove(counting.student.person(), Set.of(counting.files().digest()));
+    }
+    setAsideOthers();
+  }
+
+  private void setAsideOthers() {
+    for (SubmittedVersion version : facts.lab(lab).versions()) {
+      Set<String> wanted = wantedDigests.get(people.personAt(version.author));
+      if (wanted != null && version.isActive() && !wanted.contains(version.files.digest())) {
+        version.state = State.SET_ASIDE;
+      }
+    }
+  }
+
+  /**
+   * Gives each result an active version. Takes the digests of their files, by the results' names.
+   */
+  private void activate(Map<String, String> digests) {
     Map<Integer, List<SubmittedVersion>> versionsByPerson = facts.lab(lab).versionsByPerson(people);
     Map<String, String> submissionNames = people.works().counting(lab);
     new TreeMap<>(people.works().results(lab))
@@ -148,7 +171,7 @@ public final class ResultImporter {
               for (String resultName : resultNames) {
                 String digest = digests.get(resultName);
                 if (digest != null) {
-                  makeCount(
+                  activate(
                       person,
                       versions,
                       resultName,
@@ -159,14 +182,17 @@ public final class ResultImporter {
             });
   }
 
-  private void makeCount(
+  private void activate(
       int person, List<SubmittedVersion> versions, String resultName, SubmissionId files) {
     List<SubmittedVersion> matching =
         versions.stream().filter(version -> version.files.digest().equals(files.digest())).toList();
     if (matching.stream().anyMatch(SubmittedVersion::wasCounting)) {
       return;
     }
-    versions.forEach(version -> version.state = State.SET_ASIDE);
+    wantedDigests.computeIfAbsent(person, key -> new HashSet<>()).add(files.digest());
+    versions.stream()
+        .filter(SubmittedVersion::wasCounting)
+        .forEach(displaced -> displaced.acceptance = SubmittedVersion.Acceptance.NONE);
     for (SubmittedVersion version :
         matching.isEmpty() ? List.of(importVersion(person, resultName, files)) : matching) {
       version.state = State.ACTIVE;

@@ -130,7 +130,7 @@ final class StudentRecorder {
             .filter(known -> known.time.matches(stated))
             .findFirst()
             .orElse(sameFiles.get(0));
-    boolean isSameTable = table != null && table.equals(version.time.table());
+    boolean isSameTable = isThisTable(version.time.table());
     boolean mayCorrect = context.namedLab != null || isRegraded(version) || entry.isFromMoodle();
 
     if (hasColumn(RosterColumn.SUBMITTED) && !stated.isFromStaff() && isSameTable) {
@@ -170,7 +170,11 @@ final class StudentRecorder {
   private static boolean isTimeOfOtherFiles(
       SubmissionTime time, SubmittedVersion version, List<SubmittedVersion> candidates) {
     return candidates.stream()
-        .anyMatch(other -> !other.hasSameBytes(version) && other.time.matches(time));
+        .anyMatch(
+            other ->
+                !other.hasSameBytes(version)
+                    && time.isKnown()
+                    && Objects.equals(time.value(), other.time.original()));
   }
 
   /**
@@ -201,7 +205,7 @@ final class StudentRecorder {
           version.acceptance == Acceptance.NONE ? Acceptance.REGRADED : version.acceptance;
       isChosen = schedule.isLastAndNoDraft(version, lab);
     }
-    List<SubmittedVersion> sorted = SubmittedVersion.oldestFirst(versions);
+    List<SubmittedVersion> sorted = schedule.oldestFirst(versions, lab);
     for (SubmittedVersion newer : sorted.subList(sorted.indexOf(version) + 1, sorted.size())) {
       boolean isRival =
           !newer.files.name().equals(version.files.name())
@@ -243,7 +247,7 @@ final class StudentRecorder {
     }
     if (stated.isFromStaff()) {
       correctTime(version, stated);
-    } else if (hasColumn(RosterColumn.SUBMITTED) && context.isCorrection()) {
+    } else if (hasColumn(RosterColumn.SUBMITTED) && isThisTable(version.time.table())) {
       version.time = version.time.withoutStaffTime();
     } else if (!version.time.matches(stated)) {
       // A worksheet has the time of the latest upload, which may not be here. So it only fills a
@@ -299,7 +303,7 @@ final class StudentRecorder {
   }
 
   private boolean isWithdrawn(PersonalDeadline earlier, @Nullable PersonalDeadline stated) {
-    boolean isSameTable = table != null && table.equals(earlier.table());
+    boolean isSameTable = isThisTable(earlier.table());
     if (earlier.due() == null) {
       // The date was unreadable. A worksheet has all of a student's dates, so its silence counts
       // too.
@@ -312,6 +316,10 @@ final class StudentRecorder {
     }
     return isSameTable
         || (stated.isFromStaff() && (context.isCorrection() || !earlier.isFromStaff()));
+  }
+
+  private boolean isThisTable(@Nullable String name) {
+    return table != null && table.equals(name);
   }
 
   /** True if the staff's table has a cell for this student in the column, even an empty one. */
@@ -330,7 +338,7 @@ final class StudentRecorder {
   }
 
   private Optional<SubmittedVersion> newest(Predicate<SubmittedVersion> condition) {
-    return SubmittedVersion.oldestFirst(versions).stream()
+    return schedule.oldestFirst(versions, lab).stream()
         .filter(condition)
         .reduce((older, newer) -> newer);
   }

@@ -1,10 +1,7 @@
 package paxoslab.course.versions;
 
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -113,17 +110,5 @@ final class SubmittedVersion {
     return !mayImprove
         && result.solutionSha256() != null
         && sources.contains(result.solutionSha256());
-  }
-
-  /** Sorts a student's versions by time. One without a time follows all that arrived before it. */
-  static List<SubmittedVersion> oldestFirst(List<SubmittedVersion> inArrivalOrder) {
-    Map<SubmittedVersion, Instant> sortKeys = new HashMap<>();
-    Instant latest = Instant.MIN;
-    for (SubmittedVersion version : inArrivalOrder) {
-      Instant key = Objects.requireNonNullElse(version.time.value(), latest);
-      sortKeys.put(version, key);
-      latest = key.isAfter(latest) ? key : latest;
-    }
-    return inArrivalOrder.stream().sorted(Comparator.comparing(sortKeys::get)).toList();
   }
 }

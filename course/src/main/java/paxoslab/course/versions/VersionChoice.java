@@ -195,8 +195,9 @@ final class VersionChoice {
     Instant time = version.time.isKnown() ? version.time.value() : previous.submitted();
     Student dated =
         withDeadline(time, isFirst(version) ? version.files.digest() : null)
-            .withLateDays(version.freeDays == null ? previous.lateDays() : version.freeDays)
-            .withReplyTo(version.replyTo.isEmpty() ? previous.replyTo() : version.replyTo);
+            .withSubmissionDetails(
+                version.freeDays == null ? previous.lateDays() : version.freeDays,
+                version.replyTo.isEmpty() ? previous.replyTo() : version.replyTo);
     return version.time.isUnreadable()
         ? withUnreadableTime(dated.withDates(null, dated.due(), dated.dateNotes()), version)
         : dated;

@@ -88,7 +88,7 @@ class ScoresKeptTest {
     WrittenScore first = written(10, "1", "+5 talked");
 
     assertThat(written(12, "2", "+5 talked", "-1 a fault").why(first))
-        .isEqualTo("a new version was submitted; changed by hand: a fault");
+        .isEqualTo("another version counts; changed by hand: a fault");
     assertThat(written(10, "2").why(first)).isEqualTo("a change by hand was undone");
     assertThat(written(12, "1", "+5 talked").why(first)).isEqualTo("graded again");
     assertThat(written(10, "1", "+5 talked").why(first)).isEqualTo("the late policy changed");
