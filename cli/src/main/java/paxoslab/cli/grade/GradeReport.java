@@ -27,7 +27,6 @@ import paxoslab.course.results.ResultInputs;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreComparison;
-import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.ExportFormat;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.LabGrades;
@@ -74,10 +73,8 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
     if (!inCourse) {
       sandboxes(grades).forEach(this::note);
     }
-    boolean awaitsResults =
-        lab.outcome().decisions(VersionVerdict.UNGRADED).size() > damaged.size();
-    if (!inCourse && !isShard && !awaitsResults) {
-      warnings.warnAboutMissing(lab.outcome().roster(), every, damaged);
+    if (!inCourse && !isShard) {
+      warnings.warnAboutMissing(lab.outcome(), every);
     }
     // In a course, don't repeat a lab's warnings when only other labs were graded.
     if (!inCourse || !grades.isEmpty()) {

@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
-import paxoslab.course.people.Roster;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.versions.LabOutcome;
 import paxoslab.gradebook.ExportFormat;
 
 /** Warns about grades that would be wrong or missing in a learning platform's gradebook. */
@@ -51,13 +51,14 @@ record GradeWarnings(
   }
 
   /** Warns about students in the roster who have no submission. */
-  void warnAboutMissing(Roster roster, List<Grade> grades, List<String> damaged) {
-    Set<String> there = new HashSet<>(damaged);
-    grades.forEach(grade -> there.add(grade.name()));
+  void warnAboutMissing(LabOutcome outcome, List<Grade> grades) {
+    Set<Integer> haveSubmitted = new HashSet<>();
+    outcome.decisions().forEach(version -> haveSubmitted.add(version.student.person()));
     List<String> missing =
-        roster.students().stream()
-            .filter(student -> !there.contains(student.submission()) && student.doubt().isEmpty())
-            .map(student -> student.submission().isEmpty() ? student.name() : student.submission())
+        outcome.roster().students().stream()
+            .filter(
+                student -> !haveSubmitted.contains(student.person()) && student.doubt().isEmpty())
+            .map(Student::name)
             .distinct()
             .toList();
     // With anonymous grading there is no way to know who is missing.

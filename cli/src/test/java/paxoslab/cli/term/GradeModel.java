@@ -108,7 +108,7 @@ final class GradeModel {
     accepted.add(upload);
     int lab = upload.lastLab();
     for (Upload other : versions(upload.student, lab)) {
-      if (other.time.isAfter(upload.time) && !isDraft(upload, lab)) {
+      if (other.time.isAfter(upload.time) && isFor(upload, lab)) {
         setAside.add(new Version(other, lab));
       }
     }

@@ -203,7 +203,11 @@ final class StudentRecorder {
     } else if (isRegraded(version)) {
       version.acceptance =
           version.acceptance == Acceptance.NONE ? Acceptance.REGRADED : version.acceptance;
-      isChosen = schedule.isLastAndNoDraft(version, lab);
+      isChosen =
+          schedule.isLastAndNoDraft(version, lab)
+              && schedule
+                  .earlierLabsIn(version, lab)
+                  .noneMatch(earlier -> isFirstIn(earlier, version));
     }
     List<SubmittedVersion> sorted = schedule.oldestFirst(versions, lab);
     for (SubmittedVersion newer : sorted.subList(sorted.indexOf(version) + 1, sorted.size())) {
@@ -224,6 +228,19 @@ final class StudentRecorder {
       return given.time.matches(other.time) && versionsOf(given.files).size() == 1;
     }
     return schedule.isSingleLab();
+  }
+
+  private boolean isFirstIn(String otherLab, SubmittedVersion version) {
+    List<SubmittedVersion> others =
+        context
+            .facts
+            .lab(otherLab)
+            .versionsByPerson(people)
+            .getOrDefault(people.personAt(line), List.of());
+    return schedule.oldestFirst(others, otherLab).stream()
+        .filter(SubmittedVersion::isActive)
+        .limit(1)
+        .anyMatch(version::hasSameBytes);
   }
 
   private boolean isRegraded(SubmittedVersion version) {
