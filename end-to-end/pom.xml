@@ -75,8 +75,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- Each JVM would build its own copy of the project. -->
-          <forkCount>1</forkCount>
           <systemPropertyVariables>
             <!-- The builds that the tests start use the same local repository. -->
             <lab.repository>${settings.localRepository}</lab.repository>

@@ -88,6 +88,7 @@ class OtherSolutionsTest {
   }
 
   /** In each of these runs a correct solution does something that looks like a bug. */
+  @Tag("nightly")
   @ParameterizedTest
   @CsvSource({
     "snapshots/reference/leader-disregards.txt, raft, T06, 2",

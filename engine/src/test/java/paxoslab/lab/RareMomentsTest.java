@@ -26,7 +26,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceHash;
 
 /** Each rare moment of the swarm exposes a bug at a default seed, and the failing run replays. */
-@Tag("ci")
+@Tag("nightly")
 class RareMomentsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path STYLES = ROOT.resolve("engine/src/test/labs");
