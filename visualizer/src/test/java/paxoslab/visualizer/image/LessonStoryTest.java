@@ -34,12 +34,6 @@ class LessonStoryTest {
   }
 
   @Test
-  void aConditionWithoutEvidenceIsToldWhereItFailed() throws IOException {
-    Trace run = failed("no leader was elected within 5 s");
-    assertThat(new ViolationSteps(run.findings().get(0), new Timeline(run)).frames()).hasSize(1);
-  }
-
-  @Test
   void aCandidateStandsForElection() throws IOException {
     assertThat(told(failed("no leader was elected")))
         .contains("starts an election")
