@@ -3,9 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -52,7 +50,7 @@ final class Framing {
   private final Timeline timeline;
   private final LabelSpacing room;
 
-  private final Map<Boolean, Axis> axes = new HashMap<>();
+  private @Nullable Axis wholeAxis;
 
   // Most of a layout stays the same from one event to the next.
   private final Memo<List<Object>, Axis> partialAxes = new Memo<>();
@@ -100,7 +98,10 @@ final class Framing {
     BitSet few = content.events();
     Axis axis;
     if (few == null) {
-      axis = axes.computeIfAbsent(frame.byTime(), this::axis);
+      if (wholeAxis == null) {
+        wholeAxis = Axis.of(timeline, Selection.of(timeline).all(), numbered(0));
+      }
+      axis = wholeAxis;
     } else {
       axis =
           axis(
@@ -184,12 +185,6 @@ final class Framing {
 
   private Axis axis(BitSet kept, Set<Integer> marked) {
     return partialAxes.get(List.of(kept, marked), () -> Axis.of(timeline, kept, marked));
-  }
-
-  private Axis axis(boolean byTime) {
-    return byTime
-        ? Axis.byTime(timeline)
-        : Axis.of(timeline, Selection.of(timeline).all(), numbered(0));
   }
 
   /**

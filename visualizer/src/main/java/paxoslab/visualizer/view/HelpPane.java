@@ -39,11 +39,9 @@ final class HelpPane extends StackPane {
       ↑ ↓  → ←          in the debugger, after Tab: a row; open or close it
       E  A  R           more events; the servers' messages; the violated rule
       F  click          dim all but an event's causes and effects
-      I  B  U           follow the event's instance, ballot or value
       O                 from a client's operation to its instance, or back
       /                 search; Enter and Shift+Enter: next, previous
       +  -  0  drag     zoom in, out or back; move along the run
-      X                 space events by order or by virtual time
       C                 compare with another run, from where they diverge
 
       In class

@@ -5,7 +5,6 @@ import javafx.scene.control.Control;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.playback.selection.FollowedEvents.By;
 import paxoslab.visualizer.view.widgets.CopySupport;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 
@@ -96,9 +95,7 @@ final class Keys {
       case V -> () -> player.move(run -> run.toFinding(!shift));
       case N -> () -> window.lecture.nextNote(!shift);
       case F -> screens.spotlight::toggleCauses;
-      case I -> () -> screens.spotlight.follow(By.INSTANCE);
-      case B -> () -> screens.spotlight.follow(By.BALLOT);
-      case U -> () -> screens.spotlight.follow(By.VALUE);
+
       case D -> () -> screens.atDesk(DeskView::toggleCode);
       case E -> player::toggleAll;
       case R -> () -> screens.atDesk(DeskView::showRule);
@@ -110,7 +107,7 @@ final class Keys {
       case W -> controls::toggleWhatIf;
       case P, PERIOD -> screens::togglePresent;
       case Q -> screens::toggleQuiz;
-      case X -> window::toggleSpacing;
+
       default -> anywhere(key, window);
     };
   }

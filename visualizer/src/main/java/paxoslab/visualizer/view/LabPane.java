@@ -450,16 +450,6 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   }
 
   @Override
-  public boolean byTime() {
-    return settings.flag("time", false);
-  }
-
-  void toggleSpacing() {
-    settings.set("time", !byTime());
-    screens.desk.lanes.repaint();
-  }
-
-  @Override
   public void say(String text) {
     notice.say(text);
   }

@@ -53,7 +53,7 @@ final class Screens extends StackPane {
     this.switched = switched;
     this.slide = new SlideView(player, lecture);
     this.desk = new DeskView(player, lecture, notice, settings, debuggers);
-    this.spotlight = new Spotlight(player, notice, desk.lanes, slide);
+    this.spotlight = new Spotlight(player, desk.lanes, slide);
     getChildren().setAll(desk, controls, help, blank);
     blank.setVisible(false);
     blank.setOnMouseClicked(e -> blank(false));

@@ -71,7 +71,6 @@ final class TopBar extends HBox {
             new SeparatorMenuItem(),
             Styles.item("Next violation (V)", () -> window.player.move(at -> at.toFinding(true))),
             Styles.item("Search the events (/)", screens::search),
-            Styles.item("By order or by virtual time (X)", window::toggleSpacing),
             new SeparatorMenuItem(),
             quiz,
             Styles.item("Export as an image or page (Ctrl+E)", controls.files()::export),

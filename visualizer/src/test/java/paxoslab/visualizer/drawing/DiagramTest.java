@@ -28,7 +28,6 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Columns;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
@@ -262,22 +261,6 @@ class DiagramTest {
         .hasSize(1);
     assertThat(texts(diagram.draw(frame, FINDING, content, question, List.of(question))))
         .noneMatch(t -> t.contains("promised b"));
-  }
-
-  @Test
-  void byTimeALaterEventStandsFurtherAndEqualOnesApart() {
-    Timeline timeline = new Timeline(Samples.brokenPromise());
-    Axis time = Axis.byTime(timeline);
-    for (int i = 1; i < timeline.size(); i++) {
-      assertThat(time.at(i)).isGreaterThanOrEqualTo(time.at(i - 1));
-      if (timeline.column(i) > timeline.column(i - 1)) {
-        assertThat(time.at(i)).isGreaterThan(time.at(i - 1));
-      }
-    }
-    int late = timeline.size() - 1;
-    assertThat(time.firstFrom(time.at(late))).isLessThanOrEqualTo(late);
-    assertThat(time.firstFrom(-1)).isZero();
-    assertThat(time.length()).isGreaterThan(time.at(late));
   }
 
   @ParameterizedTest

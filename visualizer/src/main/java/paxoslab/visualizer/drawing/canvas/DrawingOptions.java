@@ -4,19 +4,12 @@ package paxoslab.visualizer.drawing.canvas;
  * How a run is to be drawn.
  *
  * @param scale of texts and marks: 1 at a desk, up to 2 for a room
- * @param byTime true if distances along the lanes are virtual time, except that steps at nearly one
- *     time are kept apart; false if all steps are equally far apart
  * @param zoom how wide steps are: 1 as they can be read, less to see more of a run
  * @param pan the pixels by which the view is moved towards later events; negative for earlier ones
  */
 public record DrawingOptions(
-    double width,
-    double height,
-    Theme theme,
-    double scale,
-    boolean byTime,
-    double zoom,
-    double pan) {
+    double width, double height, Theme theme, double scale, double zoom, double pan) {
+
   /** Below this there is no room for a diagram beside its table. */
   public static final int MIN_WIDTH = 640;
 
@@ -34,13 +27,8 @@ public record DrawingOptions(
     height = Math.max(1, height);
   }
 
-  public DrawingOptions(
-      double width, double height, Theme theme, double scale, boolean byTime, double zoom) {
-    this(width, height, theme, scale, byTime, zoom, 0);
-  }
-
   public DrawingOptions(double width, double height, Theme theme, double scale) {
-    this(width, height, theme, scale, false, 1);
+    this(width, height, theme, scale, 1, 0);
   }
 
   /** A frame whose texts grow with the picture. */
@@ -50,14 +38,14 @@ public record DrawingOptions(
   }
 
   public DrawingOptions zoomed(double other) {
-    return new DrawingOptions(width, height, theme, scale, byTime, other, pan);
+    return new DrawingOptions(width, height, theme, scale, other, pan);
   }
 
   public DrawingOptions panned(double pixels) {
-    return new DrawingOptions(width, height, theme, scale, byTime, zoom, pixels);
+    return new DrawingOptions(width, height, theme, scale, zoom, pixels);
   }
 
   public DrawingOptions scaled(double by) {
-    return new DrawingOptions(width, height, theme, scale * by, byTime, zoom, pan);
+    return new DrawingOptions(width, height, theme, scale * by, zoom, pan);
   }
 }

@@ -3,8 +3,6 @@ package paxoslab.visualizer.drawing.layout;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Timeline;
@@ -17,8 +15,6 @@ import paxoslab.visualizer.playback.narration.EventLabels;
  * @param pauses the long waits, which take no more room than short ones
  */
 public record Axis(Timeline timeline, double[] middles, double length, List<Pause> pauses) {
-  /** The minimum distance between two nearly simultaneous steps. */
-  private static final double LEAST = 0.45;
 
   private static final double MARKED = 2.2;
 
@@ -100,26 +96,6 @@ public record Axis(Timeline timeline, double[] middles, double length, List<Paus
     int first = timeline.column(from);
     int last = to < timeline.size() ? timeline.column(to) : timeline.columnCount();
     return moved(first + 1, Math.max(1, last - first), missing);
-  }
-
-  /** An axis that spaces steps by virtual time, except that none overlaps another. */
-  public static Axis byTime(Timeline timeline) {
-    double[] middles = new double[timeline.columnCount()];
-    double unit = unit(timeline);
-    for (int step = 0; step < timeline.size(); step = timeline.lastOfStep(step) + 1) {
-      int c = timeline.column(step);
-      double byTime = 0.5 + (timeline.time(step) - timeline.time(0)) / unit;
-      middles[c] = c == 0 ? 0.5 : Math.max(middles[c - 1] + LEAST, byTime);
-    }
-    double length = middles.length == 0 ? 0 : middles[middles.length - 1] + 0.5;
-    return new Axis(timeline, middles, length, List.of());
-  }
-
-  /** The time per column: the median gap between events. */
-  private static double unit(Timeline run) {
-    LongStream gaps = IntStream.range(1, run.size()).mapToLong(i -> run.time(i) - run.time(i - 1));
-    long[] sorted = gaps.filter(gap -> gap > 0).sorted().toArray();
-    return sorted.length == 0 ? 1 : sorted[sorted.length / 2];
   }
 
   /** The middle of an event's column; one past the last event is the diagram's end. */

@@ -231,13 +231,12 @@ public final class LanesView extends CanvasView {
       room = HAND;
     }
     double scale = Math.max(1, Math.min(most, Math.min(getHeight() / needs, getWidth() / room)));
-    boolean byTime = window != null && window.byTime() && !isBranch();
+
     return new DrawingOptions(
         getWidth(),
         getHeight(),
         super.frame().theme(),
         scale,
-        byTime,
         zoom,
         pannedAt == present.getAsInt() ? pan : 0);
   }
@@ -265,12 +264,10 @@ public final class LanesView extends CanvasView {
     repaint();
   }
 
-  /**
-   * What is drawn. A page of steps can't be zoomed, spaced by time or unfolded, but the run can.
-   */
+  /** What is drawn. A page of steps can't be zoomed or unfolded, but the run can. */
   public Content content() {
     boolean paged = content instanceof Content.Replay || content instanceof Content.Lecture;
-    return paged && (zoom != 1 || opened != null || frame().byTime()) ? Content.Run.WHOLE : content;
+    return paged && (zoom != 1 || opened != null) ? Content.Run.WHOLE : content;
   }
 
   private boolean isBranch() {

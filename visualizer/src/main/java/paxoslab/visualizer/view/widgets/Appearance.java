@@ -6,9 +6,6 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 public interface Appearance {
   Theme theme();
 
-  /** True if events are spaced by virtual time, false if by their order. */
-  boolean byTime();
-
   /** True while presenting to a class. */
   boolean presents();
 }

@@ -18,7 +18,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.selection.EventQuery;
-import paxoslab.visualizer.playback.selection.FollowedEvents;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.StoreSample;
 import paxoslab.visualizer.sample.TraceBuilder;
@@ -328,11 +327,5 @@ class OperationsTest {
     assertThat(EventQuery.parse("key:other", run).matches()).isEmpty();
     assertThat(EventQuery.parse("kind:done", run).matches()).isEmpty();
     assertThatThrownBy(() -> EventQuery.parse("client:s0", run)).hasMessageContaining("c0, c1");
-  }
-
-  @Test
-  void theInstanceOfAClientsCallIsNotFollowed() {
-    assertThat(FollowedEvents.from(run, one("get(k)").call(), FollowedEvents.By.INSTANCE))
-        .isEmpty();
   }
 }
