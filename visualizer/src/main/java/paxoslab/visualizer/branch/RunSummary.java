@@ -19,7 +19,6 @@ import paxoslab.visualizer.playback.state.Acceptors;
 /**
  * A short summary of one of two compared runs, shown beside or below its diagram.
  *
- * @param remark an extra remark: where two recorded runs diverge
  * @param verdict how the run ends; empty while it continues
  * @param ending the kind of verdict
  * @param wrong the indexes of the steps that are part of a bug
@@ -27,13 +26,12 @@ import paxoslab.visualizer.playback.state.Acceptors;
  */
 public record RunSummary(
     String title,
-    String remark,
     String verdict,
     Ending ending,
     List<ProofPoint> steps,
     Set<Integer> wrong,
     int goal) {
-  public static final RunSummary NONE = of("", "");
+  public static final RunSummary NONE = of("", "", Ending.CORRECT, Map.of(), Set.of(), -1);
 
   /** How a run ends. */
   public enum Ending {
@@ -44,11 +42,6 @@ public record RunSummary(
     TWO_VALUES
   }
 
-  /** The summary of a recorded run, which has no steps. */
-  public static RunSummary of(String title, String given) {
-    return new RunSummary(title, given, "", Ending.CORRECT, List.of(), Set.of(), -1);
-  }
-
   /** A summary whose steps are the given captions, by event index. */
   static RunSummary of(
       String title,
@@ -57,7 +50,7 @@ public record RunSummary(
       Map<Integer, String> words,
       Set<Integer> red,
       int goal) {
-    return new RunSummary(title, "", verdict, ending, numbered(words), red, goal);
+    return new RunSummary(title, verdict, ending, numbered(words), red, goal);
   }
 
   /** True if the run violates a rule. The steps are then the proof. */
@@ -95,7 +88,7 @@ public record RunSummary(
   RunSummary withLastStep(String words) {
     List<ProofPoint> all = new ArrayList<>(steps);
     all.add(new ProofPoint(steps.size() + 1, -1, words));
-    return new RunSummary(title, remark, verdict, ending, all, wrong, goal);
+    return new RunSummary(title, verdict, ending, all, wrong, goal);
   }
 
   /**
@@ -117,7 +110,7 @@ public record RunSummary(
     Stream<Integer> made =
         other.wrong.stream().filter(index -> index >= from && index < divergence);
     Set<Integer> red = Set.copyOf(made.sorted().limit(1).toList());
-    return new RunSummary(title, remark, verdict, ending, numbered(all), red, goal);
+    return new RunSummary(title, verdict, ending, numbered(all), red, goal);
   }
 
   /** True if the peers have a bug, but no rule is violated. */

@@ -88,12 +88,6 @@ final class Framing {
   private Viewport viewOfLanes(DrawingOptions frame, Box lanes, int present, Content content) {
     if (content instanceof Content.WhatIf whatIf) {
       return strip(frame, lanes, whatIf.layout(), whatIf.events());
-    } else if (content instanceof Content.Comparison compared) {
-      return strip(
-          frame,
-          lanes,
-          new WhatIfLayout(compared.axis(), compared.middle(), -1, null),
-          compared.events());
     }
     BitSet few = content.events();
     Axis axis;

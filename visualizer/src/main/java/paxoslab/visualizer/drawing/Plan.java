@@ -417,7 +417,7 @@ record Plan(
   }
 
   static boolean isBranch(Content content) {
-    return content instanceof Content.WhatIf || content instanceof Content.Comparison;
+    return content instanceof Content.WhatIf;
   }
 
   boolean isWhatIf() {

@@ -88,7 +88,7 @@ record Controls(LabPane window, RunFiles files) {
 
   /** An arrow key's move. In a what-if, that is by one event. */
   void step(int by) {
-    if (window.screens.compares()) {
+    if (window.screens.showsWhatIf()) {
       window.player.step(by > 0);
     } else {
       walk(by > 0);
@@ -119,20 +119,10 @@ record Controls(LabPane window, RunFiles files) {
     }
   }
 
-  void toggleCompare() {
-    if (window.screens.compares()) {
-      window.screens.back();
-    } else if (window.watches()) {
-      files.ask("Compare with another run").ifPresent(window.opener::openBeside);
-    }
-  }
-
   void toggleWhatIf() {
     if (window.watches()) {
       window.player.pause();
-      if (window.screens.compares() && !window.branches.isOn()) {
-        window.screens.back();
-      }
+
       window.branches.toggle();
     }
   }
@@ -147,6 +137,6 @@ record Controls(LabPane window, RunFiles files) {
   }
 
   void chooseFile() {
-    files.ask("Open a trace").ifPresent(window::open);
+    files.ask().ifPresent(window::open);
   }
 }

@@ -42,7 +42,6 @@ final class HelpPane extends StackPane {
       O                 from a client's operation to its instance, or back
       /                 search; Enter and Shift+Enter: next, previous
       +  -  0  drag     zoom in, out or back; move along the run
-      C                 compare with another run, from where they diverge
 
       In class
       F5  P  F11        present; present or stop; full screen

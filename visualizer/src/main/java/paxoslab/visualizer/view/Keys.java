@@ -103,7 +103,7 @@ final class Keys {
       case K -> window.cluster.slides::showCluster;
       case O -> controls::jump;
       case M -> window.notes::write;
-      case C -> controls::toggleCompare;
+
       case W -> controls::toggleWhatIf;
       case P, PERIOD -> screens::togglePresent;
       case Q -> screens::toggleQuiz;

@@ -39,7 +39,7 @@ import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The window's content: one of its screens (desk, class, two runs), the controls below, and a line
+ * The window's content: one of its screens (desk, class, what-if), the controls below, and a line
  * for what went wrong.
  */
 final class LabPane extends BorderPane implements Appearance, Opener.Target, WhatIfHost {
@@ -213,7 +213,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
   @Override
   public void show(Branch branch, int index, boolean byHand) {
-    if (!screens.compares()) {
+    if (!screens.showsWhatIf()) {
       stepBeforeWhatIf = player.cursor().isOnStep() ? player.cursor().number() : -1;
     }
     if (byHand) {
@@ -272,7 +272,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   }
 
   private boolean movesByEvents() {
-    return screens.compares() || screens.slide.question() != null;
+    return screens.showsWhatIf() || screens.slide.question() != null;
   }
 
   // ---- the screens ----
@@ -291,7 +291,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   public void back() {
     // A question and its answer share an event, so the playhead doesn't say which was shown.
     Steps steps = player.cursor().steps();
-    if (screens.compares()
+    if (screens.showsWhatIf()
         && stepBeforeWhatIf >= 0
         && stepBeforeWhatIf < steps.size()
         && steps.index(stepBeforeWhatIf) == index()) {
@@ -374,8 +374,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       screens.togglePresent();
     } else if (branches.isOn()) {
       branches.toggle();
-    } else if (screens.compares()) {
-      screens.back();
+
     } else if (screens.spotlight.lit() != null && !cluster.isShown()) {
       screens.spotlight.off();
     } else if (stage().filter(Stage::isFullScreen).isPresent()) {
@@ -429,13 +428,6 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   @Override
   public boolean watches() {
     return run() != RunScreen.NONE && !starts() && !cluster.isShown();
-  }
-
-  @Override
-  public void beside(RunScreen other) {
-    player.pause();
-    recorded = run();
-    branches.compare(recorded, other);
   }
 
   @Override

@@ -43,9 +43,6 @@ final class Opener {
      */
     void opened(Path path, boolean anywhere);
 
-    /** Shows a run beside the open one. */
-    void beside(RunScreen other);
-
     void say(String text);
 
     /** Shows a text until the next one replaces it. */
@@ -66,25 +63,10 @@ final class Opener {
    *     lecture, or else for its violation
    */
   void open(Path path, int at) {
-    start(path, at, false);
-  }
 
-  /**
-   * Reads a run to compare with the current one, which must be fully loaded. If it can't be read,
-   * reports why and changes nothing. {@link #stop} and {@link #open} cancel this too.
-   */
-  void openBeside(Path path) {
-    if (wanted != null && !wanted.beside) {
-      window.say("Still reading " + wanted.path + ": compare when it is there.");
-    } else {
-      start(path, TraceEvent.NONE, true);
-    }
-  }
-
-  private void start(Path path, int at, boolean beside) {
     stop();
     // A missing file isn't checked here, because reading it gives a better error.
-    Reading started = new Reading(path, path.toFile().length(), at, beside);
+    Reading started = new Reading(path, path.toFile().length(), at);
     wanted = started;
     if (started.isLong()) {
       window.progress(started.progress(0, 0));
@@ -104,7 +86,7 @@ final class Opener {
     return stopped != null;
   }
 
-  private record Reading(Path path, long bytes, int at, boolean beside) {
+  private record Reading(Path path, long bytes, int at) {
     boolean isLong() {
       return bytes >= LONG_BYTES;
     }
@@ -169,11 +151,7 @@ final class Opener {
 
   private void whole(Reading reading, TraceFile file, RunScreen screen) {
     wanted = null;
-    if (reading.beside) {
-      window.beside(screen);
-      window.say(String.join("\n", file.problems()));
-      return;
-    }
+
     int at = reading.at;
     boolean anywhere = at == TraceEvent.NONE;
     Timeline run = screen.timeline();

@@ -43,9 +43,9 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
   }
 
   /** Shows the dialog for opening a trace. */
-  Optional<Path> ask(String title) {
+  Optional<Path> ask() {
     FileChooser chooser = new FileChooser();
-    chooser.setTitle(title);
+    chooser.setTitle("Open a trace");
     var traces = new FileChooser.ExtensionFilter("Traces", "*.jsonl", "*.jsonl.gz", "*.html");
     chooser.getExtensionFilters().add(traces);
     Path folder = folder();

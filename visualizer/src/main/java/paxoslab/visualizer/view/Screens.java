@@ -14,7 +14,7 @@ import paxoslab.visualizer.view.whatif.Branches;
 import paxoslab.visualizer.view.widgets.Notice;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Switches between the screens: desk, slides, comparison and start page. */
+/** Switches between the screens: desk, slides, what-if and start page. */
 final class Screens extends StackPane {
   final DeskView desk;
   final SlideView slide;
@@ -105,16 +105,16 @@ final class Screens extends StackPane {
     return presents;
   }
 
-  boolean compares() {
+  boolean showsWhatIf() {
     return shown() == branches.screen();
   }
 
-  /** Switches between slides and desk. A comparison stays, and only changes its size. */
+  /** Switches between slides and desk. A what-if stays, and only changes its size. */
   void togglePresent() {
     presents = !presents;
     lectures = false;
     slide.quiz(false);
-    if (compares()) {
+    if (showsWhatIf()) {
       put(shown());
     } else {
       put(presents ? slide : desk);
@@ -123,7 +123,7 @@ final class Screens extends StackPane {
 
   /** True while a presentation uses the whole window, without controls. */
   boolean wantsAll() {
-    return presents && (compares() || shown() == slide);
+    return presents && (showsWhatIf() || shown() == slide);
   }
 
   /** The next event with a quiz question, wrapping around; empty if there is none. */
@@ -178,7 +178,7 @@ final class Screens extends StackPane {
   @Override
   public void requestFocus() {
     // Nodes in a split or scroll pane join the scene only now, and can't get the focus before.
-    if (!compares() && shown() != slide) {
+    if (!showsWhatIf() && shown() != slide) {
       applyCss();
     }
     shown().requestFocus();
@@ -194,14 +194,14 @@ final class Screens extends StackPane {
   }
 
   void search() {
-    if (!presents && !compares()) {
+    if (!presents && !showsWhatIf()) {
       desk.search();
     }
   }
 
   /** Zooms out if negative and in if positive. Zero resets to a legible step width. */
   void zoom(int by) {
-    if (compares()) {
+    if (showsWhatIf()) {
       branches.zoom(by);
     } else {
       desk.lanes.zoom(by);
@@ -214,7 +214,7 @@ final class Screens extends StackPane {
   }
 
   void moved() {
-    if (compares()) {
+    if (showsWhatIf()) {
       branches.redraw(SlideView.share(this));
     } else if (presents) {
       if (!controls.isHover()) {

@@ -66,7 +66,6 @@ final class TopBar extends HBox {
     MenuItem quiz = Styles.item("Quiz (Q)", screens::toggleQuiz);
     List<MenuItem> ofRun =
         List.of(
-            Styles.item("Compare with another run (C)", controls::toggleCompare),
             Styles.item("Note on this event (M)", window.notes::write),
             new SeparatorMenuItem(),
             Styles.item("Next violation (V)", () -> window.player.move(at -> at.toFinding(true))),

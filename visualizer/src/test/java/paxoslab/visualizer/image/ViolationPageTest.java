@@ -79,6 +79,18 @@ class ViolationPageTest {
         .replaceAll(" +", " ");
   }
 
+  /** The sample's lines are elsewhere; here the vote is given at line 8. */
+  private static Trace atLineEight() {
+    Trace trace = Samples.brokenPromise();
+    return new Trace(
+        trace.header(),
+        trace.choices(),
+        trace.events().stream().map(ViolationPageTest::atLineEight).toList(),
+        trace.findings().stream()
+            .map(finding -> finding.shownBy(finding.evidence(), "PaxosPeer.java:8"))
+            .toList());
+  }
+
   private static TraceEvent atLineEight(TraceEvent event) {
     return event instanceof TraceEvent.Reply r
         ? new TraceEvent.Reply(

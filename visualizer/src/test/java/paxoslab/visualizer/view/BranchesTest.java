@@ -68,7 +68,7 @@ class BranchesTest {
     press(pane, KeyCode.TAB);
     assertThat(whatIf(pane).heading()).isEqualTo("What happens to promise 3 from p1 to p0?");
     press(pane, KeyCode.ESCAPE);
-    assertThat(pane.screens.compares()).isFalse();
+    assertThat(pane.screens.showsWhatIf()).isFalse();
   }
 
   @Test
@@ -132,7 +132,7 @@ class BranchesTest {
     assertThat(whatIf(pane).heading()).startsWith("What happens to ");
     press(pane, KeyCode.DIGIT2);
     press(pane, KeyCode.PAGE_DOWN);
-    assertThat(pane.screens.compares()).isFalse();
+    assertThat(pane.screens.showsWhatIf()).isFalse();
   }
 
   @Test
@@ -157,7 +157,7 @@ class BranchesTest {
     press(pane, KeyCode.DIGIT2);
     press(pane, KeyCode.G);
     press(pane, KeyCode.G);
-    assertThat(pane.screens.compares()).isTrue();
+    assertThat(pane.screens.showsWhatIf()).isTrue();
   }
 
   @Test
@@ -165,7 +165,7 @@ class BranchesTest {
     LabPane pane = opened(17);
     press(pane, KeyCode.DIGIT2);
     press(pane, KeyCode.ESCAPE);
-    assertThat(pane.screens.compares()).isFalse();
+    assertThat(pane.screens.showsWhatIf()).isFalse();
     assertThat(pane.run().timeline().trace().events()).isEqualTo(RUN.events());
     assertThat(pane.index()).isEqualTo(17);
   }
@@ -246,7 +246,7 @@ class BranchesTest {
     Toolkit.onScreen(() -> Toolkit.show(pane, Samples.brokenPromise()));
     press(pane, KeyCode.W);
     assertThat(pane.notice.label.getText()).startsWith("No what-if: ").contains("--solution DIR");
-    assertThat(pane.screens.compares()).isFalse();
+    assertThat(pane.screens.showsWhatIf()).isFalse();
   }
 
   @Test
@@ -281,7 +281,7 @@ class BranchesTest {
     whatIf(pane).await();
     Toolkit.onScreen(
         () -> {
-          assertThat(pane.screens.compares()).isFalse();
+          assertThat(pane.screens.showsWhatIf()).isFalse();
           assertThat(pane.notice.label.getText()).isEmpty();
         });
   }

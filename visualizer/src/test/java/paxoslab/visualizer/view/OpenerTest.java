@@ -1,7 +1,6 @@
 package paxoslab.visualizer.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static paxoslab.visualizer.view.Toolkit.whatIf;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,10 +58,6 @@ class OpenerTest {
 
   private void open(Path file, int at) throws Exception {
     Toolkit.onScreen(() -> opener.open(file, at));
-  }
-
-  private void openBeside(Path file) throws Exception {
-    Toolkit.onScreen(() -> opener.openBeside(file));
   }
 
   /** All files that were opened, the latest first. */
@@ -173,79 +168,5 @@ class OpenerTest {
     run(foreground);
     assertThat(size(pane.run())).isEqualTo(4_999);
     assertThat(said.get(said.size() - 1)).contains("shown is what comes before");
-  }
-
-  // ---- a run to compare with ----
-
-  @Test
-  void aRunToCompareWithIsReadInTheBackgroundAndShownWhole() throws Exception {
-    openBeside(trace);
-    assertThat(said).containsExactly("Reading " + trace + ". Esc stops.");
-    assertThat(pane.screens.compares()).isFalse();
-    run(background);
-    run(foreground);
-    assertThat(said).anyMatch(line -> line.matches(".*16,384 events, \\d\\d %.*"));
-    assertThat(pane.screens.compares()).isTrue();
-    assertThat(size(whatIf(pane).compared())).isEqualTo(EVENTS);
-    assertThat(said.get(said.size() - 1)).isEmpty();
-    assertThat(pane.run()).as("what is open stays").isSameAs(before);
-    assertThat(opened()).as("it is not the file that is open").isEmpty();
-  }
-
-  @Test
-  void openingAnotherEndsReadingTheRunToCompareWith() throws Exception {
-    Path other = directory.resolve("other.jsonl");
-    TraceWriter.write(other, LongSample.of(5_000));
-    openBeside(trace);
-    open(other, TraceEvent.NONE);
-    run(background);
-    run(foreground);
-    assertThat(pane.screens.compares()).isFalse();
-    assertThat(size(whatIf(pane).compared())).as("it was never shown").isZero();
-    assertThat(opened()).containsExactly(other);
-  }
-
-  @Test
-  void anotherRunToCompareWithTakesTheFirstOnesPlace() throws Exception {
-    Path other = directory.resolve("other.jsonl");
-    TraceWriter.write(other, LongSample.of(5_000));
-    openBeside(trace);
-    openBeside(other);
-    run(background);
-    run(foreground);
-    assertThat(size(whatIf(pane).compared())).isEqualTo(5_000);
-  }
-
-  @Test
-  void readingARunToCompareWithCanBeStopped() throws Exception {
-    openBeside(trace);
-    Toolkit.onScreen(() -> assertThat(opener.stop()).isTrue());
-    run(background);
-    run(foreground);
-    assertThat(pane.screens.compares()).isFalse();
-    assertThat(said.get(said.size() - 1)).contains("Stopped reading").contains("open before");
-  }
-
-  @Test
-  void aRunToCompareWithThatCannotBeReadIsSaid() throws Exception {
-    Path broken = directory.resolve("broken.jsonl");
-    Files.writeString(broken, "no trace\n");
-    openBeside(broken);
-    run(background);
-    run(foreground);
-    assertThat(pane.screens.compares()).isFalse();
-    assertThat(said.get(said.size() - 1)).contains("broken.jsonl").contains("line 1");
-  }
-
-  @Test
-  void nothingIsComparedWithARunThatIsStillBeingRead() throws Exception {
-    open(trace, TraceEvent.NONE);
-    openBeside(trace);
-    assertThat(said.get(said.size() - 1)).contains("Still reading").contains("compare when");
-    run(background);
-    run(foreground);
-    assertThat(opened()).containsExactly(trace);
-    assertThat(pane.screens.compares()).isFalse();
-    assertThat(size(whatIf(pane).compared())).as("it was never shown").isZero();
   }
 }

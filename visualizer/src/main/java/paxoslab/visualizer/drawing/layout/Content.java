@@ -123,13 +123,6 @@ public sealed interface Content {
     }
   }
 
-  /**
-   * One of two recorded runs that step together.
-   *
-   * @param middle the axis position to keep visible, the same for both runs
-   */
-  record Comparison(BitSet events, Axis axis, double middle) implements Content {}
-
   /** A run in which the user chooses the fate of messages. */
   record WhatIf(BitSet events, @Nullable List<Integer> marks, WhatIfLayout layout)
       implements Content {}

@@ -271,7 +271,7 @@ public final class LanesView extends CanvasView {
   }
 
   private boolean isBranch() {
-    return content instanceof Content.WhatIf || content instanceof Content.Comparison;
+    return content instanceof Content.WhatIf;
   }
 
   /** The events that are not dimmed; null if none is. */

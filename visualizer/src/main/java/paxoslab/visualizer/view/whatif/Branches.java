@@ -34,7 +34,6 @@ import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.SaveDialog;
@@ -85,16 +84,9 @@ public final class Branches {
     this.runner = new BackgroundRunner("branches", window::progress, window::say);
   }
 
-  /** The screen of what-ifs, manual runs and comparisons. */
+  /** The screen of what-ifs and manual runs. */
   public Node screen() {
     return view;
-  }
-
-  /** Shows the open run below another recorded one, from where they differ. */
-  public void compare(RunScreen open, RunScreen other) {
-    opened();
-    view.compare(open, other);
-    window.put(view);
   }
 
   /** Doubles the step width, or halves it if negative. Zero resets it. */
@@ -105,7 +97,6 @@ public final class Branches {
   /** Redraws the screen, whose size is a share of 1920 by 1080. */
   public void redraw(double share) {
     view.headline.forClass(share);
-    view.moved();
   }
 
   /** True while a what-if or a manual run is on screen. */
@@ -236,7 +227,7 @@ public final class Branches {
     WhatIfSession now = of.showing(run);
     manualSession = now.isManual() ? now : manualSession;
     switchTo(now, at);
-    view.show(window.run(), now.above(window.recorded().timeline()), false);
+    view.show(window.run(), now.above(window.recorded().timeline()));
     window.put(view);
   }
 

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view.whatif;
 
-import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,6 @@ import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Header;
 import paxoslab.visualizer.branch.Change;
 import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.WhatIfDiagram;
@@ -24,18 +22,13 @@ import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.FirstDifference;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.view.run.Boxes;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.RunScreen;
-import paxoslab.visualizer.view.run.RunTitles;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/**
- * The screen for a what-if or manual run, or for two recorded runs or two clusters, one above the
- * other.
- */
+/** The screen for a what-if or manual run, or for two clusters, one above the other. */
 final class CompareView extends BorderPane {
   /**
    * The font size beside the diagrams: its minimum, and its maximum increase per pixel of width.
@@ -67,9 +60,6 @@ final class CompareView extends BorderPane {
   private @Nullable RunScreen other;
 
   private FirstDifference divergence = new FirstDifference(0, "", "");
-
-  /** True if both runs were recorded, and step together. */
-  private boolean together;
 
   /** The headline, and a summary of each run. The upper run is hidden if it has no summary. */
   record Texts(String heading, String detail, RunSummary upper, RunSummary lower) {
@@ -121,38 +111,13 @@ final class CompareView extends BorderPane {
     return other == null ? run : other;
   }
 
-  /** Shows the open run below another recorded one, from where they diverge. */
-  void compare(RunScreen open, RunScreen recorded) {
-    show(open, recorded, true);
-    Texts words = new Texts("Both runs are the same from beginning to end", "");
-    if (other != null) {
-      run.playhead().seek(divergence.index());
-      boolean ends = divergence.index() >= run.timeline().size();
-      String where =
-          ends
-              ? "the end of the lower one"
-              : "event " + run.timeline().event(divergence.index()).id();
-      RunSummary theirs = summaryOf(recorded, divergence.left());
-      words =
-          new Texts(
-              "The runs diverge at " + where, "", theirs, summaryOf(open, divergence.right()));
-    }
-    showTexts(words, null, List.of());
-  }
-
-  private static RunSummary summaryOf(RunScreen of, String there) {
-    Header header = of.timeline().trace().header();
-    return RunSummary.of(RunTitles.withId(header) + ", seed " + header.seed(), there);
-  }
-
   /** Shows the run that is open, and above it the run to compare it with, if that differs. */
-  void show(RunScreen open, @Nullable RunScreen compared, boolean recorded) {
+  void show(RunScreen open, @Nullable RunScreen compared) {
     run = open;
-    together = recorded;
+
     divergence =
         FirstDifference.of((compared == null ? open : compared).timeline(), open.timeline());
     other = divergence.same() ? null : compared;
-    Styles.shown(getBottom(), !recorded);
   }
 
   /** Shows the headline and summaries, with boxes for the choices or the proof steps. */
@@ -171,27 +136,6 @@ final class CompareView extends BorderPane {
     Styles.toggle(runs, "two", summaries.isVisible());
     Styles.shown(upper, above.isVisible());
     fit();
-  }
-
-  /** Draws two recorded runs after the open one has moved. */
-  void moved() {
-    if (!together) {
-      return;
-    }
-    BitSet kept = Selection.of(run.timeline()).all();
-    BitSet others = Selection.of(compared().timeline()).all();
-    // Until they diverge, both runs show the same events.
-    kept.or(others.get(0, divergence.index()));
-    others.or(kept.get(0, divergence.index()));
-    Axis own = Axis.of(run.timeline(), kept, Set.of());
-    Axis its = Axis.of(compared().timeline(), others, Set.of());
-    double length = Math.max(own.length(), its.length());
-    double place = run.timeline().size() == 0 ? 0 : own.at(run.index());
-    int shown = run.playhead().atEnd() ? others.length() : its.firstFrom(Math.nextUp(place));
-    Content ours = new Content.Comparison(kept, own.until(length), place);
-    lower.strip(run, run.index(), ours);
-    Content theirs = new Content.Comparison(others, its.until(length), place);
-    upper.strip(compared(), Math.max(0, shown - 1), theirs);
   }
 
   /**

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.view.whatif;
 
-import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import paxoslab.visualizer.branch.RunSummary;
@@ -17,8 +16,7 @@ final class RunSummaryView extends VBox {
 
   void show(RunSummary summary) {
     getStyleClass().setAll("tale", "above", summary.hasViolation() ? "wrong" : "kept");
-    Label given = Styles.text(summary.remark(), "second");
-    Styles.shown(given, !summary.remark().isEmpty());
+
     getChildren().setAll(Styles.text(summary.title(), "heading"));
     if (!summary.verdict().isEmpty()) {
       getChildren().add(Boxes.verdict(summary, summary.verdict()));
@@ -28,6 +26,5 @@ final class RunSummaryView extends VBox {
       Styles.toggle(line, "proves", summary.wrong().contains(step.index()));
       getChildren().add(line);
     }
-    getChildren().add(given);
   }
 }

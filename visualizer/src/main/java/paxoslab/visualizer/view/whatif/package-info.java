@@ -1,5 +1,5 @@
 /**
- * The screens for what-if branches, manual runs, and comparisons of two runs. {@link
+ * The screens for what-if branches and manual runs. {@link
  * paxoslab.visualizer.view.whatif.Branches} is the entry point.
  *
  * <p>Imports {@code cli.common}, {@code config}, {@code explore}, {@code junit}, {@code report},
