@@ -178,7 +178,7 @@ public final class ClusterDrawing {
           new Box(MARGIN, ring.area.bottom(), ring.area.width(), captions()), pen);
     }
     state.drawGroupCaptions(ring);
-    if (step != null && step.diagram() instanceof Content.Replay replay) {
+    if (step != null && step.diagram() instanceof Content.Stepwise replay) {
       messages.drawArrows(flights(replay.current().arrows()), overlay.message());
     } else {
       messages.drawArrows(overlay.message());

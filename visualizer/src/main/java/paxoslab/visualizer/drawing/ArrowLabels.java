@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrow.Kind;
@@ -206,7 +207,9 @@ final class ArrowLabels extends Marks {
 
   /** True if an event's label already describes the message, or if it needs no label. */
   boolean isSaid(Arrow arrow) {
-    boolean idle = arrow.end() >= 0 && timeline.isIdle(arrow.end());
+    // Each message in a violation's diagram has a step, even if its receiver does nothing yet.
+    boolean idle =
+        arrow.end() >= 0 && timeline.isIdle(arrow.end()) && !(content instanceof Content.Excerpt);
     boolean named = arrow.phase() == Phase.DECIDE && isNamed(arrow);
     boolean asked = !provingFields(arrow).isEmpty();
     boolean needed =

@@ -42,7 +42,7 @@ final class ColumnHeaders extends Marks {
   private final Sketch page = sketch.upright();
 
   ColumnHeaders(Plan plan) {
-    super(plan);
+    super(plan.atStep());
   }
 
   /** The height of the table above the names, at scale 1; 0 if the run has none. */

@@ -30,17 +30,26 @@ record DiagramDescription(Plan plan) {
     GroupRows groups = view.rows();
     sentences.addAll(groups == null ? servers() : shards(groups.parts()));
     Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
-    sentences.addAll(latest(new OperationMarks(plan).shown().map(this::operation).toList()));
+    sentences.addAll(
+        latest(
+            new OperationMarks(plan)
+                .shown()
+                .filter(operation -> plan.curtain().reveals(operation.call()))
+                .map(this::operation)
+                .toList()));
     sentences.addAll(
         latest(
             plan.routes().stream()
                 .map(Route::arrow)
+                .filter(plan.curtain()::reveals)
                 .sorted(Comparator.comparingInt(Arrow::start))
                 .map(this::message)
                 .toList()));
     plan.topic().stream()
         .sorted()
-        .filter(index -> !plan.isHidden(index) && !plan.content().asks())
+        .filter(
+            index ->
+                !plan.isHidden(index) && plan.curtain().reveals(index) && !plan.content().asks())
         .forEach(index -> sentences.add("Marked: " + new Captions(run).clause(index)));
     return String.join(". ", sentences) + ".";
   }

@@ -43,11 +43,13 @@ public final class DiagramLayout {
 
   DiagramLayout(Drawing drawing, Plan plan) {
     this.drawing = drawing;
-    this.description = new DiagramDescription(plan);
+    this.description = new DiagramDescription(plan.atStep());
     this.view = plan.view();
     // A step's page has no place for the events between its own.
-    this.clickable = index -> !plan.isReplay() || plan.isKept(index);
-    this.routes = List.copyOf(plan.routes());
+    this.clickable =
+        index -> plan.curtain().reveals(index) && (!plan.isReplay() || plan.isKept(index));
+    this.routes =
+        plan.routes().stream().filter(route -> plan.curtain().reveals(route.arrow())).toList();
     this.labels = plan.labels().written();
   }
 

@@ -14,6 +14,7 @@ import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Side;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -64,7 +65,7 @@ final class EventMarks extends Marks {
       if (lane >= 0 && placed && !view.isFolded(lane)) {
         // What a group does is seen at its parts.
         if (!later && (view.rows() == null || timeline.isClient(lane))) {
-          drawPoint(i, timeline.event(i), view.at(i, lane));
+          curtain.from(i, () -> drawPoint(i, timeline.event(i), view.at(i, lane)));
         }
         double cross = timeline.event(i) instanceof TraceEvent.Kill ? 2 * CROSS : 0;
         double sign = sketch.px(Math.max(cross, beginsStep(i) ? SIGN : 0));
@@ -107,7 +108,8 @@ final class EventMarks extends Marks {
     // A loss has its cross, and is nothing that the sender does; a client's bar covers the rest.
     boolean covered = plan.hasBars() && timeline.isClient(timeline.lane(i));
     boolean done = !covered && !(e instanceof TraceEvent.Drop);
-    if ((plan.isCurrent(i) || (i == playhead && plan.hasPresent())) && done) {
+    boolean atPlayhead = i == playhead && plan.hasPresent() && curtain.isOpen();
+    if ((plan.isCurrent(i) || curtain.isCurrent(i) || atPlayhead) && done) {
       sketch.add(new Mark.Ring(at, sketch.px(11), sketch.px(2.5), theme.text()));
     }
   }
@@ -136,7 +138,7 @@ final class EventMarks extends Marks {
         i < end;
         i = plan.nextKept(Math.max(i + 1, view.firstAt(free)))) {
       boolean drawn = plan.isKept(i) && !plan.isHidden(i) && timeline.lane(i) >= 0;
-      if (!drawn || view.x(i) < free) {
+      if (!drawn || view.x(i) < free || !curtain.reveals(i)) {
         continue;
       }
       String time = VirtualTime.precise(timeline.time(i));
@@ -200,9 +202,9 @@ final class EventMarks extends Marks {
       return;
     }
     IntStream.range(view.first(), Math.min(view.end(), plan.present()))
-        .forEach(i -> label(i, all || evidence.contains(i)));
+        .forEach(i -> curtain.from(i, () -> label(i, all || evidence.contains(i))));
     if (timeline.size() > 0 && timeline.isStep(plan.present()) && view.shows(plan.present())) {
-      label(plan.present(), true);
+      curtain.from(plan.present(), () -> label(plan.present(), true));
     }
   }
 
@@ -300,7 +302,8 @@ final class EventMarks extends Marks {
     } else if (e instanceof TraceEvent.Note n) {
       // A lecture has words of its own.
       return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown();
-    } else if (e instanceof TraceEvent.Heal && plan.isReplay()) {
+    } else if (e instanceof TraceEvent.Heal
+        && (plan.isReplay() || content instanceof Content.Excerpt)) {
       return "network heals";
     } else if (e instanceof TraceEvent.Partition partition && plan.isCurrent(i)) {
       return timeline.run().groups(partition.cut());

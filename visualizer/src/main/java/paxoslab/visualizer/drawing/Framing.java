@@ -29,8 +29,6 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** Chooses the part of a run that a diagram shows, and positions its events. */
 final class Framing {
-  /** A run that needs more room than this, the width of a slide's lanes, is shown in part. */
-  private static final double WIDE = 980;
 
   /** Steps may shrink to this factor if that makes all kept events visible. */
   private static final double NARROWER = 0.75;
@@ -38,8 +36,8 @@ final class Framing {
   /** The minimum factor when a what-if choice and its outcome must be visible together. */
   private static final double NARROWEST = 0.55;
 
-  /** The minimum factor when a proof step would otherwise be off screen. */
-  private static final double PROOF = 0.35;
+  /** The minimum factor for a proof, which should be visible as a whole. */
+  private static final double PROOF = Viewport.DENSE / Viewport.NARROWEST;
 
   /** In pixels: the least distance of two steps on an upright page. */
   private static final double PHONE_STEP = 16;
@@ -119,14 +117,13 @@ final class Framing {
       return lectures.get(List.of(whole, few), () -> withoutIdleClients(room.in(whole, few), few));
     }
     BitSet placed = few == null ? withCurrent(Selection.of(timeline).all(), present) : few;
-    view = widened(whole(view, frame, NARROWER), placed);
+    boolean proves = !content.equals(Content.Run.WHOLE) && !timeline.trace().findings().isEmpty();
+    view = widened(whole(view, frame, proves ? PROOF : NARROWER), placed);
     boolean ends = few != null && view.leastZoom() < 1;
     if (timeline.size() > 0 && (ends || !view.shows(present))) {
       view = view.endingAt(present);
     }
-    if (content.events() != null && !proof(present).stream().allMatch(view::shows)) {
-      view = whole(view, frame, PROOF);
-    }
+
     view = withoutIdleClients(view.panned(frame.pan()), placed);
     if (few != null) {
       view = view.without(Selection.of(timeline).idle(few));
@@ -205,38 +202,21 @@ final class Framing {
     return frame.zoom() == 1 && view.leastZoom() >= least ? view.whole() : view;
   }
 
-  /** At a violation whose proof is too far away to be visible, filters out the unrelated events. */
-  Content near(DrawingOptions frame, Box lanes, int present, Content content) {
-    Set<Integer> proof =
-        content.equals(Content.Run.PROOF) && frame.zoom() == 1 ? proof(present) : Set.of();
-    if (proof.isEmpty() || ShardHistory.of(timeline).isPresent()) {
+  /** Replaces a proof by its events, unless the user zooms or the run has only one layout. */
+  Content near(DrawingOptions frame, int present, Content content) {
+    if (!content.equals(Content.Run.PROOF)
+        || frame.zoom() != 1
+        || ShardHistory.of(timeline).isPresent()) {
       return content;
     }
-    List<BitSet> versions =
-        Selection.of(timeline).proof(Evidence.about(timeline, present).orElseThrow());
-    if (versions.size() == 1) {
-      return new Content.Excerpt(versions.get(0));
-    }
-    // The visible part of a longer run would begin in the middle of something else. The width is
-    // capped so that a larger diagram of the same run shows the same events.
-    double width = Math.min(lanes.width(), WIDE * frame.scale());
-    Box least = new Box(lanes.x(), lanes.y(), width, lanes.height());
-    boolean seen =
-        !timeline.hasClients() && view(frame.panned(0), least, present, content).isWhole();
-    Content few = seen ? content : new Content.Excerpt(versions.get(0));
-    boolean all =
-        numbered(present).stream().allMatch(view(frame.panned(0), lanes, present, few)::shows);
-    return all ? few : new Content.Excerpt(versions.get(1));
+    return Evidence.about(timeline, present)
+        .<Content>map(violation -> new Content.Excerpt(Selection.of(timeline).proof(violation)))
+        .orElse(content);
   }
 
   /** The numbered events, which need room for a label. */
   private Set<Integer> numbered(int present) {
     return Set.copyOf(evidence(present).steps().values());
-  }
-
-  /** The events that prove the violation to which an event belongs. */
-  Set<Integer> proof(int present) {
-    return evidence(present).numbers().keySet();
   }
 
   private Evidence evidence(int present) {

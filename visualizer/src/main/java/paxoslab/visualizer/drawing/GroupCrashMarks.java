@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -70,16 +71,20 @@ final class GroupCrashMarks extends Marks {
   void draw() {
     // Events that are left out take no room, so several crashes may have one place.
     Map<Point, Set<String>> servers = new LinkedHashMap<>();
+    Map<Point, Integer> firstCrashes = new HashMap<>();
     for (int crash : crashes().filter(this::isDrawn).toArray()) {
       int lane = timeline.lane(crash);
       double y = rows.box(parts.groupOf(lane)).bottom();
       Point from = new Point(view.clamp(view.x(crash)), y);
-      sketch.line(from, new Point(view.clamp(view.x(end(crash))), y), 3, theme.second());
+      Point to = new Point(Math.min(plan.curtainEdge(), view.clamp(view.x(end(crash)))), y);
+      curtain.from(crash, () -> sketch.line(from, to, 3, theme.second()));
+      firstCrashes.putIfAbsent(from, crash);
       if (view.shows(crash)) {
         servers.computeIfAbsent(from, its -> new LinkedHashSet<>()).add(timeline.laneName(lane));
       }
     }
-    servers.forEach(this::mark);
+    servers.forEach(
+        (at, names) -> curtain.from(firstCrashes.getOrDefault(at, 0), () -> mark(at, names)));
   }
 
   private void mark(Point at, Set<String> servers) {

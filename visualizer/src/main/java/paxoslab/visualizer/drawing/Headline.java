@@ -1,5 +1,6 @@
 package paxoslab.visualizer.drawing;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -35,7 +36,7 @@ final class Headline extends Marks {
   private static final double LINE = 21;
 
   Headline(Plan plan) {
-    super(plan);
+    super(plan.atStep());
   }
 
   /**
@@ -44,8 +45,13 @@ final class Headline extends Marks {
    * @param slides the slides, of which one is shown at a time
    */
   static double height(Sketch sketch, List<Slide> slides) {
-    double boxes = slides.stream().mapToDouble(one -> rows(sketch, one.boxes())).max().orElse(0);
-    return SENTENCE + Math.max(boxes, LINE) + SMALL;
+    double bottom =
+        slides.stream()
+            .flatMap(slide -> places(sketch, slide.boxes()).stream())
+            .mapToDouble(Box::bottom)
+            .max()
+            .orElse(0);
+    return Math.max(bottom / sketch.px(1) + GAP, SENTENCE + LINE + SMALL);
   }
 
   void draw(Slide slide) {
@@ -73,8 +79,13 @@ final class Headline extends Marks {
     }
     int ink = wrong ? theme.violation() : theme.text();
     sentence(slide.sentence(), left + indent, width - 2 * left - indent, ink);
+    // A step's boxes have the places that they will have at the verdict.
+    List<Box> places =
+        places(
+            sketch,
+            curtain.isOpen() ? slide.boxes() : ProofPoint.of(plan.focus().orElseThrow(), timeline));
     for (int i = 0; i < slide.boxes().size(); i++) {
-      box(slide, i);
+      box(slide, i, places.get(i));
     }
   }
 
@@ -112,60 +123,68 @@ final class Headline extends Marks {
 
   // ---- boxes ----
 
-  private static int inRow(int boxes) {
-    int rows = (boxes + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW;
-    return (boxes + rows - 1) / rows;
-  }
-
-  private static double wide(Sketch sketch, int boxes) {
-    int row = inRow(boxes);
-    return (sketch.frame().width() - sketch.px(2 * Sizes.INSET + GAP * (row - 1))) / row;
-  }
-
   private static List<String> wrapped(Sketch sketch, String text, double wide) {
     return sketch.lines(text, sketch.font(TEXT, false), wide - sketch.px(3 * PAD + 2 * DISC));
   }
 
-  /** The height of a box at scale 1. All boxes are as high as the highest. */
-  private static double high(Sketch sketch, List<ProofPoint> boxes) {
-    double wide = wide(sketch, boxes.size());
-    int lines =
-        boxes.stream().mapToInt(b -> wrapped(sketch, b.caption(), wide).size()).max().orElse(1);
-    return lines * LINE + PAD * 1.4;
+  /** The boxes row by row. A reason without a number is a long sentence, and has its own row. */
+  private static List<List<ProofPoint>> rows(List<ProofPoint> boxes) {
+    List<ProofPoint> numbered = boxes.stream().filter(box -> box.number() > 0).toList();
+    double count = numbered.size();
+    int perRow = (int) Math.ceil(count / Math.ceil(count / MAX_BOXES_PER_ROW));
+    List<List<ProofPoint>> rows = new ArrayList<>();
+    for (int first = 0; first < numbered.size(); first += perRow) {
+      rows.add(numbered.subList(first, Math.min(first + perRow, numbered.size())));
+    }
+    boxes.stream().filter(box -> box.number() == 0).forEach(reason -> rows.add(List.of(reason)));
+    return rows;
   }
 
-  /** The height of all rows of boxes, with the gap above each, at scale 1. */
-  private static double rows(Sketch sketch, List<ProofPoint> boxes) {
-    int rows = (boxes.size() + MAX_BOXES_PER_ROW - 1) / MAX_BOXES_PER_ROW;
-    return rows == 0 ? 0 : rows * (high(sketch, boxes) + GAP);
+  /** The place of each box. Those in a row are as high as the highest. */
+  private static List<Box> places(Sketch sketch, List<ProofPoint> boxes) {
+    List<Box> places = new ArrayList<>();
+    double top = sketch.px(SENTENCE + GAP + 4);
+    for (List<ProofPoint> row : rows(boxes)) {
+      double width =
+          (sketch.frame().width() - sketch.px(2 * Sizes.INSET + GAP * (row.size() - 1)))
+              / row.size();
+      int lines =
+          row.stream()
+              .mapToInt(box -> wrapped(sketch, box.caption(), width).size())
+              .max()
+              .orElse(1);
+      double height = sketch.px(lines * LINE + PAD * 1.4);
+      for (int i = 0; i < row.size(); i++) {
+        places.add(
+            new Box(sketch.px(Sizes.INSET) + i * (width + sketch.px(GAP)), top, width, height));
+      }
+      top += height + sketch.px(GAP);
+    }
+    return places;
   }
 
-  private void box(Slide slide, int place) {
+  private void box(Slide slide, int place, Box box) {
     ProofPoint point = slide.boxes().get(place);
-    int row = inRow(slide.boxes().size());
-    double wide = wide(sketch, slide.boxes().size());
-    double high = sketch.px(high(sketch, slide.boxes()));
-    double x = sketch.px(Sizes.INSET) + place % row * (wide + sketch.px(GAP));
-    double y = sketch.px(SENTENCE + GAP + 4) + place / row * (high + sketch.px(GAP));
+    double middle = box.y() + box.height() / 2;
     boolean right = slide.right() == place + 1;
-    sketch.frame(
-        new Box(x, y, wide, high), right ? 3 : 1.5, 0, right ? theme.text() : theme.border());
+    sketch.frame(box, right ? 3 : 1.5, 0, right ? theme.text() : theme.border());
 
     Font font = sketch.font(TEXT, false);
-    Point sign = new Point(x + sketch.px(PAD + DISC), y + high / 2);
+    Point sign = new Point(box.x() + sketch.px(PAD + DISC), middle);
     if (slide.kind() != Slide.Kind.STATEMENT) {
       sketch.centred(sign, point.number() + ".", font, theme.second());
     } else if (point.number() > 0) {
       boolean wrong =
-          plan.focus()
-              .filter(found -> ProofPoint.wrong(found, timeline).test(point.index()))
-              .isPresent();
+          curtain.isOpen()
+              && plan.focus()
+                  .filter(found -> ProofPoint.wrong(found, timeline).test(point.index()))
+                  .isPresent();
       int disc = wrong ? theme.violation() : theme.text();
       sketch.disc(sign, String.valueOf(point.number()), DISC, disc);
     }
-    double left = x + sketch.px(point.number() > 0 ? 2 * (DISC + PAD) : PAD);
-    List<String> lines = wrapped(sketch, point.caption(), wide);
-    double baseline = y + high / 2 - sketch.px(LINE) * (lines.size() / 2.0 - 0.75);
+    double left = box.x() + sketch.px(point.number() > 0 ? 2 * (DISC + PAD) : PAD);
+    List<String> lines = wrapped(sketch, point.caption(), box.width());
+    double baseline = middle - sketch.px(LINE) * (lines.size() / 2.0 - 0.75);
     for (String line : lines) {
       sketch.words(left, baseline, line, font, theme.text());
       baseline += sketch.px(LINE);

@@ -111,7 +111,7 @@ final class Legend extends Marks {
       if (rings.anyMatch(ServerTable.of(timeline)::beginsElection)) {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));
       }
-    } else if ((alone && content.events() == null) || sketch.hasDashes()) {
+    } else if ((alone && content.events() == null) || hasDashes()) {
       line("in flight, or later", theme.second(), 4);
     }
     IntFunction<String> name =
@@ -146,6 +146,15 @@ final class Legend extends Marks {
       }
       plan.notes().forEach(this::note);
     }
+  }
+
+  /** A step has the legend of its verdict, so that the entries keep their places. */
+  private boolean hasDashes() {
+    return curtain.isOpen()
+        ? sketch.hasDashes()
+        : plan.routes().stream()
+            .map(Route::arrow)
+            .anyMatch(arrow -> arrow.end() < 0 || arrow.end() > plan.present());
   }
 
   private Stream<TraceEvent> inSight() {

@@ -5,6 +5,7 @@ import paxoslab.visualizer.drawing.canvas.Palette;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Curtain;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -19,9 +20,11 @@ abstract class Marks {
   final Labels labels;
   final Protocol protocol;
   final Palette palette;
+  final Curtain curtain;
 
   Marks(Plan plan) {
     this.plan = plan;
+    this.curtain = plan.curtain();
     this.sketch = plan.sketch();
     this.theme = sketch.theme();
     this.view = plan.view();

@@ -40,29 +40,33 @@ final class OperationMarks extends Marks {
   private static final String INITIAL = "initial value";
 
   private final ObjectHistory object;
+  private final List<ClientOperation> drawn;
 
   OperationMarks(Plan plan) {
     super(plan);
     this.object = ObjectHistory.of(timeline);
+    this.drawn = Operations.of(timeline).all().stream().filter(this::isShown).toList();
   }
 
   void draw() {
-    shown().forEach(this::repeated);
-    shown().forEach(this::bar);
+    curtain.atVerdict(() -> shown().forEach(this::repeated));
+    shown().forEach(operation -> curtain.from(operation.call(), () -> bar(operation)));
   }
 
   /** Where time runs down, a bar only joins the labelled symbols of its call and its result. */
   void drawNarrow() {
-    for (ClientOperation one : shown().toList()) {
-      double left = plan.left(one.call());
-      double right = plan.until(view.clamp(view.x(end(one))));
-      Box line = new Box(left, view.y(one.client()), Math.max(0, right - left), 0);
-      outline(line.grown(sketch.px(2 * OVER)), isWrong(one), isCompleted(one));
+    for (ClientOperation operation : drawn) {
+      double left = plan.left(operation.call());
+      double right = Math.min(plan.curtainEdge(), plan.until(view.clamp(view.x(end(operation)))));
+      double half = sketch.px(2 * OVER);
+      Box bar =
+          new Box(left, view.y(operation.client()) - half, Math.max(2, right - left), 2 * half);
+      curtain.from(operation.call(), () -> outline(bar, operation));
     }
   }
 
   Stream<ClientOperation> shown() {
-    return Operations.of(timeline).all().stream().filter(this::isShown);
+    return drawn.stream();
   }
 
   /** Draws a line from an operation that was executed more than once to each execution. */
@@ -116,16 +120,42 @@ final class OperationMarks extends Marks {
         && plan.findings().stream().anyMatch(f -> Findings.blamesResult(f, one.result(), timeline));
   }
 
-  private Box box(ClientOperation one) {
-    double left = view.clamp(plan.left(one.call()) - sketch.px(OVER));
-    // Reserve the bar's final extent from the start.
-    double end = view.area().right();
-    double right = one.isPending() ? end : view.clamp(view.x(one.result()) + sketch.px(OVER));
-    if (isImmediate(one)) {
-      right = Math.min(end, left + needed(one, timeline, sketch::width, view.scale()));
+  /** A bar's final extent. It ends before the bar of any later operation begins. */
+  private Box box(ClientOperation operation) {
+    double left = left(operation);
+    double right = operation.isPending() ? view.area().right() : right(operation);
+    if (isImmediate(operation)) {
+      right = view.clamp(left + needed(operation, timeline, sketch::width, view.scale()));
+      for (ClientOperation later : drawn) {
+        if (precedes(operation, later)) {
+          right = Math.min(right, left(later) - sketch.px(OVER));
+        }
+      }
     }
     double high = height(sketch, view);
-    return new Box(left, view.y(one.client()) - high / 2, Math.max(2, right - left), high);
+    return new Box(left, view.y(operation.client()) - high / 2, Math.max(0, right - left), high);
+  }
+
+  private double left(ClientOperation operation) {
+    double left = plan.left(operation.call()) - sketch.px(OVER);
+    for (ClientOperation earlier : drawn) {
+      if (precedes(earlier, operation)) {
+        left = Math.max(left, right(earlier) + sketch.px(OVER));
+      }
+    }
+    return view.clamp(left);
+  }
+
+  private double right(ClientOperation completed) {
+    return view.clamp(view.x(completed.result()) + sketch.px(OVER));
+  }
+
+  private static boolean precedes(ClientOperation earlier, ClientOperation later) {
+    return !earlier.isPending() && earlier.result() < later.call();
+  }
+
+  private boolean showsResult(ClientOperation operation) {
+    return isCompleted(operation) && curtain.reveals(operation.result());
   }
 
   /** True for an operation that completes in the step that calls it, without a request. */
@@ -151,13 +181,13 @@ final class OperationMarks extends Marks {
     // A pending bar ends at the current event, or after its label.
     double least = left + sketch.width(words, font) + sketch.px(PAD);
     double end = answered ? place.right() : Math.max(plan.until(place.right()), least);
-    double wide = Math.min(place.right(), end) - place.x();
-    Box box = new Box(place.x(), place.y(), wide, place.height());
-    outline(box, isWrong(one), answered);
+    end = Math.min(place.right(), end);
+    double revealed = showsResult(one) ? end : Math.min(end, Math.max(plan.curtainEdge(), least));
+    outline(new Box(place.x(), place.y(), revealed - place.x(), place.height()), one);
     int now = plan.present();
     boolean asked = !asks && content.asks() && timeline.lane(now) == one.client();
     double sign = sketch.px(Sizes.DISC);
-    double right = box.right();
+    double right = end;
     if (asked) {
       right = Math.min(right, view.x(now) - sign);
     } else if (disc) {
@@ -166,9 +196,10 @@ final class OperationMarks extends Marks {
     captions(one, words, font, left, right);
   }
 
-  private void outline(Box box, boolean wrong, boolean completed) {
+  private void outline(Box box, ClientOperation operation) {
+    boolean completed = showsResult(operation);
     double dash = completed ? 0 : 4;
-    if (wrong) {
+    if (isWrong(operation) && curtain.isOpen()) {
       sketch.box(box, 4, theme.ground());
       sketch.frame(box, 3, dash, theme.violation());
     } else {
@@ -204,7 +235,9 @@ final class OperationMarks extends Marks {
       labelRoom = room - taken;
     }
     sketch.fitted(left, baseline, labelRoom, words, font, theme.text());
-    sketch.words(tail - taken + sketch.px(PAD), baseline, shownResult, strong, theme.text());
+    if (curtain.isOpen() || showsResult(one)) {
+      sketch.words(tail - taken + sketch.px(PAD), baseline, shownResult, strong, theme.text());
+    }
   }
 
   /** The rightmost end, up to a limit, for a label of this width that no disc on the bar covers. */
@@ -257,11 +290,11 @@ final class OperationMarks extends Marks {
       sketch.fitted(left, top - sketch.px(4), sketch.px(LONG), head, small, theme.text());
     }
     for (int i = 0; i < values.size(); i++) {
-      if (values.get(i).from() <= plan.present()) {
+      if (values.get(i).from() <= plan.atStep().present()) {
         value(values.get(i), piece(i, top));
       }
     }
-    shown().filter(this::isWrong).forEach(one -> back(one, top));
+    curtain.atVerdict(() -> shown().filter(this::isWrong).forEach(wrong -> back(wrong, top)));
   }
 
   /**
@@ -312,11 +345,11 @@ final class OperationMarks extends Marks {
     }
     if (by != null && isShown(by)) {
       Point from = new Point(box.x(), view.y(by.client()) + sketch.px(Sizes.BAR) / 2);
-      int ink = held.again() ? theme.violation() : theme.muted();
+      int ink = held.again() && curtain.isOpen() ? theme.violation() : theme.muted();
       sketch.line(from, new Point(box.x(), box.y()), held.again() ? 2 : 1, ink);
       sketch.add(new Mark.Disc(new Point(box.x(), box.y()), sketch.px(4), theme.text()));
     }
-    if (by != null && held.again()) {
+    if (by != null && held.again() && curtain.isOpen()) {
       note(box.x(), box.y(), "as if " + by.text(LETTERS) + " took effect again");
     }
   }

@@ -46,7 +46,7 @@ final class PauseMarks extends Marks {
         double middle = (before + after) / 2;
         view.lanes().forEach(lane -> labels.reserve(cut(middle, lane)));
         if (!plan.isHidden(pause.after())) {
-          draw(pause, middle);
+          curtain.from(pause.after(), () -> draw(pause, middle));
         }
       }
     }
@@ -74,7 +74,7 @@ final class PauseMarks extends Marks {
         places.addAll(lane == waits ? 0 : places.size(), beside(new Point(middle, y), font));
       }
     }
-    boolean needless = plan.isWordedProof() && !last;
+    boolean needless = plan.isReplay() || (plan.isWordedProof() && !last);
     if ((plan.isManual() || plan.chosenMessage() < 0) && !plan.isOutcome() && !needless) {
       labels.near(
           places, words, font, last ? theme.text() : theme.second(), last ? Labels.PROOF : RANK);

@@ -19,6 +19,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Curtain;
 import paxoslab.visualizer.drawing.layout.WhatIfLayout;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
@@ -49,6 +50,7 @@ import paxoslab.visualizer.playback.state.StateTable;
  * @param told by the index of an event, the words of the findings so far about it alone
  * @param routes collects the messages as they are drawn
  * @param notes collects what the legend has to say of the table as it is drawn
+ * @param reveal the step up to which a violation's diagram is visible; null for all of it
  */
 record Plan(
     Sketch sketch,
@@ -65,7 +67,8 @@ record Plan(
     boolean worded,
     Map<Integer, String> told,
     List<Route> routes,
-    Set<String> notes) {
+    Set<String> notes,
+    Content.@Nullable Reveal reveal) {
 
   /** Finds at once what takes long to find, and what each event asks for. */
   static Plan of(
@@ -100,17 +103,34 @@ record Plan(
         focus.filter(one -> Findings.isWorded(one, run)).isPresent(),
         told,
         new ArrayList<>(),
-        new TreeSet<>());
+        new TreeSet<>(),
+        null);
   }
 
   /** The same plan for what stands upright on a page whose time runs down. */
   Plan upright() {
+    return copy(sketch.upright(), present, reveal);
+  }
+
+  /** The same diagram, visible up to a step. */
+  Plan revealing(Content.Reveal step) {
+    return copy(sketch, present, step);
+  }
+
+  /**
+   * The plan for the nodes' state and the time, which are those of the step and not the verdict.
+   */
+  Plan atStep() {
+    return reveal == null ? this : copy(sketch, Math.max(0, reveal.last()), reveal);
+  }
+
+  private Plan copy(Sketch target, int now, Content.@Nullable Reveal step) {
     return new Plan(
-        sketch.upright(),
+        target,
         view,
         labels,
         timeline,
-        present,
+        now,
         content,
         lit,
         shown,
@@ -120,7 +140,26 @@ record Plan(
         worded,
         told,
         routes,
-        notes);
+        notes,
+        step);
+  }
+
+  Curtain curtain() {
+    return new Curtain(sketch, labels, reveal);
+  }
+
+  /** The place up to which a step has revealed the lanes: just before the next event. */
+  double curtainEdge() {
+    if (reveal == null) {
+      return view.area().right();
+    } else if (reveal.last() < 0) {
+      return view.area().x();
+    }
+    int next = nextKept(timeline.lastOfStep(reveal.last()) + 1);
+    if (next >= timeline.size()) {
+      return view.area().right();
+    }
+    return view.clamp(Math.max(view.x(reveal.last()), view.x(next) - sketch.px(Sizes.DISC)));
   }
 
   /** True unless the event is to be dimmed, because somebody looks at others. */
@@ -337,6 +376,8 @@ record Plan(
   int lastInstance() {
     if (content instanceof Content.Replay step && step.instance() >= 0) {
       return step.instance();
+    } else if (reveal != null && reveal.instance() >= 0) {
+      return reveal.instance();
     }
     int broken = focus.map(finding -> timeline.indexOf(finding.at())).orElse(-1);
     int about =
@@ -361,7 +402,9 @@ record Plan(
     TraceEvent broken =
         unsafe.map(f -> timeline.event(timeline.indexAtOrBefore(f.at()))).orElse(null);
     boolean wrong = broken instanceof TraceEvent.Result r && r.isChosen() && r.seq() == instance;
-    return wrong && !isOutcome() ? sketch.theme().violation() : sketch.theme().decided();
+    return wrong && !isOutcome() && curtain().isOpen()
+        ? sketch.theme().violation()
+        : sketch.theme().decided();
   }
 
   /** The findings that are shown: none while a class guesses. */
@@ -375,6 +418,7 @@ record Plan(
     if (content instanceof Content.Replay step) {
       return step.numbers();
     }
+
     List<Integer> marks = content.marks();
     if (marks == null || content.asks()) {
       return proof.numbers();

@@ -29,7 +29,9 @@ record RowStatus(String text, int ink, boolean saysCrashed) {
     Theme theme = plan.sketch().theme();
     AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
     Finding kept =
-        plan.focus().filter(f -> f.rule().equals(Rules.VALUES_RELEASED.id())).orElse(null);
+        plan.focus()
+            .filter(f -> plan.curtain().isOpen() && f.rule().equals(Rules.VALUES_RELEASED.id()))
+            .orElse(null);
     if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() == lane) {
       return Optional.of(new RowStatus("holds a value", theme.violation()));
     } else if (state.fate() == Fate.FORGOTTEN && kept != null && kept.peer() < lane) {

@@ -59,10 +59,14 @@ final class ShardMarks extends Marks {
     }
     // Draw these lines first, so that they pass behind the strands of other objects.
     parts.effects().stream()
-        .filter(effect -> isSeen(effect) && !isWrong(effect))
+        .filter(effect -> isSeen(effect) && curtain.reveals(effect.index()) && !isRed(effect))
         .forEach(e -> sketch.line(barAt(e), effectAt(e), 1.5, past(e.index(), theme.muted())));
-    parts.objects().forEach(this::topic);
-    parts.moves().forEach(this::name);
+    for (String object : parts.objects()) {
+      lines(parts.part(object), group -> rows.y(object, group)).forEach(this::band);
+    }
+    curtain.drawVeil(view.area(), plan.curtainEdge());
+    parts.objects().forEach(this::values);
+    parts.moves().forEach(move -> curtain.from(move.leaves(), () -> name(move)));
     parts.objects().forEach(this::number);
     new GroupCrashMarks(plan, rows).draw();
   }
@@ -135,11 +139,6 @@ final class ShardMarks extends Marks {
 
   private boolean hasArrived(Move move) {
     return move.arrives() < timeline.size();
-  }
-
-  private void topic(String object) {
-    lines(parts.part(object), group -> rows.y(object, group)).forEach(this::band);
-    values(object);
   }
 
   private void band(List<Point> middle) {
@@ -227,15 +226,15 @@ final class ShardMarks extends Marks {
       if (wide <= 2) {
         continue;
       }
-      if (one.wrong()) {
+      if (one.wrong() && curtain.isOpen()) {
         Box box = new Box(one.left(), y - half, wide, 2 * half);
         sketch.box(box, 0, theme.faint(theme.violation(), 0.25));
         sketch.frame(box, 3, 0, theme.violation());
-      } else {
+      } else if (curtain.reveals(one.from())) {
         sketch.line(
             new Point(one.left(), y - half), new Point(one.left(), y + half), 1.5, theme.muted());
       }
-      valueLabel(object, one, all, font);
+      curtain.from(one.from(), () -> valueLabel(object, one, all, font));
     }
   }
 
@@ -264,7 +263,8 @@ final class ShardMarks extends Marks {
     double indent = first ? 10 : 20;
     double x = one.left() + sketch.px(tight ? 5 : indent);
     int calm = one.value().isEmpty() ? theme.second() : theme.text();
-    int ink = past(one.from(), one.wrong() ? theme.words(theme.violation()) : calm);
+    int ink =
+        past(one.from(), one.wrong() && curtain.isOpen() ? theme.words(theme.violation()) : calm);
     if (sketch.isDown()) {
       Font small = sketch.font(14, true);
       Point at = new Point(one.left() + Math.min(wide / 2, sketch.px(2 * Sizes.DISC)), y);
@@ -323,6 +323,10 @@ final class ShardMarks extends Marks {
             .anyMatch(other -> other.index() <= plan.present());
   }
 
+  private boolean isRed(Effect effect) {
+    return isWrong(effect) && curtain.isOpen();
+  }
+
   private Point effectAt(Effect effect) {
     double top = rows.y(effect.object(), effect.group()) - rows.wide() / 2;
     return new Point(view.x(effect.index()), top);
@@ -338,11 +342,11 @@ final class ShardMarks extends Marks {
       if (isSeen(effect)) {
         Point to = effectAt(effect);
         Point from = barAt(effect);
-        if (isWrong(effect)) {
+        if (isRed(effect)) {
           sketch.line(from, to, 3, theme.violation());
         }
-        int ink = isWrong(effect) ? theme.violation() : past(effect.index(), theme.text());
-        sketch.add(new Mark.Disc(to, sketch.px(5), ink));
+        int ink = isRed(effect) ? theme.violation() : past(effect.index(), theme.text());
+        curtain.from(effect.index(), () -> sketch.add(new Mark.Disc(to, sketch.px(5), ink)));
         // Below the first object, labels may hide the thin line to another one.
         double end = isWrong(effect) ? to.y() : rows.top();
         labels.line(List.of(from, new Point(to.x(), end)));

@@ -36,9 +36,11 @@ final class ShardProofMarks extends Marks {
   }
 
   void draw(Optional<WrongValue> difference) {
-    difference.ifPresent(this::prove);
+    curtain.atVerdict(() -> difference.ifPresent(this::prove));
     int proven = difference.map(WrongValue::index).orElse(-1);
-    plan.told().keySet().stream().filter(index -> index != proven).forEach(this::read);
+    plan.told().keySet().stream()
+        .filter(index -> index != proven)
+        .forEach(index -> curtain.from(index, () -> read(index)));
     plan.cited().stream()
         .sorted()
         .filter(index -> !plan.isHidden(index) && view.shows(index))
@@ -49,7 +51,11 @@ final class ShardProofMarks extends Marks {
     parts
         .evidenceReplies()
         .filter(index -> !plan.isHidden(index) && view.shows(index))
-        .forEach(this::drawReceived);
+        .forEach(index -> curtain.from(index, () -> drawReceived(index)));
+    curtain.atVerdict(this::drawFailedRequests);
+  }
+
+  private void drawFailedRequests() {
     parts.waits().stream().filter(wait -> wait.index() <= plan.present()).forEach(this::await);
     plan.findings().stream().flatMapToInt(parts::rejections).forEach(this::drawRejection);
     plan.findings().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(this::fail);

@@ -13,7 +13,7 @@ import paxoslab.visualizer.playback.Arrow;
 
 /** Draws the messages of a replayed step in full colour, over the fainter ones of earlier steps. */
 final class StepMarks extends Marks {
-  private static final double EARLIER = 0.5;
+  private static final double EARLIER = 0.6;
   private static final double DIMMED = 0.15;
 
   /** The fraction of its route that a message in flight is drawn, so that its receiver is clear. */
@@ -82,7 +82,7 @@ final class StepMarks extends Marks {
     Route drawn = flies ? new Route(arrow, route.until(IN_FLIGHT)) : route;
     sketch.add(
         new Mark.Path(
-            drawn.points(), sketch.px(current ? 2.75 : 1.5), flies ? sketch.px(6) : 0, ink));
+            drawn.points(), sketch.px(current ? 3.25 : 2.25), flies ? sketch.px(6) : 0, ink));
     if (flies) {
       ArrowMarks.head(sketch, drawn, ink);
     } else {

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -13,6 +12,7 @@ import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.state.Operations;
 
@@ -29,16 +29,17 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
     this(List.of(action), instance, List.of());
   }
 
-  /** The actions of a run, in order. Those with a message of the evidence are never left out. */
-  static List<Action> actionsOf(Timeline run, BitSet evidence) {
+  /** The actions of a whole run, in order. */
+  static List<Action> actionsOf(Timeline run) {
     // The clients' operations explain a service, unless the bug is in the Paxos below it.
     boolean hidesPaxos =
         !Operations.of(run).all().isEmpty()
-            && evidence.stream()
-                .mapToObj(run::phase)
+            && Evidence.of(run).numbers().keySet().stream()
+                .map(run::phase)
                 .noneMatch(phase -> phase != null && phase != Phase.STORE);
-    List<Action> actions = MessageActions.of(run, evidence, hidesPaxos);
-    actions.addAll(NodeActions.of(run, hidesPaxos));
+    List<Action> changes = NodeActions.of(run, hidesPaxos);
+    List<Action> actions = MessageActions.of(run, changes, hidesPaxos);
+    actions.addAll(changes);
     actions.sort(
         Comparator.comparingInt(Action::index)
             .thenComparing(action -> action.kind() == Action.Kind.REQUESTS));
@@ -61,6 +62,11 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
   }
 
   private @Nullable ActionGroup with(Action next, Timeline run) {
+    boolean otherInstance =
+        Math.min(subject(run), next.instance(run)) >= 0 && subject(run) != next.instance(run);
+    if (last().kind() == Action.Kind.FOLD || otherInstance) {
+      return null;
+    }
     List<Action> joined = new ArrayList<>(actions);
     if (next.kind() == last().kind()
         && actions.size() == 1
@@ -76,7 +82,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
   }
 
   /** True if two nodes do the same. */
-  private static boolean isAlike(TraceEvent first, TraceEvent second) {
+  static boolean isAlike(TraceEvent first, TraceEvent second) {
     if (first instanceof TraceEvent.Result a && second instanceof TraceEvent.Result b) {
       return !a.isStores()
           && a.op().equals(b.op())
@@ -84,7 +90,7 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
           && a.number() == b.number()
           && Objects.equals(a.value(), b.value());
     } else if (first instanceof TraceEvent.Call a && second instanceof TraceEvent.Call b) {
-      return !a.isStores() && a.op().equals("done") && b.op().equals("done") && a.seq() == b.seq();
+      return !a.isStores() && a.op().equals(b.op()) && a.seq() == b.seq();
     } else if (first instanceof TraceEvent.Restart a && second instanceof TraceEvent.Restart b) {
       return a.memory() == b.memory();
     }
@@ -110,12 +116,17 @@ record ActionGroup(List<Action> actions, int instance, List<ProofPoint> evidence
       case FAULT ->
           (run.event(index()) instanceof TraceEvent.Kill && next.lane() >= 0)
               || (isOneWayCut(index(), run) && isOneWayCut(next.index(), run));
-      case REPLIES, DUPLICATE, EVENT -> false;
+      case REPLIES, REPLY_SENT, ARRIVAL, FOLD, EVENT -> false;
     };
   }
 
   private static boolean isOneWayCut(int index, Timeline run) {
     return run.cuts().stream().anyMatch(cut -> cut.start() == index && cut.isOneWay());
+  }
+
+  /** The Paxos instance that its actions are about, or -1. */
+  int subject(Timeline run) {
+    return actions.stream().mapToInt(action -> action.instance(run)).max().orElse(-1);
   }
 
   Action last() {

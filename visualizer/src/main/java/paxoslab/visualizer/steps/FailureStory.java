@@ -1,159 +1,212 @@
 package paxoslab.visualizer.steps;
 
+import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Comparator;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Selection;
-import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.visualizer.playback.state.ServerLog;
-import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** Picks the few steps that lead to a violation. */
+/**
+ * Divides a violation's diagram into steps. It visits the diagram's events in the order of the run
+ * and joins only neighbours, so no action precedes its cause.
+ */
 final class FailureStory {
-  /** With the start, the violation and the line, a story has 15 steps. */
-  private static final int MAX_STEPS = 12;
-
-  /** A story with less evidence also shows what else happened just before. */
-  private static final int MIN_STEPS = 8;
-
   private final Timeline run;
-  private final Finding violation;
-  private final BitSet evidence = new BitSet();
   private final BitSet pictured;
-  private final Set<Integer> instances = new HashSet<>();
-  private final Set<Integer> lanes = new HashSet<>();
+  private final List<Arrow> arrows;
 
-  /** Why a step is in the story, from the best reason to none. */
-  private enum Reason {
-    NUMBERED,
-    EVIDENCE,
-    TURNING_POINT,
-    PICTURED,
-    CONTEXT,
-    NONE
-  }
+  /** The event at which the diagram is complete. */
+  private final int verdict;
+
+  /** The numbered evidence, by the column of the diagram. */
+  private final Map<Integer, ProofPoint> points = new HashMap<>();
+
+  private final List<ActionGroup> steps = new ArrayList<>();
+
+  /** The actions since the last numbered evidence. */
+  private final List<Action> actions = new ArrayList<>();
 
   FailureStory(Finding violation, Timeline run) {
     this.run = run;
-    this.violation = violation;
-    this.pictured = Selection.of(run).proof(violation).get(0);
-    pictured.stream().map(run::lane).forEach(lanes::add);
-    Evidence.of(violation, run).numbers().keySet().forEach(evidence::set);
-    evidence.stream()
-        .map(Acceptors.of(run)::instance)
-        .filter(instance -> instance >= 0)
-        .forEach(instances::add);
+    this.verdict = run.indexOf(violation);
+    this.pictured = Selection.of(run).proof(violation).get(0, run.lastOfStep(verdict) + 1);
+    for (ProofPoint point : ProofPoint.of(violation, run)) {
+      if (point.number() > 0) {
+        points.put(run.column(point.index()), point);
+        pictured.set(point.index());
+      }
+    }
+    this.arrows = drawnArrows(Selection.of(run).idle(Selection.of(run).proof(violation)));
+    for (int index : pictured.stream().toArray()) {
+      arrows.stream().filter(arrow -> arrow.end() == index).forEach(this::addEnd);
+      addNodeEvent(index);
+      arrows.stream().filter(arrow -> arrow.start() == index).forEach(this::addDeparture);
+      ProofPoint point = points.get(run.column(index));
+      if (point != null && pictured.previousSetBit(run.lastOfStep(index)) == index) {
+        addEvidence(point);
+      }
+    }
+    steps.addAll(ActionGroup.join(actions, -1, run));
   }
 
   List<ActionGroup> steps() {
-    int end = run.lastOfStep(run.indexOf(violation));
-    List<Action> actions = ActionGroup.actionsOf(run, evidence);
-    actions.removeIf(action -> action.index() > end);
-    List<ActionGroup> all = ActionGroup.join(actions, -1, run);
-    for (ProofPoint point : ProofPoint.of(violation, run)) {
-      if (point.number() > 0) {
-        add(point, all);
-      }
-    }
-    all.sort(Comparator.comparingInt(ActionGroup::index));
-    List<Reason> reasons = all.stream().map(this::reason).toList();
-    BitSet chosen = new BitSet();
-    for (Reason reason : Reason.values()) {
-      int room =
-          switch (reason) {
-            case NUMBERED -> all.size();
-            case EVIDENCE, PICTURED -> MAX_STEPS;
-            case TURNING_POINT -> Math.min(MAX_STEPS, chosen.cardinality() + MAX_STEPS / 3);
-            case CONTEXT -> all.size() <= MAX_STEPS ? MAX_STEPS : MIN_STEPS;
-            case NONE -> 0;
-          };
-      for (int i = all.size() - 1; i >= 0 && chosen.cardinality() < room; i--) {
-        if (reasons.get(i) == reason) {
-          chosen.set(i);
-        }
-      }
-    }
-    return chosen.stream().mapToObj(all::get).toList();
+    return steps;
   }
 
-  /** Numbers the step in which a point of the proof happens, or gives the point its own step. */
-  private void add(ProofPoint point, List<ActionGroup> all) {
+  /** The messages of the diagram. One of shards has none. */
+  private List<Arrow> drawnArrows(List<Integer> omittedLanes) {
+    if (ShardHistory.of(run).isPresent()) {
+      return List.of();
+    }
+    return pictured.stream()
+        .boxed()
+        .flatMap(run.arrows()::leaving)
+        .filter(
+            arrow ->
+                arrow.end() < 0
+                    || hasEnd(arrow)
+                    || run.column(arrow.start()) == run.column(verdict))
+        .filter(arrow -> !omittedLanes.contains(arrow.to()))
+        .toList();
+  }
+
+  private boolean hasEnd(Arrow arrow) {
+    return arrow.end() >= 0 && pictured.get(arrow.end());
+  }
+
+  private boolean isNumbered(int index) {
+    return points.containsKey(run.column(index));
+  }
+
+  /** True if a message is slow, or its sender crashes meanwhile, so that each end needs a step. */
+  private boolean isDelayed(Arrow arrow) {
+    return run.time(arrow.end()) - run.time(arrow.start()) >= MessageActions.LATE
+        || IntStream.range(arrow.start(), arrow.end())
+            .anyMatch(index -> pictured.get(index) && NodeActions.isFault(run.event(index)));
+  }
+
+  private boolean isDroppedWhenSent(Arrow arrow) {
+    return hasEnd(arrow) && run.column(arrow.end()) == run.column(arrow.start());
+  }
+
+  private void addDeparture(Arrow arrow) {
+    int index = isDroppedWhenSent(arrow) ? arrow.end() : arrow.start();
+    if (arrow.kind() == Arrow.Kind.REQUEST) {
+      add(Action.Kind.REQUESTS, index, arrow.from(), arrow);
+    } else if (isNumbered(index)
+        || !hasEnd(arrow)
+        || isDelayed(arrow)
+        || isDroppedWhenSent(arrow)) {
+      add(Action.Kind.REPLY_SENT, index, arrow.from(), arrow);
+    }
+  }
+
+  /** A request that arrives in time has no step, because the step that sends it shows that. */
+  private void addEnd(Arrow arrow) {
+    if (isDroppedWhenSent(arrow)) {
+      return;
+    }
+    if (arrow.kind() == Arrow.Kind.REPLY) {
+      add(Action.Kind.REPLIES, arrow.end(), arrow.to(), arrow);
+    } else if (!arrow.isHeard()) {
+      add(Action.Kind.REPLIES, arrow.end(), arrow.from(), arrow);
+    } else if (arrow.copy() || isDelayed(arrow)) {
+      add(Action.Kind.ARRIVAL, arrow.end(), arrow.to(), arrow);
+    }
+  }
+
+  /** Adds a message, to the last action if that is of the same broadcast. */
+  private void add(Action.Kind kind, int index, int lane, Arrow arrow) {
+    Layer layer = new Layer(List.of(arrow), List.of());
+    Action last = actions.isEmpty() ? null : actions.get(actions.size() - 1);
+    if (last != null
+        && last.kind() == kind
+        && last.lane() == lane
+        && run.time(index) - run.time(last.index()) < MessageActions.LATE
+        && Objects.equals(run.matter().asked(last.index()), run.matter().asked(index))) {
+      layer = actions.remove(actions.size() - 1).layer().and(layer);
+    }
+    actions.add(new Action(kind, index, lane, layer));
+  }
+
+  private void addNodeEvent(int index) {
+    TraceEvent event = run.event(index);
+    if (NodeActions.isFault(event) || event instanceof TraceEvent.Note) {
+      actions.add(Action.at(Action.Kind.FAULT, index, run));
+    } else if (event instanceof TraceEvent.Call
+        || (event instanceof TraceEvent.Result result
+            && (result.isStores() || result.isChosen() || ForgettingTracker.isRise(result)))) {
+      actions.add(Action.at(Action.Kind.CHANGE, index, run));
+    } else if (event instanceof TraceEvent.Timeout || ShardHistory.of(run).isPresent()) {
+      actions.add(Action.at(Action.Kind.EVENT, index, run));
+    } else if (run.lane(index) >= 0 && NodeActions.beginsToLead(index, run)) {
+      actions.add(Action.at(Action.Kind.CHANGE, index, run));
+    }
+  }
+
+  /** Numbers the step in which evidence happens, and adds that step if it is missing. */
+  private void addEvidence(ProofPoint point) {
     int index = point.index();
-    for (int i = 0; i < all.size(); i++) {
-      if (all.get(i).actions().stream().anyMatch(action -> describes(action, index))) {
-        all.set(i, all.get(i).proving(point));
-        return;
+    if (actions.stream().noneMatch(action -> action.index() >= index)) {
+      actions.add(Action.at(Action.Kind.EVENT, index, run));
+    }
+    boolean numbered = false;
+    for (ActionGroup step : ActionGroup.join(actions, -1, run)) {
+      boolean reached = step.index() >= index;
+      steps.add(reached && !numbered ? step.proving(point) : step);
+      numbered |= reached;
+    }
+    actions.clear();
+  }
+
+  /** True if the diagram has an event, with its message. */
+  boolean shows(Action event) {
+    return pictured.get(event.index()) && arrows.containsAll(event.layer().arrows());
+  }
+
+  /**
+   * The last event that a step reveals: it includes what follows without a step, such as arrivals.
+   */
+  int lastRevealed(int number) {
+    if (number == steps.size() - 1) {
+      return pictured.length() - 1;
+    }
+    ActionGroup step = steps.get(number);
+    int next = steps.get(number + 1).actions().get(0).firstEvent();
+    int last = step.index();
+    for (Arrow arrow : step.layer().arrows()) {
+      if (hasEnd(arrow) && arrow.end() < next) {
+        last = Math.max(last, Math.min(run.lastOfStep(arrow.end()), next - 1));
       }
     }
-    Action own = Action.ofEvent(index, run);
-    // The arrival of the same reply would only repeat this step.
-    all.removeIf(
-        step ->
-            step.layer().points().isEmpty()
-                && step.last().kind() == Action.Kind.REPLIES
-                && step.layer().arrows().equals(own.layer().arrows())
-                && own.layer().arrows().get(0).isHeard());
-    all.add(new ActionGroup(own, -1).proving(point));
+    return last;
   }
 
-  private boolean describes(Action action, int index) {
-    boolean sends = action.kind() == Action.Kind.REQUESTS;
-    if (sends && run.event(index) instanceof TraceEvent.Send send && send.from() == send.to()) {
-      // A broadcast has no arrow for the request to its own sender.
-      int first = action.layer().arrows().get(0).start();
-      return run.column(first) == run.column(index)
-          && Objects.equals(run.carries(first), run.carries(index));
+  /** The diagram up to the event {@code last}, at a step or an event that adds {@code current}. */
+  Content.Reveal diagram(int last, Layer current) {
+    Layer earlier = Layer.EMPTY;
+    int instance = -1;
+    for (ActionGroup step : steps) {
+      boolean happened = step.index() <= last;
+      if (happened) {
+        earlier = earlier.and(step.layer());
+      }
+      if (step.subject(run) >= 0 && (happened || instance < 0)) {
+        instance = step.subject(run);
+      }
     }
-    return action.layer().points().contains(index)
-        || action.layer().arrows().stream()
-            .anyMatch(arrow -> index == (sends ? arrow.start() : arrow.end()));
-  }
-
-  private Reason reason(ActionGroup step) {
-    int instance = step.last().instance(run);
-    if (!step.evidence().isEmpty()) {
-      return Reason.NUMBERED;
-    } else if (touches(step, evidence)) {
-      return Reason.EVIDENCE;
-    } else if (step.actions().stream().anyMatch(this::isTurningPoint)
-        && step.index() > evidence.nextSetBit(0)) {
-      return Reason.TURNING_POINT;
-    } else if (touches(step, pictured)) {
-      return Reason.PICTURED;
-    }
-    boolean otherInstance = instance >= 0 && !instances.isEmpty() && !instances.contains(instance);
-    boolean otherClient =
-        step.layer().lanes(run).stream()
-            .anyMatch(lane -> run.isClient(lane) && !lanes.contains(lane));
-    return otherInstance || otherClient ? Reason.NONE : Reason.CONTEXT;
-  }
-
-  /** True for a fault, a new leader, and an entry that is overwritten. */
-  private boolean isTurningPoint(Action action) {
-    int index = action.index();
-    if (action.kind() != Action.Kind.CHANGE) {
-      return NodeActions.isFault(run.event(index));
-    }
-    return NodeActions.beginsToLead(index, run)
-        || ServerTable.of(run).log().update(index, run.lane(index)).action()
-            == ServerLog.Action.REPLACES;
-  }
-
-  private static boolean touches(ActionGroup step, BitSet events) {
-    Layer layer = step.layer();
-    return layer.points().stream().anyMatch(events::get)
-        || layer.arrows().stream()
-            .anyMatch(
-                arrow ->
-                    events.get(arrow.start()) || (arrow.end() >= 0 && events.get(arrow.end())));
+    return new Content.Reveal(verdict, last, earlier, current, instance, false);
   }
 }

@@ -18,6 +18,8 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.selection.CountedVotes;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -28,7 +30,7 @@ final class MessageActions {
   static final long LATE = 50_000;
 
   private final Timeline run;
-  private final BitSet evidence;
+  private final CountedVotes votes;
   private final boolean hidesPaxos;
   private final List<Action> actions = new ArrayList<>();
 
@@ -37,6 +39,9 @@ final class MessageActions {
 
   /** The arrivals on which a node acts. */
   private final BitSet triggers;
+
+  /** The indexes of the nodes' calls, results and changes of state. */
+  private final BitSet changes = new BitSet();
 
   /** The exchanges since the last fault, each with the index at which its broadcast began. */
   private final Map<Exchange, Integer> seen = new HashMap<>();
@@ -52,16 +57,18 @@ final class MessageActions {
 
   private record BroadcastKey(int from, long time, Object content) {}
 
-  private MessageActions(Timeline run, BitSet evidence, boolean hidesPaxos) {
+  private MessageActions(Timeline run, boolean hidesPaxos) {
     this.run = run;
     this.triggers = triggers(run);
-    this.evidence = evidence;
+    this.votes = CountedVotes.of(run);
     this.hidesPaxos = hidesPaxos;
   }
 
-  /** The actions in no particular order. A message with an end in the evidence always has one. */
-  static List<Action> of(Timeline run, BitSet evidence, boolean hidesPaxos) {
-    MessageActions messages = new MessageActions(run, evidence, hidesPaxos);
+  /**
+   * The actions in no particular order. No group of replies spans one of its receiver's changes.
+   */
+  static List<Action> of(Timeline run, List<Action> changes, boolean hidesPaxos) {
+    MessageActions messages = new MessageActions(run, hidesPaxos);
     BitSet faults = run.where(NodeActions::isFault);
     int nextFault = faults.nextSetBit(0);
     List<List<Arrow>> news = new ArrayList<>();
@@ -75,6 +82,7 @@ final class MessageActions {
         news.add(broadcast);
       }
     }
+    changes.forEach(change -> messages.changes.set(change.index()));
     for (List<Arrow> broadcast : news) {
       messages.addRequests(messages.drawn(broadcast));
       messages.addReplies(broadcast);
@@ -123,7 +131,7 @@ final class MessageActions {
             broadcasts.computeIfAbsent(
                 new BroadcastKey(arrow.from(), run.time(start), content), any -> new ArrayList<>());
         // A buggy loop may send thousands, which no diagram can show.
-        if (same.size() < 2 * run.laneNames().size() || isEvidence(arrow)) {
+        if (same.size() < 2 * run.laneNames().size()) {
           same.add(arrow);
         }
       }
@@ -142,9 +150,25 @@ final class MessageActions {
     return Objects.requireNonNull(run.carries(arrow.start()));
   }
 
-  private boolean isEvidence(@Nullable Arrow arrow) {
-    return arrow != null
-        && (evidence.get(arrow.start()) || (arrow.end() >= 0 && evidence.get(arrow.end())));
+  /** True if a node sends a message or changes its state between two replies, in their instance. */
+  private boolean actsBetween(int lane, Arrow earlier, Arrow later) {
+    int instance = Acceptors.of(run).instance(earlier.start());
+    for (int index = earlier.end(); index < later.end(); index++) {
+      if (run.lane(index) == lane
+          && (changes.get(index)
+              || run.arrows().leaving(index).anyMatch(sent -> !sent.loopback()))) {
+        int other = Acceptors.of(run).instance(index);
+        if (other == instance || other < 0 || run.hasClients()) {
+          return true;
+        }
+      }
+    }
+    return false;
+  }
+
+  /** True if a reply's receiver acts on it, immediately or once it has a majority. */
+  private boolean hasEffect(Arrow reply) {
+    return reply.isHeard() && (triggers.get(reply.end()) || votes.isCounted(reply));
   }
 
   private boolean isNews(List<Arrow> broadcast) {
@@ -152,7 +176,7 @@ final class MessageActions {
     boolean answered =
         broadcast.stream()
             .map(request -> replies.get(request.start()))
-            .anyMatch(reply -> reply != null && reply.isHeard() && triggers.get(reply.end()));
+            .anyMatch(reply -> reply != null && hasEffect(reply));
     boolean news = false;
     Integer original = null;
     for (Arrow request : requests) {
@@ -164,7 +188,7 @@ final class MessageActions {
                 exchange(request, reply, answered, requests.size() == 1), requests.get(0).start());
         news |= original == null;
       }
-      news |= isEvidence(request) || isEvidence(reply);
+      news |= reply != null && votes.isCounted(reply);
     }
     if (!news && original != null && !isHeartbeat(requests.get(0))) {
       repetitions.merge(original, 1, Integer::sum);
@@ -246,18 +270,13 @@ final class MessageActions {
       last = Math.max(last, isLostWhenSent(request) ? request.end() : request.start());
       run.arrows()
           .leaving(request.start())
-          .filter(
-              copy -> copy.copy() && copy.isHeard() && (isEvidence(copy) || needsReply(request)))
-          .forEach(copy -> add(Action.Kind.DUPLICATE, copy.end(), copy.to(), List.of(copy)));
+          .filter(copy -> copy.copy() && copy.isHeard() && needsReply(request))
+          .forEach(copy -> add(Action.Kind.ARRIVAL, copy.end(), copy.to(), List.of(copy)));
     }
     Arrow first = requests.get(0);
     actions.add(
-        new Action(
-            Action.Kind.REQUESTS,
-            last,
-            first.from(),
-            new Layer(requests, List.of()),
-            repetitions.getOrDefault(first.start(), 0)));
+        new Action(Action.Kind.REQUESTS, last, first.from(), new Layer(requests, List.of()))
+            .repeated(repetitions.getOrDefault(first.start(), 0)));
   }
 
   /** False for an announcement, whose reply only acknowledges it. */
@@ -278,7 +297,7 @@ final class MessageActions {
       if (!ends || (outcome.loopback() && !triggers.get(outcome.end()))) {
         continue;
       }
-      if (needsReply(request) || outcome.rejected() || isEvidence(outcome)) {
+      if (needsReply(request) || outcome.rejected()) {
         outcomes.add(outcome);
       }
     }
@@ -298,11 +317,14 @@ final class MessageActions {
         surplus = false;
       }
       before = run.time(outcome.end());
-      boolean acts = triggers.get(outcome.end());
-      if (!surplus || acts || isEvidence(outcome)) {
+      if (!batch.isEmpty() && actsBetween(asker, batch.get(batch.size() - 1), outcome)) {
+        surplus |= batch.stream().anyMatch(votes::isCounted);
+        flush(batch, asker);
+      }
+      if (!surplus || hasEffect(outcome)) {
         batch.add(outcome);
       }
-      if (acts) {
+      if (triggers.get(outcome.end())) {
         flush(batch, asker);
         surplus = true;
       }

@@ -2,13 +2,12 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
@@ -16,6 +15,7 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
@@ -30,11 +30,27 @@ final class ReplaySteps implements Steps {
   private final Timeline run;
   private final List<ActionGroup> groups;
   private final StepPages pages;
+
+  /** The violation's diagram that the steps reveal; null if they are drawn on pages. */
+  private final @Nullable FailureStory story;
+
+  /** The event before the first step; -1 if the first event of the run is still hidden. */
   private final int start;
+
   private final List<Step> ending = new ArrayList<>();
   private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
 
-  ReplaySteps(Timeline run, List<ActionGroup> groups, RunSources code) {
+  ReplaySteps(Timeline run, List<Action> actions, RunSources code) {
+    this(run, InstanceOrder.of(actions, run), null, code);
+  }
+
+  ReplaySteps(Timeline run, FailureStory story, RunSources code) {
+    this(run, story.steps(), story, code);
+  }
+
+  private ReplaySteps(
+      Timeline run, List<ActionGroup> groups, @Nullable FailureStory story, RunSources code) {
+    this.story = story;
     this.run = run;
     this.groups = groups;
     this.pages = new StepPages(run, groups);
@@ -47,9 +63,7 @@ final class ReplaySteps implements Steps {
       Findings.main(run.trace()).ifPresent(violation -> addEnding(violation, code));
     }
     this.start =
-        groups.isEmpty() || ending.isEmpty()
-            ? 0
-            : Math.max(0, groups.get(0).layer().events().nextSetBit(0) - 1);
+        groups.isEmpty() || story == null ? 0 : groups.get(0).actions().get(0).firstEvent() - 1;
   }
 
   private Step verdict(Finding violation) {
@@ -95,7 +109,7 @@ final class ReplaySteps implements Steps {
   @Override
   public int index(int number) {
     if (number == 0) {
-      return start;
+      return Math.max(0, start);
     }
     return number <= groups.size() ? groups.get(number - 1).index() : ending.get(0).index();
   }
@@ -112,11 +126,16 @@ final class ReplaySteps implements Steps {
     if (number == size() - 1) {
       caption += ". The trace ends without a violation.";
     }
-    Slide text = new Slide(caption, Slide.Kind.STATEMENT, null, group.evidence(), 0);
-    int instance =
-        group.last().kind() == Action.Kind.FAULT ? group.instance() : group.last().instance(run);
-    return step(
-        group.index(), text, pages.diagram(number - 1, group.index(), group.layer(), instance));
+    if (story == null) {
+      return step(
+          group.index(),
+          Slide.of(caption),
+          pages.diagram(number - 1, group.index(), group.layer(), group.subject(run)));
+    }
+    List<ProofPoint> evidence =
+        groups.subList(0, number).stream().flatMap(earlier -> earlier.evidence().stream()).toList();
+    Slide text = new Slide(caption, Slide.Kind.STATEMENT, null, evidence, 0);
+    return step(group.index(), text, story.diagram(story.lastRevealed(number - 1), group.layer()));
   }
 
   private Step first() {
@@ -129,13 +148,16 @@ final class ReplaySteps implements Steps {
             .filter(seq -> seq >= 0)
             .findFirst()
             .orElse(-1);
+    Slide text = Slide.of(new StepCaptions(run).start(index(0), instance));
     return step(
-        start,
-        Slide.of(new StepCaptions(run).start(start, instance)),
-        pages.diagram(0, start, Layer.EMPTY, instance));
+        index(0),
+        text,
+        story == null
+            ? pages.diagram(0, start, Layer.EMPTY, instance)
+            : story.diagram(start, Layer.EMPTY));
   }
 
-  private static Step step(int index, Slide text, Content.Replay diagram) {
+  private static Step step(int index, Slide text, Content.Stepwise diagram) {
     List<Integer> events =
         diagram.current().events().stream().filter(event -> event <= index).boxed().toList();
     return new Step(index, index, events, text, diagram, null);
@@ -160,34 +182,29 @@ final class ReplaySteps implements Steps {
     }
     Action event = Action.ofEvent(index, run);
     int group = Math.min(groups.size(), Math.max(0, following(index) - 1));
-    Content.Replay diagram = pages.diagram(group, index, event.layer(), event.instance(run));
+    Content.Stepwise diagram =
+        story != null && story.shows(event)
+            ? story.diagram(index, event.layer())
+            : pages.diagram(group, index, event.layer(), event.instance(run));
     return step(index, Slide.of(new Captions(run).at(index)), asks ? diagram.asking() : diagram);
   }
 
   @Override
   public int following(int index) {
-    int wanted = instances.isEmpty() ? -1 : Acceptors.of(run).lastInstance(index);
-    int first = 0;
-    int end = size();
-    for (Map.Entry<Integer, Integer> instance : instances.entrySet()) {
-      if (wanted >= 0
-          && instance.getValue() == wanted
-          && (first == 0 || index(instance.getKey()) <= index)) {
-        first = instance.getKey();
-        end = Objects.requireNonNullElse(instances.higherKey(first), end);
+    int instance = instances.isEmpty() ? -1 : Acceptors.of(run).instance(index);
+    int nearest = size();
+    for (int number = 0; number < size(); number++) {
+      if (index(number) < index) {
+        continue;
+      }
+      if (instances.isEmpty() || (instance >= 0 && instance(number) == instance)) {
+        return number;
+      }
+      if (nearest == size() || index(number) < index(nearest)) {
+        nearest = number;
       }
     }
-    // The steps after the last instance follow all others in time.
-    if (!instances.isEmpty()
-        && instances.lastEntry().getValue() < 0
-        && index >= index(instances.lastKey())) {
-      first = instances.lastKey();
-      end = size();
-    }
-    return IntStream.range(first, end)
-        .filter(number -> index(number) >= index)
-        .findFirst()
-        .orElse(end);
+    return nearest;
   }
 
   @Override
@@ -195,7 +212,7 @@ final class ReplaySteps implements Steps {
     if (!ending.isEmpty() && index == ending.get(0).index()) {
       return OptionalInt.of(groups.size() + 1);
     }
-    return index == 0 && start == 0 ? OptionalInt.of(0) : OptionalInt.empty();
+    return index == 0 && start <= 0 ? OptionalInt.of(0) : OptionalInt.empty();
   }
 
   @Override
@@ -205,8 +222,7 @@ final class ReplaySteps implements Steps {
 
   @Override
   public List<Slide> tallestTexts() {
-    return IntStream.rangeClosed(0, Math.min(groups.size(), MEASURED))
-        .mapToObj(number -> get(number).text())
-        .toList();
+    int last = story == null ? Math.min(groups.size(), MEASURED) : groups.size() + 1;
+    return IntStream.rangeClosed(0, last).mapToObj(number -> get(number).text()).toList();
   }
 }

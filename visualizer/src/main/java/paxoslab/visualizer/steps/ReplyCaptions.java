@@ -6,19 +6,22 @@ import java.util.List;
 import java.util.Map;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Round;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
-import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.wire.Messages;
 
 /** Describes what became of a broadcast: its replies, their count, and the losses. */
 record ReplyCaptions(Timeline run) {
+  /** The text around the names of the nodes that were asked. */
+  private record Clause(String before, String after) {}
+
+  /** Describes arrivals and losses, and not the sending: the sender may have crashed since. */
   String of(Action action) {
-    // By the clause for one node and for several, the nodes of which it is true.
-    Map<List<String>, List<Integer>> clauses = new LinkedHashMap<>();
+    Map<Clause, List<Integer>> clauses = new LinkedHashMap<>();
     List<String> parts = new ArrayList<>();
     for (Arrow arrow : action.layer().arrows()) {
       boolean vote = arrow.isHeard() && Messages.isYes(run.carries(arrow.start()));
@@ -32,39 +35,51 @@ record ReplyCaptions(Timeline run) {
       }
     }
     clauses.forEach(
-        (forms, lanes) ->
-            parts.add(StepCaptions.names(lanes, run) + forms.get(lanes.size() == 1 ? 0 : 1)));
+        (clause, lanes) ->
+            parts.add(clause.before + StepCaptions.names(lanes, run) + clause.after));
     return String.join("; ", parts);
   }
 
-  /** The text that follows the name of the node that was asked, in the singular and the plural. */
-  private List<String> clause(Arrow arrow) {
+  private Clause clause(Arrow arrow) {
     String message = quoted(arrow, run);
     if (arrow.kind() == Arrow.Kind.REQUEST) {
+      String request = run.laneName(arrow.from()) + "'s " + message;
       return arrow.isLost()
-          ? forms(" never gets ", " never get ", message)
-          : forms(" is down and misses ", " are down and miss ", message);
+          ? new Clause(request + " to ", " is lost")
+          : new Clause(request + " finds ", " down");
     }
     String asker = run.laneName(arrow.to());
-    boolean late = run.time(arrow.end()) - run.time(arrow.start()) >= MessageActions.LATE;
-    String fate = late ? ", and the reply arrives only now" : "";
     if (run.event(arrow.end()) instanceof TraceEvent.Drop drop) {
-      fate =
+      String fate =
           switch (drop.why()) {
-            case LOSS, PARTITION -> ", but the reply is lost";
-            case LATE -> ", after " + asker + " has stopped waiting";
-            case DEAD -> ", but " + asker + " has crashed";
+            case LOSS, PARTITION -> " to " + asker + " is lost";
+            case LATE -> " arrives after " + asker + " has stopped waiting";
+            case DEAD -> " arrives after " + asker + " has crashed";
           };
+      return new Clause("the reply ‘" + MessageLabel.of(arrow, run).text() + "’ from ", fate);
     }
-    Arrow request = request(arrow);
     if (arrow.rejected() && arrow.phase() != Phase.STORE) {
-      return forms(" rejects ", " reject ", asker + "'s " + quoted(request, run) + fate);
+      return new Clause(
+          asker + " hears that ", " rejected its " + quoted(request(arrow), run) + delay(arrow));
     }
-    return forms(" replies ", " reply ", message + " to " + asker + fate);
+    return new Clause(asker + " gets " + message + " from ", delay(arrow));
   }
 
-  private static List<String> forms(String singular, String plural, String rest) {
-    return List.of(singular + rest, plural + rest);
+  /** A remark on a message that arrives late; nothing for others. */
+  String delay(Arrow arrow) {
+    long micros = run.time(arrow.end()) - run.time(arrow.start());
+    return micros < MessageActions.LATE
+        ? ""
+        : " (sent " + VirtualTime.precise(micros / 1_000 * 1_000) + " ago)";
+  }
+
+  /** What a node does when it sends a reply, without its name. */
+  String departure(Action action) {
+    Arrow reply = action.arrow();
+    String asker = reply.loopback() ? "its own" : run.laneName(reply.to()) + "'s";
+    String loss = reply.isLost() && reply.end() <= action.index() ? ", but the reply is lost" : "";
+    return "replies ‘%s’ to %s %s%s"
+        .formatted(MessageLabel.of(reply, run).text(), asker, quoted(request(reply), run), loss);
   }
 
   private Arrow request(Arrow reply) {
@@ -78,25 +93,23 @@ record ReplyCaptions(Timeline run) {
     List<Arrow> votes =
         Round.yes((TraceEvent.Send) run.event(request.start()), index, run, List.of());
     int peers = run.group(reply.to()).map(Header.Group::nodes).orElse(run.peerLanes()).size();
-    List<Integer> voters = votes.stream().map(Arrow::from).toList();
-    int instance = run.matter().instance(index);
-    // The table beside the lanes would contradict the present tense.
-    boolean outdated =
-        voters.stream()
-            .anyMatch(lane -> Acceptors.of(run).at(index, instance, lane).np() > asked.ballot());
-    boolean promise = reply.phase() == Phase.PREPARE;
-    StringBuilder text = new StringBuilder(StepCaptions.names(voters, run));
-    if (outdated) {
-      text.insert(0, run.laneName(reply.to()) + " hears that ")
-          .append(promise ? " promised" : " accepted");
-    } else {
-      text.append(promise ? " promise" : " accept").append(voters.size() == 1 ? "s" : "");
+    // Once there is a majority, only the further votes are news.
+    boolean surplus = 2 * votes.stream().filter(vote -> vote.end() < reply.end()).count() > peers;
+    String tally =
+        2 * votes.size() > peers ? ": a majority" : ": %d of %d".formatted(votes.size(), peers);
+    if (surplus) {
+      votes = votes.stream().filter(vote -> vote.end() >= reply.end()).toList();
+      tally = " too";
     }
-    text.append(promise ? "" : " " + asked.value() + " at")
+    List<Integer> voters = votes.stream().map(Arrow::from).toList();
+    boolean promise = reply.phase() == Phase.PREPARE;
+    StringBuilder text =
+        new StringBuilder(
+            run.laneName(reply.to()) + " hears that " + StepCaptions.names(voters, run));
+    text.append(promise ? " promised" : " accepted " + asked.value() + " at")
         .append(" ballot ")
         .append(asked.ballot());
-    text.append(
-        2 * votes.size() > peers ? ": a majority" : ": %d of %d".formatted(votes.size(), peers));
+    text.append(tally);
     Map<String, List<Integer>> reports = new LinkedHashMap<>();
     for (Arrow vote : votes) {
       if (run.bringsValue(vote.start())) {

@@ -2,10 +2,14 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Names;
@@ -17,7 +21,10 @@ import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.narration.ShardCaptions;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.selection.CountedVotes;
 import paxoslab.visualizer.playback.state.AcceptorState;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ClientOperation;
@@ -27,14 +34,17 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerLog;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.wire.Brief;
 
 /** Writes the sentence of a step, without a full stop. */
 record StepCaptions(Timeline run) {
   private static final int MAX_NAMES = 6;
+  private static final int MAX_RESULT_LENGTH = 64;
 
   /** In virtual microseconds. Much may have been left out during a longer wait. */
-  private static final long LONG_WAIT = 200_000;
+  static final long LONG_WAIT = 200_000;
 
   /** A subject, and the rest of its clause. The subject is empty if the clause has no plain one. */
   private record Clause(String subject, String rest) {}
@@ -44,6 +54,7 @@ record StepCaptions(Timeline run) {
     StringBuilder text = new StringBuilder();
     String subject = "";
     for (Action action : step.actions()) {
+
       Clause clause = clause(action, step);
       if (!subject.isEmpty() && subject.equals(clause.subject)) {
         text.append(action.equals(step.last()) ? " and " : ", ").append(clause.rest);
@@ -62,9 +73,15 @@ record StepCaptions(Timeline run) {
       }
     }
     long waited = run.time(step.index()) - run.time(before);
-    String when =
-        waited < LONG_WAIT ? "" : VirtualTime.precise(waited / 1_000 * 1_000) + " later: ";
-    return when + Wording.asHeadline(text.toString());
+    List<String> setting = new ArrayList<>();
+    if (step.subject(run) >= 0 && Acceptors.of(run).manyInstances()) {
+      setting.add("Instance " + step.subject(run));
+    }
+    if (waited >= LONG_WAIT && step.last().kind() != Action.Kind.FOLD) {
+      setting.add(VirtualTime.precise(waited / 1_000 * 1_000) + " later");
+    }
+    String sentence = Wording.asHeadline(text.toString());
+    return setting.isEmpty() ? sentence : String.join(", ", setting) + ": " + sentence;
   }
 
   private Clause clause(Action action, ActionGroup step) {
@@ -73,16 +90,40 @@ record StepCaptions(Timeline run) {
     return switch (action.kind()) {
       case REQUESTS -> new Clause(name, requests(arrows, step));
       case REPLIES -> new Clause("", new ReplyCaptions(run).of(action));
-      case DUPLICATE ->
-          new Clause(
-              name,
-              "gets a duplicate of %s from %s"
-                  .formatted(
-                      ReplyCaptions.quoted(arrows.get(0), run),
-                      run.laneName(arrows.get(0).from())));
+      case REPLY_SENT -> new Clause(name, new ReplyCaptions(run).departure(action));
+      case ARRIVAL -> new Clause(name, arrival(action.arrow()));
+      case FOLD -> new Clause("", new FoldCaption(action, run).text());
       case CHANGE, FAULT -> change(action, step);
-      case EVENT -> new Clause("", new Captions(run).clause(action.index()));
+      case EVENT -> new Clause("", event(action.index()));
     };
+  }
+
+  private String arrival(Arrow request) {
+    String message = (request.copy() ? "a duplicate of " : "") + ReplyCaptions.quoted(request, run);
+    return "gets %s from %s%s"
+        .formatted(message, run.laneName(request.from()), new ReplyCaptions(run).delay(request));
+  }
+
+  /** Describes a single event, in the words of the other steps if it is a message's. */
+  private String event(int index) {
+    Optional<String> ofShards =
+        ShardHistory.of(run).flatMap(shards -> new ShardCaptions(run, shards).at(index));
+    if (ofShards.isPresent()) {
+      return ofShards.get();
+    }
+    Action action = Action.ofEvent(index, run);
+    String name = run.laneName(action.lane());
+    boolean hasMessage = !action.layer().arrows().isEmpty();
+    if (hasMessage && run.event(index) instanceof TraceEvent.Reply) {
+      return name + " " + new ReplyCaptions(run).departure(action);
+    } else if (hasMessage && run.event(index) instanceof TraceEvent.Deliver) {
+      return name + " " + arrival(action.arrow());
+    } else if (hasMessage && run.event(index) instanceof TraceEvent.Timeout) {
+      return "%s's %s to %s times out"
+          .formatted(
+              name, ReplyCaptions.quoted(action.arrow(), run), run.laneName(action.arrow().to()));
+    }
+    return new Captions(run).clause(index);
   }
 
   private String requests(List<Arrow> requests, ActionGroup step) {
@@ -93,6 +134,9 @@ record StepCaptions(Timeline run) {
             && run.peerLanes().stream()
                 .allMatch(lane -> lane == first.from() || receivers.contains(lane));
     String whom = all ? "all" : names(receivers, run);
+    if (!all && hasOtherReceivers(first, receivers)) {
+      whom += ", among others";
+    }
     int begins = step.actions().get(0).index();
     ClientOperation operation = Operations.of(run).at(first.start()).orElse(null);
     if (operation != null && operation.client() == first.from()) {
@@ -106,6 +150,18 @@ record StepCaptions(Timeline run) {
     boolean campaigns = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);
     return "%ssends %s to %s"
         .formatted(campaigns ? "times out and " : "", ReplyCaptions.quoted(first, run), whom);
+  }
+
+  /**
+   * A diagram may show only a part of a broadcast, which mustn't read as if the rest was never
+   * sent.
+   */
+  private boolean hasOtherReceivers(Arrow request, List<Integer> receivers) {
+    return IntStream.rangeClosed(run.firstOfStep(request.start()), run.lastOfStep(request.start()))
+        .boxed()
+        .flatMap(run.arrows()::leaving)
+        .filter(other -> !other.loopback() && !receivers.contains(other.to()))
+        .anyMatch(other -> MessageLabel.of(other, run).equals(MessageLabel.of(request, run)));
   }
 
   private String losses(Action action) {
@@ -137,6 +193,19 @@ record StepCaptions(Timeline run) {
         Operations.isAskedOrDone(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
       return operation(who, operation, event);
+    } else if (event instanceof TraceEvent.Call call
+        && call.op().equals("start")
+        && lanes.size() > 1) {
+      List<String> values =
+          action.layer().points().stream()
+              .sorted(Comparator.comparingInt(run::lane))
+              .map(start -> value(run.matter().value(start)))
+              .distinct()
+              .toList();
+      return new Clause(
+          who,
+          "are asked to propose "
+              + (values.size() <= MAX_NAMES ? Names.listed(values) : values.size() + " values"));
     } else if (event instanceof TraceEvent.Call call) {
       String proposes = action.equals(step.last()) ? "is asked to propose " : "proposes ";
       String where =
@@ -149,9 +218,7 @@ record StepCaptions(Timeline run) {
               ? proposes + value(call.value()) + where
               : "call%s %s(%d)".formatted(s, call.op(), call.seq()));
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
-      String where = run.hasClients() ? " in instance " + result.seq() : "";
-      return new Clause(
-          who, "learn%s that %s is chosen%s".formatted(s, value(result.value()), where));
+      return new Clause(who, "learn%s that %s is chosen".formatted(s, value(result.value())));
     } else if (event instanceof TraceEvent.Result result) {
       return new Clause(who, "forget%s the instances below %d".formatted(s, result.number()));
     } else if (event instanceof TraceEvent.Kill) {
@@ -161,7 +228,10 @@ record StepCaptions(Timeline run) {
     } else if (action.kind() == Action.Kind.FAULT) {
       return new Clause("", new Captions(run).clause(index));
     } else if (NodeActions.beginsToLead(index, run)) {
-      return new Clause(who, Roles.of(run).at(index, action.lane()).predicate());
+      String leads = Roles.of(run).at(index, action.lane()).predicate();
+      List<Integer> voters = CountedVotes.of(run).before(index).stream().map(Arrow::from).toList();
+      return new Clause(
+          who, voters.isEmpty() ? leads : leads + " (votes: " + names(voters, run) + ")");
     } else if (NodeActions.stepsDown(index, run)) {
       return new Clause(who, "steps down");
     }
@@ -186,7 +256,9 @@ record StepCaptions(Timeline run) {
     if (event instanceof TraceEvent.Result result) {
       return new Clause(
           client + "'s " + text,
-          result.value() == null ? "completes" : "returns " + ObjectHistory.answer(run, operation));
+          result.value() == null
+              ? "completes"
+              : "returns " + Brief.fit(ObjectHistory.answer(run, operation), MAX_RESULT_LENGTH));
     }
     return new Clause(client, "calls " + text);
   }
@@ -204,6 +276,27 @@ record StepCaptions(Timeline run) {
 
   /** The state right after an event, from which the steps start. */
   String start(int index, int instance) {
+    String when =
+        run.time(index) == 0 ? "At the start" : "After " + VirtualTime.precise(run.time(index));
+    String scripted =
+        run.trace().events().subList(0, index).stream()
+            .flatMap(
+                event ->
+                    event instanceof TraceEvent.Note note
+                        ? note.scripted().stream()
+                        : Stream.empty())
+            .distinct()
+            .collect(Collectors.joining(", "));
+    return when
+        + ", "
+        + state(index, instance)
+        + (scripted.isEmpty() ? "" : "; the test acts as " + scripted);
+  }
+
+  /**
+   * Who leads, is down or cut off, or has accepted a value in an instance, right after an event.
+   */
+  String state(int index, int instance) {
     List<String> facts = new ArrayList<>();
     Map<String, List<Integer>> voters = new LinkedHashMap<>();
     for (int lane : run.peerLanes()) {
@@ -222,18 +315,9 @@ record StepCaptions(Timeline run) {
     }
     voters.forEach((vote, lanes) -> facts.add(names(lanes, run) + " accepted " + vote));
     Cut.after(index, run).forEach(cut -> facts.add(cut.words(run, any -> true)));
-    run.trace().events().subList(0, index).stream()
-        .flatMap(
-            event ->
-                event instanceof TraceEvent.Note note ? note.scripted().stream() : Stream.empty())
-        .distinct()
-        .reduce("%s, %s"::formatted)
-        .ifPresent(names -> facts.add("the test acts as " + names));
-    String when =
-        run.time(index) == 0 ? "At the start" : "After " + VirtualTime.precise(run.time(index));
     return facts.isEmpty()
-        ? "%s, every %s is up and connected".formatted(when, run.hasClients() ? "server" : "peer")
-        : when + ": " + String.join("; ", facts);
+        ? "every %s is up and connected".formatted(run.hasClients() ? "server" : "peer")
+        : String.join("; ", facts);
   }
 
   private String value(@Nullable Object value) {

@@ -1,6 +1,5 @@
 package paxoslab.visualizer.steps;
 
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -15,26 +14,26 @@ import paxoslab.visualizer.playback.source.RunSources;
 
 /** The steps of a run, numbered from 0. There is at least one, and each is built on request. */
 public sealed interface Steps permits LectureSteps, ReplaySteps {
-  /** The lecture if the run has notes, else the story of its violation, else {@link #all}. */
+  /**
+   * The lecture if the run has notes, else the story of its violation, else its distinct episodes.
+   */
   static Steps of(Timeline run, LectureStops stops, RunSources code) {
     if (!stops.notes().isEmpty()) {
       return new LectureSteps(run, stops);
     }
     Finding violation = run.size() == 0 ? null : Findings.main(run.trace()).orElse(null);
-    return violation == null
-        ? all(run, code)
-        : run.cached(
-            List.of(FailureStory.class, code),
-            () -> new ReplaySteps(run, new FailureStory(violation, run).steps(), code));
+    return run.cached(
+        List.of(ReplaySteps.class, code),
+        () ->
+            violation == null
+                ? new ReplaySteps(run, RunDigest.of(ActionGroup.actionsOf(run), run), code)
+                : new ReplaySteps(run, new FailureStory(violation, run), code));
   }
 
   /** The steps of the whole run, whatever its notes say. */
   static Steps all(Timeline run, RunSources code) {
     return run.cached(
-        List.of(Steps.class, code),
-        () ->
-            new ReplaySteps(
-                run, InstanceOrder.of(ActionGroup.actionsOf(run, new BitSet()), run), code));
+        List.of(Steps.class, code), () -> new ReplaySteps(run, ActionGroup.actionsOf(run), code));
   }
 
   int size();
@@ -69,7 +68,7 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
     return begun == null ? -1 : begun.getValue();
   }
 
-  /** Texts that need as much room as any before a violation, so that the diagram needn't move. */
+  /** Texts that need as much room as any other, so that the diagram needn't move. */
   List<Slide> tallestTexts();
 
   default boolean isLecture() {

@@ -3,7 +3,6 @@ package paxoslab.visualizer.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.trace.TraceEvent.NONE;
 
-import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.ChooseArgs;
@@ -20,7 +19,7 @@ class ActionGroupTest {
   /** The events of each step. */
   private List<List<Integer>> steps() {
     Timeline timeline = new Timeline(run.build());
-    return InstanceOrder.of(ActionGroup.actionsOf(timeline, new BitSet()), timeline).stream()
+    return InstanceOrder.of(ActionGroup.actionsOf(timeline), timeline).stream()
         .map(step -> step.layer().events().stream().boxed().toList())
         .toList();
   }
@@ -77,7 +76,7 @@ class ActionGroupTest {
   }
 
   @Test
-  void crashIsShownInEachInstanceThatItInterrupts() {
+  void noInstanceMovesAcrossACrash() {
     int first = run.start(0, 0, "x");
     int second = run.start(1, 1, "y");
     int crash = run.kill(2);
@@ -90,7 +89,7 @@ class ActionGroupTest {
     assertThat(steps())
         .flatMap(events -> events)
         .containsExactly(
-            first, crash, firstChosen, second, crash, secondChosen, restart, catchesUp, lastCrash);
+            first, second, crash, firstChosen, secondChosen, restart, catchesUp, lastCrash);
   }
 
   @Test
@@ -112,15 +111,12 @@ class ActionGroupTest {
     int call = run.asks(3, "get", 1, "k", null);
     int request = run.send(3, 0, new GetArgs("k", "c0", 1), call);
     int prepare = run.send(0, 1, new PrepareArgs(0, 3), run.deliver(request));
-    Timeline timeline = new Timeline(run.build());
-    BitSet evidence = new BitSet();
 
-    evidence.set(request);
-    assertThat(ActionGroup.actionsOf(timeline, evidence))
+    assertThat(ActionGroup.actionsOf(new Timeline(run.build())))
         .map(Action::index)
         .containsExactly(call, request);
-    evidence.set(prepare);
-    assertThat(ActionGroup.actionsOf(timeline, evidence))
+    run.finding("ballot-fresh", prepare, 0, "The ballot is used.", List.of(prepare));
+    assertThat(ActionGroup.actionsOf(new Timeline(run.build())))
         .map(Action::index)
         .containsExactly(call, request, prepare);
   }

@@ -3,7 +3,6 @@ package paxoslab.visualizer.steps;
 import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.trace.TraceEvent.NONE;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.AcceptArgs;
@@ -40,40 +39,35 @@ class FailureStoryTest {
 
   @Test
   void otherInstancesAndLaterEventsAreLeftOut() {
-    int proposal = run.start(2, 0, "x");
+    run.start(2, 0, "x");
     run.start(1, 1, "other");
     int first = run.chosen(0, 0, "x", NONE);
     int second = disagree(first);
     run.after(1_000).kill(2);
 
-    assertThat(story()).containsExactly(proposal, first, second);
+    assertThat(story()).containsExactly(first, second);
   }
 
   @Test
-  void longRunKeepsItsEvidenceItsFaultsAndTheLatestContext() {
+  void aLongRunKeepsOnlyItsEvidenceAndThePartitionBetween() {
     int first = run.chosen(0, 0, "x", NONE);
     int partition = run.after(1_000).partition("0 | 1 2");
-    List<Integer> context = new ArrayList<>();
     for (int ballot = 0; ballot < 30; ballot++) {
-      context.add(
-          run.after(1_000).send(2, 1, new AcceptArgs(0, ballot, new Value.Text("z")), NONE));
+      run.after(1_000).send(2, 0, new AcceptArgs(0, ballot, new Value.Text("z")), NONE);
     }
     int second = disagree(first);
 
-    assertThat(story())
-        .hasSizeBetween(8, 12)
-        .startsWith(first, partition)
-        .endsWith(context.get(29), second);
+    assertThat(story()).containsExactly(first, partition, second);
   }
 
   @Test
-  void replyThatIsEvidenceIsShownWhereItLeavesAndNotAgain() {
+  void replyThatIsEvidenceIsShownWhereItLeavesAndWhereItArrives() {
     int request = run.send(2, 0, new PrepareArgs(0, 2), NONE);
     int reply = run.reply(run.after(1_000).deliver(request), new PrepareReply(true, 2, -1, null));
-    run.after(1_000).deliverReply(reply);
+    int arrival = run.after(1_000).deliverReply(reply);
     int second = disagree(reply);
 
-    assertThat(story()).containsExactly(request, reply, second);
+    assertThat(story()).containsExactly(request, reply, arrival, second);
   }
 
   @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,7 +49,7 @@ class LabActionsTest {
   void pollsOfAGroupAreOneStepWhicheverServerSendsThem() throws IOException {
     Timeline run = recorded("30db568f2/runs/cluster-shards-9-1.jsonl.gz");
 
-    assertThat(MessageActions.of(run, new BitSet(), true))
+    assertThat(MessageActions.of(run, List.of(), true))
         .filteredOn(action -> action.kind() == Action.Kind.REQUESTS && !run.isClient(action.lane()))
         .map(action -> run.laneName(action.lane()))
         .containsExactly("g1a", "g2a");

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static paxoslab.trace.TraceEvent.NONE;
 
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -32,16 +31,15 @@ class MessageActionsTest {
 
   private TraceBuilder run = new TraceBuilder("T", "test", 5);
 
-  private List<Action> actions(Kind kind, int... evidence) {
-    BitSet events = new BitSet();
-    IntStream.of(evidence).forEach(events::set);
-    return MessageActions.of(new Timeline(run.build()), events, false).stream()
+  private List<Action> actions(Kind kind) {
+
+    return MessageActions.of(new Timeline(run.build()), List.of(), false).stream()
         .filter(action -> action.kind() == kind)
         .toList();
   }
 
-  private List<Integer> indexes(Kind kind, int... evidence) {
-    return actions(kind, evidence).stream().map(Action::index).toList();
+  private List<Integer> indexes(Kind kind) {
+    return actions(kind).stream().map(Action::index).toList();
   }
 
   private int answer(int request, Record reply) {
@@ -68,15 +66,15 @@ class MessageActionsTest {
   }
 
   @Test
-  void repetitionIsShownIfEitherEndIsEvidence() {
-    int first = prepare(3);
-    run.deliver(first);
-    int again = prepare(3);
-    int arrival = run.deliver(again);
+  void repliesEndWhereTheirReceiverActsAfterASleep() {
+    int[] requests =
+        IntStream.rangeClosed(1, 3).map(to -> run.send(0, to, PREPARE, NONE)).toArray();
+    answer(requests[0], PROMISE);
+    int majority = answer(requests[1], PROMISE);
+    run.send(0, 1, new AcceptArgs(0, 3, X), run.after(3_000).timer(0, majority));
+    answer(requests[2], PROMISE);
 
-    assertThat(indexes(Kind.REQUESTS)).containsExactly(first);
-    assertThat(indexes(Kind.REQUESTS, again)).containsExactly(first, again);
-    assertThat(indexes(Kind.REQUESTS, arrival)).containsExactly(first, again);
+    assertThat(indexes(Kind.REPLIES)).containsExactly(majority);
   }
 
   @Test
@@ -102,21 +100,19 @@ class MessageActionsTest {
     int copy = run.after(1_000).deliver(request);
     int heard = run.deliverReply(run.reply(copy, PROMISE));
 
-    assertThat(indexes(Kind.DUPLICATE)).containsExactly(copy);
+    assertThat(indexes(Kind.ARRIVAL)).containsExactly(copy);
     assertThat(indexes(Kind.REPLIES)).containsExactly(heard);
   }
 
   @Test
-  void announcementHasNoStepForItsReplyOrDuplicateUnlessTheyAreEvidence() {
+  void announcementHasNoStepForItsReplyOrDuplicate() {
     int request = run.send(0, 1, new ChooseArgs(0, X), NONE);
     run.duplicate(request);
-    int heard = answer(request, new ChooseReply(true));
-    int copy = run.after(1_000).deliver(request);
+    answer(request, new ChooseReply(true));
+    run.after(1_000).deliver(request);
 
     assertThat(indexes(Kind.REPLIES)).isEmpty();
-    assertThat(indexes(Kind.DUPLICATE)).isEmpty();
-    assertThat(indexes(Kind.REPLIES, heard)).containsExactly(heard);
-    assertThat(indexes(Kind.DUPLICATE, copy)).containsExactly(copy);
+    assertThat(indexes(Kind.ARRIVAL)).isEmpty();
   }
 
   @Test
@@ -127,12 +123,11 @@ class MessageActionsTest {
     run.after(MessageActions.LATE);
     answer(requests[1], PROMISE);
     run.send(0, 1, new AcceptArgs(0, 3, X), answer(requests[2], PROMISE));
-    int surplus = answer(requests[3], PROMISE);
+    answer(requests[3], PROMISE);
 
     assertThat(actions(Kind.REPLIES))
         .map(action -> action.layer().arrows().stream().map(Arrow::from).toList())
         .containsExactly(List.of(1), List.of(2, 3));
-    assertThat(indexes(Kind.REPLIES, surplus)).hasSize(3).endsWith(surplus);
   }
 
   @Test

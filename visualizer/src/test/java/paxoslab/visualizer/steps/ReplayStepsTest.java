@@ -43,7 +43,7 @@ class ReplayStepsTest {
    docs:07-partition | 62 | 600 ms,heal | cut
    docs:09-forgetting | 73 | p2,done(0),forget,1 | propose
    docs:14-another-server | 1 | c0,append,s0 | retries
-   docs:14-another-server | 37 | s0,append,instance 0 | later
+   docs:14-another-server | 37 | Instance 0,s0,append | later
    docs:14-another-server | 90 | 494 ms,retries,s1 | all
    docs:14-another-server | 94 | append,completes | returns
    docs:14-another-server | 144 | get(k),returns "a" | completes
@@ -52,7 +52,7 @@ class ReplayStepsTest {
    labs/raft:03-next-leader | 69 | s1,times out,term 2 | lost
    labs/raft:03-next-leader | 84 | s1 leads term 2 | times out
    labs/raft:figure-8b-early-commit | 197 | 891 ms,s0 leads,s1 leads | down
-   labs/raft:figure-8b-early-commit | 361 | s1,s3,s4 | all
+   labs/raft:figure-8b-early-commit | 359 | s1,"old",s3 | all
    """)
   void aCaptionStatesItsStepsFacts(String run, int event, String facts, String untrue)
       throws IOException {

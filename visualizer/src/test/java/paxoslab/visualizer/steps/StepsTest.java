@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -111,9 +110,7 @@ class StepsTest {
     List<Step> story = list(Steps.of(run, LectureStops.NONE, new RunSources(files, false, false)));
 
     assertThat(story).map(step -> run.column(step.index())).isSorted();
-    assertThat(story.subList(0, story.size() - 2))
-        .flatMap(step -> step.text().boxes())
-        .isEqualTo(ProofPoint.of(violation, run));
+    assertThat(story.get(story.size() - 3).text().boxes()).isEqualTo(ProofPoint.of(violation, run));
     assertThat(story.get(story.size() - 2).text().violation()).isEqualTo(violation);
     assertThat(story.get(story.size() - 1).code().rows())
         .anyMatch(row -> row.marked() && row.number() == line.line());
@@ -143,7 +140,7 @@ class StepsTest {
       cause = b.after(500_000).timer(0, cause);
     }
 
-    assertThat(MessageActions.of(new Timeline(b.build()), new BitSet(), false))
+    assertThat(MessageActions.of(new Timeline(b.build()), List.of(), false))
         .map(Action::repetitions)
         .containsExactly(4);
   }

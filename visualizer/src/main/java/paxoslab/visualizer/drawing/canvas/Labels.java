@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing.canvas;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 
@@ -200,6 +201,16 @@ public final class Labels {
     double priority = ink == LATER && area.isDown() ? Double.NEGATIVE_INFINITY : rank;
     labels.add(new LabelSearch.Label(text, font, priority, anchor, null));
     inks.add(new Inks(ink, sketch.theme().ground()));
+  }
+
+  /** The number of labels so far. */
+  public int size() {
+    return labels.size();
+  }
+
+  /** Hides the labels that were added since there were {@code size}. They keep their places. */
+  public void hideFrom(int size) {
+    Collections.fill(inks.subList(size, inks.size()), new Inks(LATER, LATER));
   }
 
   private List<Point> place(List<Point> points) {

@@ -203,7 +203,11 @@ public record Sketch(DrawingOptions frame, TextMeasure measure, List<Mark> marks
     while (end > 0 && width(text.substring(0, end), font) > room) {
       end = text.lastIndexOf(' ', end - 1);
     }
-    return end <= 0 ? text.length() : end;
+    if (end > 0) {
+      return end;
+    }
+    // A word that is wider than the room, such as a long value, continues on the next line.
+    return Math.max(1, fitting(text, length -> text.substring(0, length), font, room).length());
   }
 
   public Drawing finish() {

@@ -47,7 +47,7 @@ public sealed interface Content {
   /** A run's events that have an effect. Those after the current one are faint. */
   enum Run implements Content {
     WHOLE,
-    /** Of a failing run, only as much of its proof as fits. */
+    /** Of a failing run, only the events that prove its violation. */
     PROOF
   }
 
@@ -96,13 +96,39 @@ public sealed interface Content {
     }
   }
 
+  /** A step of a run without notes. It adds a layer to those of the earlier steps. */
+  sealed interface Stepwise extends Content {
+    Layer earlier();
+
+    Layer current();
+
+    /** The Paxos instance of the table; -1 for the latest. */
+    int instance();
+
+    /** The same step while a class guesses the next event. */
+    Stepwise asking();
+  }
+
   /**
-   * A step of a run without notes, after the earlier steps of its page.
+   * A step of a failing run: the diagram of its violation, without all that comes later.
+   *
+   * @param verdict the event at which that diagram is complete
+   * @param last the last event that is revealed; -1 for none
+   */
+  record Reveal(int verdict, int last, Layer earlier, Layer current, int instance, boolean asks)
+      implements Stepwise {
+    @Override
+    public Reveal asking() {
+      return new Reveal(verdict, last, earlier, current, instance, true);
+    }
+  }
+
+  /**
+   * Any other step or event, after the earlier steps of its page.
    *
    * @param axis the places of all events of the page
    * @param lanes the lanes that the page needs
    * @param numbers by event, its number in the violation's proof
-   * @param instance the Paxos instance of the table; -1 for the latest
    */
   record Replay(
       Axis axis,
@@ -112,12 +138,13 @@ public sealed interface Content {
       Map<Integer, Integer> numbers,
       int instance,
       boolean asks)
-      implements Content {
+      implements Stepwise {
     @Override
     public BitSet events() {
       return earlier.and(current).events();
     }
 
+    @Override
     public Replay asking() {
       return new Replay(axis, lanes, earlier, current, Map.of(), instance, true);
     }

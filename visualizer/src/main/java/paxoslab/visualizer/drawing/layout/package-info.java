@@ -1,9 +1,9 @@
 /**
- * Decides which events of a run a diagram shows, and in which columns. It doesn't deal in pixels.
+ * Decides which events of a run a diagram shows, in which columns, and at which step.
  *
- * <p>Imports {@code trace}, {@code visualizer.playback}, {@code visualizer.playback.file}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.selection}, {@code
- * visualizer.playback.state}.
+ * <p>Imports {@code trace}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
+ * visualizer.playback.file}, {@code visualizer.playback.narration}, {@code
+ * visualizer.playback.selection}, {@code visualizer.playback.state}.
  *
  * <pre>{@code
  * Content excerpt = new Content.Excerpt(events);

@@ -84,20 +84,23 @@ public final class Selection {
     return (BitSet) all.clone();
   }
 
-  /**
-   * The events that prove a violation, in versions from the fullest to the shortest. A diagram
-   * takes the first for which it has room.
-   */
-  public List<BitSet> proof(Finding finding) {
+  /** The events in the diagram of a violation. */
+  public BitSet proof(Finding finding) {
+    if (fixedEvents.isPresent()) {
+      return all();
+    }
     Evidence evidence = Evidence.of(finding, timeline);
     // Cached, because this is called whenever the user moves to another event.
-    List<BitSet> versions =
+    BitSet events =
         timeline.cached(
-            List.of(Selection.class, finding, evidence), () -> proof(finding, evidence));
-    return versions.stream().map(events -> (BitSet) events.clone()).toList();
+            List.of(Selection.class, finding, evidence),
+            () ->
+                new ViolationPicture(finding, timeline).select(proofCandidates(finding, evidence)));
+    return (BitSet) events.clone();
   }
 
-  private List<BitSet> proof(Finding finding, Evidence evidence) {
+  /** The evidence with its causes, in versions from the fullest to the shortest. */
+  private List<BitSet> proofCandidates(Finding finding, Evidence evidence) {
     Set<Integer> proof = evidence.numbers().keySet();
     Optional<BitSet> captioned = ProofEvents.of(finding, timeline);
     if (captioned.isPresent() || relevance.isSelfContained(evidence)) {
@@ -135,9 +138,12 @@ public final class Selection {
         .map(events -> (BitSet) events.clone());
   }
 
-  /** True if {@code events} equals {@link #steps()}. */
+  /** True for {@link #steps()}, and for the diagram that completes them. */
   public boolean areSteps(@Nullable BitSet events) {
-    return steps().filter(its -> its.equals(events)).isPresent();
+    BitSet steps = steps().orElse(null);
+    return steps != null
+        && (steps.equals(events)
+            || proof(Findings.main(timeline.trace()).orElseThrow()).equals(events));
   }
 
   /** The given events with their requests and replies. */
@@ -156,7 +162,9 @@ public final class Selection {
   /** The servers that need no lane in a diagram of these events. */
   public List<Integer> idle(BitSet events) {
     if (areSteps(events)) {
-      return bystanders(events);
+      List<Integer> idle = new ArrayList<>(bystanders(events));
+      idle.removeAll(events.stream().map(timeline::lane).boxed().toList());
+      return idle;
     }
     Set<Integer> busy = new HashSet<>(events.stream().map(timeline::lane).boxed().toList());
     timeline.arrows().stream().filter(a -> events.get(a.start())).forEach(a -> busy.add(a.to()));

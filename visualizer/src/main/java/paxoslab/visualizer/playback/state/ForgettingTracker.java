@@ -4,6 +4,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.api.SeqArgs;
 import paxoslab.diagnose.Names;
@@ -77,6 +78,20 @@ public final class ForgettingTracker {
   /** A peer's last result of {@code min()} up to an event; {@link #MIN_UNKNOWN} for none. */
   public int min(int index, int lane) {
     return min.at(index, lane);
+  }
+
+  /** The index of each peer's last call of done up to an event. */
+  public IntStream lastDoneCalls(int index) {
+    return timeline.peerLanes().stream()
+        .flatMap(
+            lane ->
+                timeline
+                    .last(
+                        index,
+                        lane,
+                        event -> event instanceof TraceEvent.Call call && call.op().equals("done"))
+                    .stream())
+        .mapToInt(call -> timeline.indexOf(call.id()));
   }
 
   /** True if the run is about forgetting at an event: done and min then matter more than votes. */

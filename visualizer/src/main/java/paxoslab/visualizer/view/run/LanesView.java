@@ -266,7 +266,7 @@ public final class LanesView extends CanvasView {
 
   /** What is drawn. A page of steps can't be zoomed or unfolded, but the run can. */
   public Content content() {
-    boolean paged = content instanceof Content.Replay || content instanceof Content.Lecture;
+    boolean paged = content instanceof Content.Stepwise || content instanceof Content.Lecture;
     return paged && (zoom != 1 || opened != null) ? Content.Run.WHOLE : content;
   }
 
@@ -311,8 +311,7 @@ public final class LanesView extends CanvasView {
         .filter(
             found ->
                 timeline.indexOf(found.at()) == index
-                    || Selection.of(timeline).proof(found).stream()
-                        .anyMatch(events -> events.get(index)))
+                    || Selection.of(timeline).proof(found).get(index))
         .isPresent();
   }
 

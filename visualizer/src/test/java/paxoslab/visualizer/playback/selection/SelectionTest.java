@@ -66,10 +66,9 @@ class SelectionTest {
     Timeline run =
         new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(failed)));
 
-    for (BitSet version : Selection.of(run).proof(failed)) {
-      assertThat(run.arrows().stream().filter(a -> a.from() == 2 && version.get(a.start())))
-          .hasSizeGreaterThan(1);
-    }
+    BitSet proof = Selection.of(run).proof(failed);
+    assertThat(run.arrows().stream().filter(a -> a.from() == 2 && proof.get(a.start())))
+        .hasSizeGreaterThan(1);
   }
 
   @Test
@@ -87,11 +86,10 @@ class SelectionTest {
     Timeline run =
         new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(stall)));
 
-    for (BitSet version : Selection.of(run).proof(stall)) {
-      assertThat(run.arrows().stream().filter(a -> version.get(a.start()) && version.get(a.end())))
-          .hasSizeBetween(4, 12)
-          .allMatch(arrow -> arrow.from() == 0 || arrow.to() == 0);
-    }
+    BitSet proof = Selection.of(run).proof(stall);
+    assertThat(run.arrows().stream().filter(a -> proof.get(a.start()) && proof.get(a.end())))
+        .hasSizeBetween(4, 12)
+        .allMatch(arrow -> arrow.from() == 0 || arrow.to() == 0);
   }
 
   @Test
@@ -118,7 +116,7 @@ class SelectionTest {
     b.deliverReply(rejection);
     b.deliver(b.send(0, 1, new PrepareArgs(0, 1), TraceEvent.NONE));
 
-    assertThat(stall(b, 0)).allMatch(version -> version.get(own) && version.get(rejection));
+    assertThat(stall(b, 0).stream()).contains(own, rejection);
   }
 
   @Test
@@ -128,7 +126,7 @@ class SelectionTest {
     b.send(0, 2, new PrepareArgs(0, 1), TraceEvent.NONE);
     int heard = b.deliver(b.send(0, 1, new PrepareArgs(0, 1), TraceEvent.NONE));
 
-    assertThat(stall(b, 2)).allMatch(version -> version.get(heard));
+    assertThat(stall(b, 2).stream()).contains(heard);
   }
 
   @Test
@@ -145,14 +143,13 @@ class SelectionTest {
     Timeline run =
         new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(stall)));
 
-    for (BitSet version : selection(run).proof(stall)) {
-      assertThat(run.arrows().stream().filter(a -> version.get(a.start()) && version.get(a.end())))
-          .containsExactlyElementsOf(run.arrows().subList(4, 8));
-    }
+    BitSet proof = selection(run).proof(stall);
+    assertThat(run.arrows().stream().filter(a -> proof.get(a.start()) && proof.get(a.end())))
+        .containsExactlyElementsOf(run.arrows().subList(4, 8));
   }
 
   /** The proofs of an expectation that names a node, and fails at the end of a run. */
-  private static List<BitSet> stall(TraceBuilder b, int named) {
+  private static BitSet stall(TraceBuilder b, int named) {
     int last = b.timer(0, TraceEvent.NONE);
     Trace trace = b.build();
     String text = "no decision near " + trace.header().nodes().get(named).name();
@@ -176,9 +173,8 @@ class SelectionTest {
     b.finding("exception-escaped", last, 0, "An exception escaped.", List.of());
     Timeline run = new Timeline(b.build());
 
-    for (BitSet version : selection(run).proof(run.trace().findings().get(0))) {
-      assertThat(version.stream()).contains(own, crash);
-    }
+    BitSet proof = selection(run).proof(run.trace().findings().get(0));
+    assertThat(proof.stream()).contains(own, crash);
   }
 
   @Test

@@ -1,0 +1,81 @@
+package paxoslab.visualizer.drawing.layout;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Labels;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.playback.Arrow;
+
+/**
+ * Hides the part of a violation's diagram that a step hasn't reached. The painters always lay out
+ * the whole diagram, and the curtain discards their marks, so nothing moves between steps.
+ *
+ * @param step null if nothing is hidden
+ */
+public record Curtain(Sketch sketch, Labels labels, Content.@Nullable Reveal step) {
+  /** The opacity of the veil, as the alpha channel of a colour. */
+  private static final int VEIL = 0xb0000000;
+
+  /** True if the verdict is visible, and with it all that is red. */
+  public boolean isOpen() {
+    return step == null;
+  }
+
+  public boolean reveals(int index) {
+    return step == null || index <= step.last();
+  }
+
+  public boolean reveals(Arrow arrow) {
+    return step == null || isCurrent(arrow) || contains(step.earlier(), arrow);
+  }
+
+  /** True for a message that the step's caption describes. */
+  public boolean isCurrent(Arrow arrow) {
+    return step != null && contains(step.current(), arrow);
+  }
+
+  /** True for an event whose symbol the step's caption describes. */
+  public boolean isCurrent(int index) {
+    return step != null && step.current().points().contains(index);
+  }
+
+  /** A diagram may draw a message without its end, so the ends aren't compared. */
+  private static boolean contains(Layer layer, Arrow arrow) {
+    return layer.arrows().stream()
+        .anyMatch(other -> other.start() == arrow.start() && other.copy() == arrow.copy());
+  }
+
+  /** Runs a painter whose marks and labels are visible from an event on. */
+  public void from(int index, Runnable painter) {
+    when(reveals(index), painter);
+  }
+
+  public void atVerdict(Runnable painter) {
+    when(isOpen(), painter);
+  }
+
+  /** Runs a painter. Labels that aren't visible still keep their places free. */
+  public void when(boolean visible, Runnable painter) {
+    List<Mark> marks = sketch.marks();
+    int earlierMarks = marks.size();
+    int earlierLabels = labels.size();
+    painter.run();
+    if (!visible) {
+      marks.subList(earlierMarks, marks.size()).clear();
+      labels.hideFrom(earlierLabels);
+    }
+  }
+
+  /**
+   * Dims the lanes from an edge on, and so the rest of what lasts, such as a term or a partition.
+   */
+  public void drawVeil(Box lanes, double edge) {
+    if (edge < lanes.right()) {
+      int ink = (sketch.theme().ground() & 0xffffff) | VEIL;
+      sketch.box(
+          new Box(edge, lanes.y() - 1, lanes.right() - edge + 1, lanes.height() + 2), 0, ink);
+    }
+  }
+}

@@ -1,0 +1,157 @@
+package paxoslab.visualizer.steps;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * Shortens a passing run. It keeps each action that has a new {@link Trait}, with the rest of its
+ * {@linkplain Episodes episode}, and folds the others into steps that count them.
+ *
+ * <p>After a fault, progress is news again, because it shows how the system copes. The digest
+ * follows as many faults in this way as it has room for. Of the later ones it keeps the first of
+ * each kind.
+ */
+final class RunDigest {
+  /** A class can follow this many steps. A run with many kinds of episodes may still have more. */
+  private static final int MAX_STEPS = 40;
+
+  /** A run with so few actions is shown whole, because its repetitions are its point. */
+  private static final int MAX_UNFOLDED = 24;
+
+  private static final int MAX_FOLLOWED_FAULTS = 6;
+
+  /** A fold draws only its last few events. */
+  private static final int MAX_FOLD_SYMBOLS = 3;
+
+  private final Timeline run;
+  private final List<Action> actions;
+  private final List<List<Trait>> traits;
+  private final Episodes episodes;
+
+  private RunDigest(List<Action> actions, Timeline run) {
+    this.run = run;
+    this.actions = actions;
+    this.traits = actions.stream().map(action -> Trait.allOf(action, run)).toList();
+    this.episodes = new Episodes(actions, run);
+  }
+
+  static List<Action> of(List<Action> actions, Timeline run) {
+    return actions.size() <= MAX_UNFOLDED ? actions : new RunDigest(actions, run).fullestThatFits();
+  }
+
+  private List<Action> fullestThatFits() {
+    long faults = actions.stream().filter(this::isFault).count();
+    List<Action> digest = actions;
+    for (long followed = Math.min(faults, MAX_FOLLOWED_FAULTS); followed >= 0; followed--) {
+      for (Set<Trait.Kind> ignored : List.of(Set.<Trait.Kind>of(), Set.of(Trait.Kind.MISHAP))) {
+        digest = fold(select(followed, ignored));
+        if (InstanceOrder.of(digest, run).size() < MAX_STEPS) {
+          return digest;
+        }
+      }
+    }
+    return digest;
+  }
+
+  private boolean isFault(Action action) {
+    return action.kind() == Action.Kind.FAULT && NodeActions.isFault(run.event(action.index()));
+  }
+
+  /** The positions of the actions to show. Faults at the same time count as one. */
+  private BitSet select(long followedFaults, Set<Trait.Kind> ignored) {
+    BitSet shown = new BitSet();
+    Set<Trait> seen = new HashSet<>();
+    Set<Long> faultTimes = new HashSet<>();
+    for (int position = 0; position < actions.size(); position++) {
+      Action action = actions.get(position);
+      if (isFault(action)) {
+        faultTimes.add(run.time(action.index()));
+        if (faultTimes.size() <= followedFaults) {
+          shown.set(position);
+          seen.removeIf(trait -> trait.kind() == Trait.Kind.PROGRESS);
+        }
+      }
+      boolean news =
+          position > 0
+              && shown.get(position - 1)
+              && ActionGroup.isAlike(
+                  run.event(actions.get(position - 1).index()), run.event(action.index()));
+      for (Trait trait : traits.get(position)) {
+        news |= !ignored.contains(trait.kind()) && !seen.contains(trait);
+      }
+      if (news) {
+        episodes.add(position, shown).forEach(added -> seen.addAll(traits.get(added)));
+      }
+    }
+    return shown;
+  }
+
+  /** The shown actions, with folds between them for the others. */
+  private List<Action> fold(BitSet shown) {
+    List<Action> digest = new ArrayList<>();
+    List<Action> skipped = new ArrayList<>();
+    boolean skipsFault = false;
+    boolean skipsProgress = false;
+    int lastShown = 0;
+    for (int position = 0; position < actions.size(); position++) {
+      Action action = actions.get(position);
+      if (!shown.get(position)) {
+        skipped.add(action);
+        skipsFault |= isFault(action);
+        skipsProgress |=
+            traits.get(position).stream().anyMatch(trait -> trait.kind() == Trait.Kind.PROGRESS);
+        continue;
+      }
+      // A skipped fault may explain the very next action. Other folds wait for a new episode.
+      boolean beginsEpisode =
+          action.kind() == Action.Kind.FAULT
+              || run.event(action.index()) instanceof TraceEvent.Call;
+      if (skipsFault
+          || (skipsProgress && beginsEpisode)
+          || followsSkippedAttempts(action, skipped, lastShown)) {
+        digest.add(foldOf(skipped, lastShown));
+        skipped.clear();
+        skipsFault = false;
+        skipsProgress = false;
+      }
+      digest.add(action);
+      lastShown = action.index();
+    }
+    if (!skipped.isEmpty()) {
+      digest.add(foldOf(skipped, lastShown));
+    }
+    return digest;
+  }
+
+  /** True for a ballot or an election that would seem to follow a silence. */
+  private boolean followsSkippedAttempts(Action action, List<Action> skipped, int lastShown) {
+    return action.isAttempt(run)
+        && run.time(action.index()) - run.time(lastShown) >= StepCaptions.LONG_WAIT
+        && skipped.stream()
+            .anyMatch(
+                earlier ->
+                    earlier.index() > lastShown
+                        && earlier.isAttempt(run)
+                        && earlier.instance(run) == action.instance(run));
+  }
+
+  private Action foldOf(List<Action> skipped, int lastShown) {
+    List<Integer> symbols =
+        skipped.stream()
+            .flatMap(action -> action.layer().points().stream())
+            .filter(index -> index > lastShown && !(run.event(index) instanceof TraceEvent.Call))
+            .toList();
+    Layer layer =
+        new Layer(
+            List.of(),
+            symbols.subList(Math.max(0, symbols.size() - MAX_FOLD_SYMBOLS), symbols.size()));
+    int index = symbols.isEmpty() ? lastShown : symbols.get(symbols.size() - 1);
+    return new Action(Action.Kind.FOLD, index, -1, layer, 0, List.copyOf(skipped));
+  }
+}

@@ -1,0 +1,160 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.api.PrepareReply;
+import paxoslab.api.SeqArgs;
+import paxoslab.diagnose.TraceIndex;
+import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.wire.Messages;
+
+/** Compares the order and the captions of steps with happened-before, computed from the trace. */
+final class StepOrderAudit {
+  private static final Pattern SUBJECT =
+      Pattern.compile("^(?:[^:]*: )?(\\w+) (?!is |has crashed|and |can't )");
+
+  private final Trace trace;
+  private final TraceIndex lookUp;
+  private final List<Step> steps;
+  private final List<String> problems = new ArrayList<>();
+
+  /** By an event's id, the number of the first step that describes it. */
+  private final Map<Integer, Integer> stepOf = new HashMap<>();
+
+  StepOrderAudit(Trace trace, List<Step> steps) {
+    this.trace = trace;
+    this.lookUp = new TraceIndex(trace);
+    this.steps = steps;
+    for (int number = 0; number < steps.size(); number++) {
+      Step step = steps.get(number);
+      for (int index : step.text().violation() == null ? step.events() : List.<Integer>of()) {
+        TraceEvent event = trace.events().get(index);
+        // A step at the end of a message also has its beginning, without describing that.
+        if (!(event instanceof TraceEvent.Reply || event instanceof TraceEvent.Deliver)
+            || index == step.index()) {
+          stepOf.putIfAbsent(event.id(), number);
+        }
+      }
+    }
+  }
+
+  List<String> problems() {
+    checkOrder();
+    checkPromises();
+    steps.stream()
+        .skip(1)
+        .filter(step -> step.text().violation() == null)
+        .forEach(this::checkSubjectIsUp);
+    return problems;
+  }
+
+  /** Carries the highest step number along each node and message, like a Lamport clock. */
+  private void checkOrder() {
+    Map<Integer, Integer> clockOfEvent = new HashMap<>();
+    Map<Integer, Map<Integer, Integer>> clocksOfNode = new HashMap<>();
+    for (TraceEvent event : trace.events()) {
+      int instance = independentInstance(event);
+      Integer own = stepOf.get(event.id());
+      Map<Integer, Integer> clocks =
+          event.peer() < 0
+              ? new HashMap<>()
+              : clocksOfNode.computeIfAbsent(event.peer(), any -> new HashMap<>());
+      int clock =
+          Math.max(
+              clockOfEvent.getOrDefault(event.send(), 0),
+              Math.max(clocks.getOrDefault(instance, 0), clocks.getOrDefault(-1, 0)));
+      if (own != null) {
+        int past = instance < 0 ? clocks.values().stream().reduce(clock, Math::max) : clock;
+        // A node may interleave the requests of two broadcasts, and neither causes the other.
+        boolean interleaved =
+            event instanceof TraceEvent.Send
+                && trace.events().get(steps.get(past).index()) instanceof TraceEvent.Send other
+                && other.t() == event.t()
+                && other.from() == event.peer();
+        if (own < past && !interleaved) {
+          problems.add(
+              "order: '%s' at event %d precedes '%s'"
+                  .formatted(caption(own), event.id(), caption(past)));
+        }
+        clock = Math.max(clock, own);
+      }
+      clocks.put(instance, clock);
+      clockOfEvent.put(event.id(), clock);
+    }
+  }
+
+  /** A passing run of Paxos alone may be shown instance by instance. Returns -1 for all else. */
+  private int independentInstance(TraceEvent event) {
+    if (!trace.findings().isEmpty() || trace.header().peers() < trace.header().nodes().size()) {
+      return -1;
+    } else if (event instanceof TraceEvent.Call call) {
+      return call.op().equals("start") ? call.seq() : -1;
+    } else if (event instanceof TraceEvent.Result result) {
+      return result.seq();
+    }
+    return lookUp
+        .request(event)
+        .map(TraceEvent.Send::msg)
+        .filter(request -> !(request instanceof SeqArgs))
+        .map(Messages::seq)
+        .orElse(-1);
+  }
+
+  /** An accept follows its promises from other peers; in a failing run, if it is numbered. */
+  private void checkPromises() {
+    Map<List<Object>, Map<Integer, Boolean>> shownByVoter = new HashMap<>();
+    for (TraceEvent event : trace.events()) {
+      if (event instanceof TraceEvent.DeliverReply arrival
+          && arrival.from() != arrival.to()
+          && lookUp.reply(event).orElseThrow().msg() instanceof PrepareReply promise
+          && promise.ok()) {
+        shownByVoter
+            .computeIfAbsent(
+                List.of(event.peer(), lookUp.request(event).orElseThrow().msg()),
+                any -> new HashMap<>())
+            .merge(arrival.from(), stepOf.containsKey(event.id()), Boolean::logicalOr);
+      } else if (event instanceof TraceEvent.Send send
+          && send.msg() instanceof AcceptArgs accept
+          && stepOf.containsKey(send.id())) {
+        Map<Integer, Boolean> voters =
+            shownByVoter.remove(
+                List.<Object>of(send.from(), new PrepareArgs(accept.seq(), accept.n())));
+        boolean matters =
+            trace.findings().isEmpty()
+                || steps.get(steps.size() - 1).events().contains(lookUp.atOrBefore(send.id()));
+        if (matters && voters != null && voters.containsValue(false)) {
+          problems.add("majority: promises are missing before " + caption(stepOf.get(send.id())));
+        }
+      }
+    }
+  }
+
+  private void checkSubjectIsUp(Step step) {
+    Matcher subject = SUBJECT.matcher(step.text().sentence());
+    if (!subject.find()) {
+      return;
+    }
+    for (int index = step.index(); index >= 0; index--) {
+      TraceEvent event = trace.events().get(index);
+      if ((event instanceof TraceEvent.Kill || event instanceof TraceEvent.Restart)
+          && lookUp.name(event.peer()).equals(subject.group(1))) {
+        if (event instanceof TraceEvent.Kill && !step.events().contains(index)) {
+          problems.add("crashed: " + step.text().sentence());
+        }
+        return;
+      }
+    }
+  }
+
+  private String caption(int number) {
+    return steps.get(number).text().sentence();
+  }
+}

@@ -1,0 +1,185 @@
+package paxoslab.visualizer.drawing;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.image.ImagePainter;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.steps.Step;
+
+/** Compares the diagrams of steps with each other, and with the trace's times and operations. */
+final class StepPictureAudit {
+  /** The room that a presentation at 1280 by 720 leaves for the diagram. */
+  private static final DrawingOptions SLIDE = new DrawingOptions(1280, 520, Theme.DARK, 1.3);
+
+  /** In pixels, how far a bar may lie from its call and its result. */
+  private static final double BAR_TOLERANCE = 12;
+
+  private final Timeline run;
+  private final Diagram diagram;
+  private final List<String> problems = new ArrayList<>();
+  private final List<Interval> operations = new ArrayList<>();
+
+  /** An operation, by the indexes of its events. A pending one ends after the run. */
+  private record Interval(int client, int call, int result) {
+    boolean overlaps(Interval other) {
+      return call < other.result && other.call < result;
+    }
+  }
+
+  StepPictureAudit(Timeline run) {
+    this.run = run;
+    this.diagram = new Diagram(run, ImagePainter.measure());
+    Map<Integer, Integer> calls = new HashMap<>();
+    for (int index = 0; index < run.size(); index++) {
+      if (run.event(index) instanceof TraceEvent.Call call && call.isStores()) {
+        calls.put(call.peer(), index);
+      } else if (run.event(index) instanceof TraceEvent.Result result && result.isStores()) {
+        operations.add(new Interval(result.peer(), calls.remove(result.peer()), index));
+      }
+    }
+    calls.forEach((client, call) -> operations.add(new Interval(client, call, run.size())));
+  }
+
+  List<String> problems(List<Step> steps) {
+
+    DiagramLayout previous = null;
+    for (Step step : steps) {
+      DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
+      checkVisible(step, layout);
+      checkLabels(step, layout);
+      checkBars(step, layout);
+      checkTimes(step, layout);
+      if (previous != null) {
+        checkOnlyAdds(step, previous, layout);
+      }
+      previous = step.diagram() instanceof Content.Reveal ? layout : null;
+    }
+    return problems;
+  }
+
+  private void require(boolean holds, String problem, Step step) {
+    if (!holds) {
+      problems.add("%s: at %d, %s".formatted(problem, step.index(), step.text().sentence()));
+    }
+  }
+
+  private void checkVisible(Step step, DiagramLayout layout) {
+    if (step.diagram() instanceof Content.Stepwise content) {
+      require(
+          !layout.view().dense() && step.events().stream().allMatch(layout.view()::shows),
+          "out of sight",
+          step);
+      require(
+          content instanceof Content.Replay
+              || layout.drawing().marks().stream()
+                  .noneMatch(mark -> mark.ink() == SLIDE.theme().violation()),
+          "red before the verdict",
+          step);
+      for (Arrow arrow : content.current().arrows()) {
+        require(
+            arrow.loopback()
+                || layout.routes().stream()
+                    .anyMatch(route -> route.arrow().start() == arrow.start()),
+            "arrow missing",
+            step);
+      }
+    }
+  }
+
+  /** On a page, each message of the step has its label. */
+  private void checkLabels(Step step, DiagramLayout layout) {
+    if (step.diagram() instanceof Content.Replay page) {
+      for (Arrow arrow : page.current().arrows()) {
+        require(
+            layout.labels().stream()
+                .anyMatch(label -> label.text().contains(MessageLabel.of(arrow, run).text())),
+            "label missing",
+            step);
+      }
+    }
+  }
+
+  private void checkOnlyAdds(Step step, DiagramLayout previous, DiagramLayout layout) {
+    require(layout.routes().containsAll(previous.routes()), "arrow moves", step);
+    require(layout.labels().containsAll(previous.labels()), "label moves", step);
+    require(discs(layout).containsAll(discs(previous)), "disc moves", step);
+    if (step.text().violation() != null) {
+      require(previous.routes().containsAll(layout.routes()), "verdict adds an arrow", step);
+      require(discs(previous).containsAll(discs(layout)), "verdict adds a disc", step);
+    }
+  }
+
+  private static List<Point> discs(DiagramLayout layout) {
+    return layout.drawing().marks(Mark.Disc.class).stream()
+        .filter(disc -> disc.radius() == Sizes.DISC * SLIDE.scale())
+        .map(Mark.Disc::centre)
+        .toList();
+  }
+
+  private void checkBars(Step step, DiagramLayout layout) {
+    double height = Math.min(Sizes.BAR * SLIDE.scale(), layout.laneHeight() * 0.8);
+    List<Mark.Box> bars =
+        layout.drawing().marks(Mark.Box.class).stream()
+            .filter(
+                box ->
+                    box.height() == height
+                        && box.width() > 0
+                        && !operationsAt(box, layout).isEmpty())
+            .toList();
+    for (Mark.Box first : bars) {
+      for (Mark.Box second : bars) {
+        if (first != second && first.x() <= second.x() && second.x() < first.x() + first.width()) {
+          List<Interval> others = operationsAt(second, layout);
+          require(
+              first.y() != second.y()
+                  && operationsAt(first, layout).stream()
+                      .anyMatch(operation -> others.stream().anyMatch(operation::overlaps)),
+              "bars overlap",
+              step);
+        }
+      }
+    }
+  }
+
+  /** The operations that a bar may stand for. */
+  private List<Interval> operationsAt(Mark.Box bar, DiagramLayout layout) {
+    double inside = bar.x() + Math.min(bar.width() / 2, 2 * BAR_TOLERANCE);
+    return operations.stream()
+        .filter(
+            operation ->
+                Math.abs(layout.y(operation.client).orElse(-1) - bar.y() - bar.height() / 2) < 1)
+        .filter(
+            operation ->
+                layout.x(operation.call) - BAR_TOLERANCE <= bar.x() + bar.width() / 2
+                    && inside <= layout.x(operation.result) + BAR_TOLERANCE)
+        .toList();
+  }
+
+  /** An event right above the beginning of a time label happened at that time. */
+  private void checkTimes(Step step, DiagramLayout layout) {
+    for (Mark.Words label : layout.drawing().marks(Mark.Words.class)) {
+      if (label.left().y() > layout.view().area().bottom()
+          && label.text().matches("[\\d.,]+ m?s")) {
+        double tick = label.left().x() + 10 * SLIDE.scale();
+        for (int index : step.events()) {
+          require(
+              Math.abs(layout.x(index) - tick) > 1
+                  || label.text().equals(VirtualTime.precise(run.time(index))),
+              "wrong time",
+              step);
+        }
+      }
+    }
+  }
+}
