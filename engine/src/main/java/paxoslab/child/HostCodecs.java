@@ -147,7 +147,8 @@ public final class HostCodecs {
           record(Stimulus.AuditTexts.class, BOOL),
           record(Stimulus.CompareTwins.class, BOOL),
           record(Stimulus.HoldTasks.class, INT),
-          record(Stimulus.Unbatched.class));
+          record(Stimulus.Unbatched.class),
+          record(Stimulus.LateTick.class, INT, LONG));
 
   private static final Codec<@Nullable String> LINE = optional(text(LONGEST_LINE));
 

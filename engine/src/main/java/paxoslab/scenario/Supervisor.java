@@ -148,12 +148,13 @@ public final class Supervisor implements Consumer<TraceEvent> {
   }
 
   /**
-   * The number of events that count against the limits: no output and no replication by a base, but
-   * those that slowed loops would have had.
+   * The number of events that count against the limits: no output, idle ticks or replication by a
+   * base, but those that slowed loops would have had.
    */
   long load() {
-    long all = world == null ? events.size() : world.length() + world.loops.skippedEvents();
-    return all - base.excused();
+    // A base's allowance already includes its servers' ticks.
+    int excused = Math.max(base.excused(), world().freeTicks());
+    return world().length() + world().loops.skippedEvents() - excused;
   }
 
   private World world() {

@@ -261,7 +261,7 @@ final class Traffic {
     }
     TraceEvent event =
         journal.add(new TraceEvent.Timer(journal.next(), journal.now(), ring.peer(), ring.setBy()));
-    return new PendingStimulus(ring.peer(), new Stimulus.TimerFired(ring.timer()), event.id());
+    return new PendingStimulus(ring.peer(), world.idle.stimulusFor(ring), event.id());
   }
 
   private @Nullable PendingStimulus drop(int event, Why why) {

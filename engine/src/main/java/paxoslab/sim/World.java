@@ -463,6 +463,11 @@ public final class World implements AutoCloseable {
     return idle.wasNoticed();
   }
 
+  /** The idle wake-ups of polling loops so far that don't count against the limits on events. */
+  public int freeTicks() {
+    return idle.freeTicks();
+  }
+
   public @Nullable PeerFault fault() {
     return loop.fault();
   }

@@ -34,6 +34,7 @@ public final class LocalHost implements Host, Host.InThisJvm {
   private final TextAudit texts;
   private final Messenger messenger;
   private final PeerDisk disk;
+  private final MissedTicks missedTicks;
   private final Runnable asking = this::askPeer;
   private @Nullable StudentObjects resident;
 
@@ -72,12 +73,14 @@ public final class LocalHost implements Host, Host.InThisJvm {
     this.texts = new TextAudit(stage::collectGarbage, loaded::keeper);
     this.messenger = new Messenger(node, runtime, loaded, audit, texts, this::resident);
     this.disk = new PeerDisk(node, runtime);
+    this.missedTicks = new MissedTicks(node);
     node.guard.connect(runtime);
   }
 
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
     node.now = nowMicros;
+    missedTicks.beginTurn(nowMicros);
     node.effects.limits.newTurn();
     if (node.over()) {
       return;
@@ -97,6 +100,8 @@ public final class LocalHost implements Host, Host.InThisJvm {
       messenger.noReply(n);
     } else if (stimulus instanceof Stimulus.TimerFired t) {
       node.fire(t.timer());
+    } else if (stimulus instanceof Stimulus.LateTick tick) {
+      missedTicks.fireFirst(tick);
     } else if (stimulus instanceof Stimulus.Start s) {
       node.watches.touch(s.seq());
       Object value = node.marshal.toObject(s.value());
@@ -193,7 +198,11 @@ public final class LocalHost implements Host, Host.InThisJvm {
               List.of(),
               Cause.TOO_MANY_WAIT.id()));
     }
-    return node.tasks.next(node.over());
+    Task next = node.tasks.next(node.over());
+    while (next == null && missedTicks.fireNext()) {
+      next = node.tasks.next(node.over());
+    }
+    return next;
   }
 
   @Override

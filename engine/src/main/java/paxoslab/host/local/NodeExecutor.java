@@ -217,6 +217,12 @@ final class NodeExecutor {
     effects.add(new Effect.SetTimer(timer, micros));
   }
 
+  /** Hides the latest timer from the simulator and frees its number; the caller must fire it. */
+  void withdraw(Effect.SetTimer latest) {
+    effects.soFar().remove(latest);
+    nextTimer--;
+  }
+
   /** Requests a disk sync, whose completion arrives as a timer stimulus. */
   void sync(Runnable action, @Nullable String at) {
     int timer = nextTimer++;

@@ -49,6 +49,11 @@ final class TurnEffects {
     return effects;
   }
 
+  /** The turn's effect so far, not counting output; null if there are none or several. */
+  @Nullable Effect onlyEffect() {
+    return effects.size() - logged == 1 ? Effect.withoutOutput(effects).get(0) : null;
+  }
+
   List<Effect> take() {
     List<Effect> turn = dead && !faulted ? new ArrayList<>() : effects;
     effects = new ArrayList<>();

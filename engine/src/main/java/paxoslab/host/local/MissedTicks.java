@@ -1,0 +1,57 @@
+package paxoslab.host.local;
+
+import paxoslab.host.Effect;
+import paxoslab.host.Limits;
+import paxoslab.host.Stimulus;
+
+/**
+ * Runs the ticks that a polling loop has missed, all in one turn. They need no thread switch, event
+ * or message to the grader, which cost far more than a tick's own code.
+ */
+final class MissedTicks {
+  private final NodeExecutor node;
+
+  /** The time of the current turn. */
+  private long turnTime;
+
+  /** The time of the previous turn; the node's clock must not fall below it. */
+  private long previousTurnTime;
+
+  /** When the latest tick was due; equal to {@link #turnTime} if none is missing. */
+  private long tickTime;
+
+  MissedTicks(NodeExecutor node) {
+    this.node = node;
+  }
+
+  void beginTurn(long nowMicros) {
+    previousTurnTime = turnTime;
+    turnTime = nowMicros;
+    tickTime = nowMicros;
+  }
+
+  void fireFirst(Stimulus.LateTick tick) {
+    tickTime = turnTime - tick.lateMicros();
+    fire(tick.timer());
+  }
+
+  /** Fires the next tick if it is due and the loop has only slept again; otherwise false. */
+  boolean fireNext() {
+    if (tickTime < turnTime
+        && !node.over()
+        && node.effects.onlyEffect() instanceof Effect.SetTimer next
+        && next.micros() >= Limits.MIN_TICK_MICROS
+        && next.micros() <= turnTime - tickTime) {
+      node.withdraw(next);
+      tickTime += next.micros();
+      fire(next.timer());
+      return true;
+    }
+    return false;
+  }
+
+  private void fire(int timer) {
+    node.now = Math.max(previousTurnTime, tickTime);
+    node.fire(timer);
+  }
+}
