@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.config.ProjectRoot;
+import paxoslab.solution.SolutionCompiler;
 
 /** The freedoms that one generated peer uses. */
 record Combination(Set<Freedom> freedoms) {
@@ -33,7 +34,10 @@ record Combination(Set<Freedom> freedoms) {
         drawn.remove(Freedom.LEARNS_FROM_PROMISES);
       }
     } else {
-      drawn.removeIf(freedom -> freedom.compareTo(Freedom.DURABLE) > 0);
+      drawn.removeAll(EnumSet.range(Freedom.DURABLE, Freedom.DELETES_AFTER_SYNC));
+    }
+    if (!drawn.contains(Freedom.POLLS)) {
+      drawn.remove(Freedom.COUNTS_TICKS);
     }
     if (!drawn.contains(Freedom.RESENDS_DONE_WITH_DECISIONS)) {
       drawn.remove(Freedom.SENDS_DONE_ONLY_WITH_DECISIONS);
@@ -56,6 +60,13 @@ record Combination(Set<Freedom> freedoms) {
             .map(freedom -> "  boolean " + freedom + " = " + freedoms.contains(freedom) + ";\n")
             .collect(
                 Collectors.joining("", "package paxoslab.student;\n\ninterface Style {\n", "}\n")));
-    return sources;
+    if (!freedoms.contains(Freedom.POLLS)) {
+      return sources;
+    }
+    PollingStyle style =
+        freedoms.contains(Freedom.COUNTS_TICKS)
+            ? PollingStyle.LOOP_COUNTS_TICKS
+            : PollingStyle.LOOP_COMPARES_DEADLINES;
+    return style.applyTo(sources, SolutionCompiler.STUDENT_PACKAGE);
   }
 }

@@ -47,7 +47,7 @@ enum Freedom {
   BATCHES_DONE,
   RETRIES_DONE_SLOWLY,
 
-  // The disk (15); these come last, because all need the first.
+  // The disk (15); all of these need the first.
   DURABLE,
   STORES_VOTES_SEPARATELY,
   STORES_DECISIONS,
@@ -56,5 +56,9 @@ enum Freedom {
   SYNCS_DECISIONS,
   SYNCS_REJECTIONS,
   SKIPS_EMPTY_SYNCS,
-  DELETES_AFTER_SYNC
+  DELETES_AFTER_SYNC,
+
+  // Waiting (5), which PollingStyle implements; the second needs the first.
+  POLLS,
+  COUNTS_TICKS
 }
