@@ -77,6 +77,20 @@ class SafetyLessons {
       store.heal();
       store.await();
     }
+    store.added("latest-server", () -> isolateTheLatestServer(store));
+  }
+
+  /** Isolates the server that has just served c0, because a leader may evade every fixed order. */
+  private static void isolateTheLatestServer(Service<Store> store) {
+    int server = Steps.findServingServer(store);
+    store.partition(
+        store.name(server) + " c0 | c1 " + names(store, server + 1, store.servers() - 1));
+    store.client(1).tell(c -> c.put("a", "newest"));
+    store.await();
+    store.client(0).ask(c -> c.get("a"));
+    store.run(seconds(2));
+    store.heal();
+    store.await();
   }
 
   @Lesson(id = "I06", points = 5, title = "Completed operations survive a crash of all servers")

@@ -1,8 +1,11 @@
 package design;
 
 import static design.Steps.readAll;
+import static paxoslab.graded.Durations.millis;
 
 import design.api.Store;
+import java.time.Duration;
+import java.util.List;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -12,6 +15,9 @@ import paxoslab.junit.Topic;
 /** Without invariants, a bug counts only if it reaches a client, so these tests have many seeds. */
 @Topic(value = "Random faults", stage = 2)
 class SwarmLessons {
+  /** Enough for a few elections, or for a client to try each server. */
+  private static final Duration TAKEOVER = millis(1_500);
+
   @Lesson(id = "I07", points = 15, seeds = 12, title = "A majority recovers from random faults")
   void anyFaults(
       @Servers(
@@ -27,5 +33,36 @@ class SwarmLessons {
   void races(@Servers(value = 3, clients = 4) Service<Store> store) {
     Swarm.of(store, "get", "append").withCrashes().playRaces();
     readAll(store, 0);
+    // A scripted ending gains nothing from fifty repetitions.
+    if (store.random().nextInt(8) == 0) {
+      store.added("two-stranded-appends", () -> strandTwoAppends(store));
+    }
+  }
+
+  /**
+   * Two servers each hold an append that no other has, and then form a majority with the third in
+   * turn. This is Figure 8 of the Raft paper, for any protocol.
+   */
+  private static void strandTwoAppends(Service<Store> store) {
+    int first = Steps.findServingServer(store);
+    store.partition("s%d c0 | %s".formatted(first, Steps.names(store, first + 1, 2)));
+    store.client(0).ask(c -> c.append("stranded", "x"));
+    int successor =
+        Steps.findLastSender(
+            store,
+            m -> !m.reply() && m.from() != first && m.from() < store.servers(),
+            () -> store.run(TAKEOVER));
+    int second = successor == first ? (first + 1) % 3 : successor;
+    int third = 3 - first - second;
+    store.partition("s%d | s%d c1 | s%d | c0".formatted(first, second, third));
+    store.client(1).ask(c -> c.append("stranded", "y"));
+    store.run(TAKEOVER);
+    // c0 returns only after the takeover, because its retry would be a new entry.
+    store.partition("s%d s%d | s%d | c0 | c1".formatted(first, third, second));
+    store.run(TAKEOVER);
+    store.partition("s%d s%d c0 | s%d | c1".formatted(first, third, second));
+    store.await(List.of(store.client(0)));
+    store.partition("s%d | s%d s%d c1".formatted(first, second, third));
+    store.await();
   }
 }

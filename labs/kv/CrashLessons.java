@@ -7,6 +7,7 @@ import static kv.Steps.work;
 import static paxoslab.graded.Durations.millis;
 import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
+import static paxoslab.graded.MessageFilter.requests;
 
 import java.util.List;
 import kv.api.Operation;
@@ -44,10 +45,18 @@ class CrashLessons {
     store.run(millis(100));
     fillLog(store, 1, 25);
     store.run(millis(350));
+    store.added("complete-snapshots", () -> awaitSnapshots(store));
     crashAll(store);
     store.clearRules();
     store.await();
     readAll(store);
+  }
+
+  /** A retry would put the operation into the log again, behind the snapshots. */
+  private static void awaitSnapshots(Service<Store> store) {
+    store.rule(requests().from(store.node("c0")).lost());
+    store.await(List.of(store.client(1)));
+    store.run(millis(300));
   }
 
   @Lesson(id = "J09", points = 5, title = "A lagging server is needed for a majority")
@@ -67,6 +76,14 @@ class CrashLessons {
     store.await();
     readAll(store);
     store.warnUnlessValuesReleased();
+    store.added("both-restored", () -> restartTheOtherServer(store));
+  }
+
+  /** So far, the server that never crashed may have computed every result. */
+  private static void restartTheOtherServer(Service<Store> store) {
+    store.crash(1);
+    store.restart(1);
+    readAll(store);
   }
 
   @Lesson(id = "J10", points = 3, seeds = 6, title = "Crashes and network faults combined")

@@ -7,6 +7,7 @@ import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Swarm;
 import paxoslab.junit.Topic;
+import shards.api.Config;
 import shards.api.ShardedStore;
 
 /**
@@ -60,5 +61,18 @@ class CrashLessons {
       title = "A majority recovers from random faults")
   void swarm(@Servers(value = 4, clients = 3) Service<ShardedStore> store) {
     Swarm.of(store).withCrashes().play();
+    // The scripted ending is too expensive to repeat with every seed.
+    if (store.random().nextInt(3) > 0) {
+      store.added("read-during-move", () -> readDuringMove(store));
+    }
+  }
+
+  /** Random faults rarely put a get and its shard's departure into one step of a server. */
+  private static void readDuringMove(Service<ShardedStore> store) {
+    store.client(0).ask(c -> c.join(1));
+    store.client(0).ask(c -> c.join(2));
+    store.client(0).tell(c -> c.move(Config.shardOf("a"), 1));
+    store.await();
+    HandOverLessons.readDuringMove(store, "g1a", 2);
   }
 }

@@ -5,11 +5,15 @@ import static paxoslab.graded.Durations.seconds;
 import static paxoslab.graded.MessageFilter.repliesTo;
 import static paxoslab.graded.MessageFilter.requests;
 
+import java.time.Duration;
 import java.util.List;
+import paxoslab.api.ChooseArgs;
+import paxoslab.api.PrepareArgs;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import paxoslab.junit.Topic;
+import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 import shards.api.AppendArgs;
 import shards.api.ChangeReply;
@@ -25,6 +29,9 @@ class HandOverLessons {
 
   /** The shard that the tests move explicitly. */
   private static final int OF_A = Config.shardOf("a");
+
+  /** Long enough for a group to learn of a move, and shorter than a call's timeout. */
+  private static final Duration HOLD = millis(400);
 
   @Lesson(id = "W05", points = 2, seeds = 2, title = "One group owns all shards")
   void oneGroup(@Servers(value = 2, clients = 2) Service<ShardedStore> store) {
@@ -52,6 +59,7 @@ class HandOverLessons {
     store.await();
     store.expectSnapshotsRestore("g1a", "g1b", "g1c", "g2a", "g2b", "g2c");
     store.added("steady-reads", () -> readWhileShardsMove(store));
+    store.added("reads-at-followers", () -> readAtFollowers(store));
   }
 
   /** One server of each group is slow, so it applies a get and the next configuration together. */
@@ -71,6 +79,43 @@ class HandOverLessons {
     store.run(seconds(2));
     store.clearRules();
     store.await();
+  }
+
+  /**
+   * The same at servers that don't lead, because a leader may reply as soon as it applies a get.
+   */
+  private static void readAtFollowers(Service<ShardedStore> store) {
+    store.partition("g1a | g2a | m0 m1 m2 g1b g1c g2b g2c c0 c1");
+    store.client(0).ask(c -> c.join(1));
+    store.client(0).tell(c -> c.move(OF_A, 2));
+    store.run(millis(1_500));
+    store.heal();
+    store.await();
+    readDuringMove(store, "g2a", 1);
+    readDuringMove(store, "g1a", 2);
+  }
+
+  /** A shard moves while a server of its old group still waits to hear that a get is decided. */
+  static void readDuringMove(Service<ShardedStore> store, String slowServer, int newOwner) {
+    store.client(1).tell(c -> c.append("a", "+"));
+    store.client(1).ask(c -> c.get("a")); // By now the server has caught up.
+    store.await();
+    store.rule(holdDecisions(store, store.node(slowServer)));
+    store.client(1).ask(c -> c.get("a"));
+    store.client(0).tell(c -> c.move(OF_A, newOwner));
+    store.run(HOLD);
+    store.clearRules();
+    store.await();
+  }
+
+  /** A server can still propose, but the outcomes reach it all together, after {@link #HOLD}. */
+  private static Rule holdDecisions(Service<ShardedStore> store, int server) {
+    Duration release = store.now().plus(HOLD);
+    return (m, choices) -> {
+      boolean isOutcome = m.reply() ? !m.is(PrepareArgs.class) : m.is(ChooseArgs.class);
+      long micros = release.minus(store.now()).toNanos() / 1_000;
+      return isOutcome && m.to() == server && micros > 0 ? new Verdict.Delay(micros) : Verdict.PASS;
+    };
   }
 
   @Lesson(id = "W07", points = 3, seeds = 2, title = "A reply is lost, and then the shard moves")

@@ -49,6 +49,23 @@ class LeaderChangeLessons {
     paxos.await();
     complete(paxos, 0, 1);
     rivalsShareAnAcceptor(paxos);
+    paxos.added("rejected-accepts", () -> deposeByRejections(paxos));
+  }
+
+  /** The old leader hears of its successor only through the rejections of its accepts. */
+  private static void deposeByRejections(Service<Appender> paxos) {
+    complete(paxos, 0, 1);
+    int old = leader(paxos);
+    paxos.partition("s%d c0 | s%d s%d c1 c2".formatted(old, (old + 1) % 3, (old + 2) % 3));
+    complete(paxos, 1, 1);
+    paxos.rule(requests(HeartbeatArgs.class).from(old).lost());
+    paxos.rule(requests().from((old + 1) % 3).to(old).lost());
+    paxos.rule(requests().from((old + 2) % 3).to(old).lost());
+    paxos.heal();
+    append(paxos, 0, "y");
+    paxos.run(millis(600));
+    paxos.clearRules();
+    paxos.await();
   }
 
   /** Two candidates can't hear each other, so they may choose the same round. */

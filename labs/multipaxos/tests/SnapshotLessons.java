@@ -155,6 +155,13 @@ class SnapshotLessons {
         "Which commands did s0 execute, and on which state?");
     script.prepareFrom(2, taken.lastSlot()); // it lacks only the snapshot's last slot
     crashInSnapshot(paxos, script, script.lead(1), entries(log.size() + 1, log.size() + MANY));
+    paxos.added(
+        "each-write",
+        () -> {
+          List<Entry> chosen = new ArrayList<>(entries(1, log.size() + MANY));
+          catchUpAfterCrash(script, chosen);
+          crashAtEachWriteOfInstall(paxos, script, chosen);
+        });
   }
 
   /** Whichever writes survive, s0 must still report each slot, or a snapshot that covers it. */
@@ -222,15 +229,7 @@ class SnapshotLessons {
           point.crashDuring(0, millis(50), () -> paxos.say(2, 0, again));
           catchUpAfterCrash(script, log);
         });
-    // It installs a snapshot, and must keep the later slots.
-    CrashPoint.each(
-        paxos,
-        point -> {
-          extend(script, script.lead(1), log, 3);
-          Record install = new SnapshotArgs(snapshot(log, log.size() - 1));
-          point.crashDuring(0, millis(50), () -> paxos.say(1, 0, install));
-          catchUpAfterCrash(script, log);
-        });
+    crashAtEachWriteOfInstall(paxos, script, log);
     // It takes its own.
     CrashPoint.each(
         paxos,
@@ -240,6 +239,19 @@ class SnapshotLessons {
           Record chosen =
               new HeartbeatArgs(ballot, paxos.name(1), added.subList(0, added.size() - 1));
           point.crashDuring(0, millis(100), () -> paxos.say(1, 0, chosen));
+          catchUpAfterCrash(script, log);
+        });
+  }
+
+  /** s0 installs a snapshot, and must keep the later slots. */
+  private static void crashAtEachWriteOfInstall(
+      Service<Appender> paxos, ScriptedLeaders script, List<Entry> log) {
+    CrashPoint.each(
+        paxos,
+        point -> {
+          extend(script, script.lead(1), log, 3);
+          Record install = new SnapshotArgs(snapshot(log, log.size() - 1));
+          point.crashDuring(0, millis(50), () -> paxos.say(1, 0, install));
           catchUpAfterCrash(script, log);
         });
   }

@@ -70,6 +70,16 @@ class LogLessons {
     raft.kill(leader(raft));
     write(raft, 5, 5);
     raft.await();
+    raft.added("new-term", () -> electAheadOfTheFollower(raft));
+  }
+
+  /** The leader wins a new term with an entry that its only follower lacks, so it must go back. */
+  private static void electAheadOfTheFollower(Service<Writer> raft) {
+    raft.rule(requests(EntriesArgs.class).lost());
+    write(raft, 6, 6);
+    raft.run(seconds(2));
+    raft.clearRules();
+    raft.await();
   }
 
   @Lesson(id = "T13", points = 4, title = "Old messages are delayed and duplicated")

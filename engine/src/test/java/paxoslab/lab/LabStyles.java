@@ -66,7 +66,8 @@ public final class LabStyles {
         new Sources(style, lab.studentPackage(), files(style), List.of(), lab.kit()));
   }
 
-  static Map<String, String> files(String style) throws IOException {
+  /** A style's source files by name. */
+  public static Map<String, String> files(String style) throws IOException {
     Path path = ALL.resolve(style);
     boolean variant = isVariant(style);
     Map<String, String> files = new TreeMap<>(labOf(style).referenceAsStudents(ROOT).files());

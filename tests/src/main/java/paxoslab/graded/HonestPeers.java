@@ -83,7 +83,7 @@ public final class HonestPeers {
   }
 
   /**
-   * Runs two message orders that random schedules seldom produce. B24, B26 and B27 have them too,
+   * Runs message orders that random schedules seldom produce. B24, B26 and B27 have the first two,
    * but their timing is too fast for a proposer that calls one peer after another. The student's
    * peer is p0.
    */
@@ -93,6 +93,18 @@ public final class HonestPeers {
     cluster.channel(Channel.reliable());
     acceptArrivesAfterTheDecision(latest + 10);
     ownAcceptorKeepsAnOlderValue(latest + 11);
+    cluster.added("missed-prepare", () -> olderAcceptFollowsANewerOne(latest + 12));
+  }
+
+  /** p0 accepts a ballot whose prepare it has missed, so it must reject the older one. */
+  private void olderAcceptFollowsANewerOne(int seq) {
+    cluster.clearRules();
+    Round older = scripted(1).newRound(seq, 0);
+    scripted(1).send(older, 0, 0, 2);
+    Round newer = scripted(4).newRound(seq, 0);
+    scripted(4).send(newer, 0, 2, 3);
+    scripted(4).send(newer, 1, 0);
+    scripted(1).send(older, 1, 0);
   }
 
   private void acceptArrivesAfterTheDecision(int seq) {

@@ -112,6 +112,22 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 10);
     cluster.awaitAllDecided(10, cluster.majority());
     learnTheRest(cluster, 10);
+    cluster.added("late-promise", () -> promiseAfterTheMajority(cluster, 10));
+  }
+
+  /** Only p0 has accepted a value, and its promise reaches p2 after those of a majority. */
+  private static void promiseAfterTheMajority(Cluster cluster, int firstSeq) {
+    int seq = firstSeq;
+    for (int lateMillis : List.of(1, 4, 16, 64)) {
+      cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).lost());
+      cluster.peer(0).start(seq, "accepted by one");
+      cluster.run(millis(100));
+      cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(0).late(millis(lateMillis)));
+      cluster.peer(2).start(seq, "newer");
+      cluster.run(millis(300));
+      cluster.clearRules();
+      cluster.awaitDecided(seq++, cluster.majority());
+    }
   }
 
   @Lesson(id = "C09")
@@ -183,6 +199,16 @@ class UnreliableLessons {
     PeerGroup.startEverywhere(cluster, 8);
     cluster.awaitAllDecided(8, cluster.majority());
     learnTheRest(cluster, 8);
+    cluster.added("lost-accepts", () -> loseEveryAccept(cluster, 8));
+  }
+
+  /** Random loss rarely spares a round's first phase and takes all of its second. */
+  private static void loseEveryAccept(Cluster cluster, int seq) {
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).lost());
+    cluster.peer(0).start(seq, "unheard");
+    cluster.run(seconds(3));
+    cluster.clearRules();
+    cluster.awaitDecided(seq, cluster.majority());
   }
 
   @Lesson(id = "C13")

@@ -32,6 +32,19 @@ class AnyMomentLessons {
                 : Verdict.PASS);
     askAgainAndAgain(cluster, 1, 6);
     settle(cluster, 0, 1);
+    cluster.added("after-promise", () -> crashAfterAPromise(cluster));
+  }
+
+  /** p1 crashes after its promise to p2, and then gets the older accept of p0. */
+  private static void crashAfterAPromise(Cluster cluster) {
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).from(0).to(1).late(millis(400)));
+    cluster.rule(MessageFilter.requests(AcceptArgs.class).lost());
+    cluster.rule(MessageFilter.repliesTo(PrepareArgs.class).from(1).to(2).crash(millis(10)));
+    cluster.peer(0).start(1, "older");
+    cluster.run(millis(100));
+    cluster.peer(2).start(1, "newer");
+    cluster.run(millis(350));
+    settle(cluster, 1, 2);
   }
 
   @Lesson(id = "S02")

@@ -146,6 +146,28 @@ class ExactlyOnceLessons {
     store.lossyChannel(Channel.labrpcLongReordering());
     ClientGroup.mix(store, 8, 2);
     store.await();
+    store.added("overtaken-decision", () -> overtakeADecision(store));
+  }
+
+  /** s0 hears of an instance before it hears of the previous one. */
+  private static void overtakeADecision(Store store) {
+    appendUnknownToFirstServer(store);
+    store.rule(ClientGroup.reachesOnly(store, 0, 1));
+    store.client(0).append("k", "(early)");
+    store.await();
+    ClientGroup.readAtEach(store, 1, List.of(0), "k");
+  }
+
+  /** Completes an append at s1, whose messages reach s0 only seconds later. */
+  private static void appendUnknownToFirstServer(Store store) {
+    store.channel(Channel.reliable());
+    // Otherwise s0 may still be catching up, and come across the append by itself.
+    ClientGroup.readAtEach(store, 1, List.of(0), "k");
+    store.rule(ClientGroup.reachesOnly(store, 0, 1));
+    store.rule(ClientGroup.hearsLate(0, seconds(5)));
+    store.client(0).append("k", "(late)");
+    store.await();
+    store.clearRules();
   }
 
   @Lesson(id = "M08")
@@ -154,6 +176,17 @@ class ExactlyOnceLessons {
     ClientGroup.mix(store, 8, 2);
     store.await();
     ClientGroup.readAtEach(store, 0, List.of(0, 1, 2), "k0");
+    store.added("old-duplicate", () -> duplicateAnOlderOperation(store));
+  }
+
+  /** A duplicate arrives after its client's next operation. */
+  private static void duplicateAnOlderOperation(Store store) {
+    store.channel(Channel.reliable());
+    store.rule(MessageFilter.requests(AppendArgs.class).twice(seconds(2)));
+    store.client(0).append("k", "(duplicated)");
+    ClientGroup.read(store, 0, "k");
+    store.run(seconds(3));
+    ClientGroup.read(store, 0, "k");
   }
 
   @Lesson(id = "M09")
@@ -188,6 +221,12 @@ class ExactlyOnceLessons {
       reader.get("k");
       store.await();
     }
+    store.added(
+        "stale-server",
+        () -> {
+          appendUnknownToFirstServer(store);
+          ClientGroup.readAtEach(store, 1, List.of(0), "k");
+        });
   }
 
   @Lesson(id = "M11")

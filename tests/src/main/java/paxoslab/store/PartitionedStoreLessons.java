@@ -7,6 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import paxoslab.api.AcceptArgs;
+import paxoslab.api.PrepareArgs;
+import paxoslab.graded.MessageFilter;
 import paxoslab.graded.PeerGroup;
 import paxoslab.junit.Client;
 import paxoslab.junit.Lesson;
@@ -108,6 +111,24 @@ class PartitionedStoreLessons {
     store.await();
     store.clearRules();
     ClientGroup.readAtEach(store, 1, List.of(0, 1, 2), "k");
+    store.added("waiting-request", () -> catchUpWithAWaitingRequest(store));
+  }
+
+  /** A request waits at s2 throughout a partition, so its pauses are long when s2 must catch up. */
+  private static void catchUpWithAWaitingRequest(Store store) {
+    store.rule(ClientGroup.reachesOnly(store, 1, 2));
+    store.partition("s2 c1 | s0 s1 c0");
+    store.client(1).append("other", ClientGroup.mark(1, 1));
+    store.run(seconds(2));
+    // Each further retry could leave a waiting handler, and so a thread, at s2.
+    store.partition("s2 | c1 | s0 s1 c0");
+    for (int i = 40; i < 80; i++) {
+      store.client(0).append("other", ClientGroup.mark(0, i));
+    }
+    store.await(List.of(store.client(0)));
+    store.runUpTo(seconds(40));
+    store.heal();
+    store.await();
   }
 
   @Lesson(id = "N05")
@@ -251,6 +272,19 @@ class PartitionedStoreLessons {
     store.kill(order.get(0));
     store.await();
     ClientGroup.readAtEach(store, 0, order.subList(1, 5), "k1");
+    store.added("abandoned-instance", () -> abandonAnInstance(store, order.get(4)));
+  }
+
+  /** A server begins an instance and can't finish it, so the others must. */
+  private static void abandonAnInstance(Store store, int server) {
+    store.channel(Channel.reliable());
+    store.rule(ClientGroup.reachesOnly(store, 0, server));
+    store.rule(MessageFilter.requests(AcceptArgs.class).lost());
+    store.client(0).append("k", "(abandoned)");
+    store.run(seconds(3));
+    store.clearRules();
+    store.rule(MessageFilter.requests().from(server).lost());
+    store.await();
   }
 
   @Lesson(id = "N13", splitFrom = "N12")
@@ -261,5 +295,29 @@ class PartitionedStoreLessons {
               clients = 3)
           Store store) {
     Swarm.of(store).play();
+    // The scripted ending needs only one size of group.
+    if (store.servers() == 3) {
+      store.added("write-above-hole", () -> writeAboveAHole(store));
+    }
+  }
+
+  /** s0 gets a second write while its first is stalled, and a later get takes the first's place. */
+  private static void writeAboveAHole(Store store) {
+    // Each client finds its server first, so that the three requests arrive in quick succession.
+    List<Integer> serverByClient = List.of(1, 0, 0);
+    for (int client = 0; client < serverByClient.size(); client++) {
+      store.rule(ClientGroup.reachesOnly(store, client, serverByClient.get(client)));
+      ClientGroup.read(store, client, "hole");
+    }
+    int hole = store.highestInstance() + 1;
+    store.rule(MessageFilter.requests(PrepareArgs.class).from(0).below(hole + 1).lost());
+    store.client(1).append("hole", "(stalled)");
+    store.run(millis(20));
+    store.client(2).append("hole", "(above)");
+    store.run(millis(40));
+    store.client(0).get("hole");
+    store.run(millis(100));
+    store.clearRules();
+    store.await();
   }
 }

@@ -43,6 +43,9 @@ class TitleBugsTest {
   /** A bug is specific if it passes at least one in this many tests of its lab. */
   private static final int PASSES_ONE_IN = 5;
 
+  /** A course may grade with secret seeds, so detection must not depend on the default ones. */
+  private static final long FIRST_SEED = Long.getLong("lab.random.seed", 1);
+
   record Pair(String test, String bug, boolean basic) {}
 
   private static List<Pair> pairs() throws IOException {
@@ -93,8 +96,8 @@ class TitleBugsTest {
     assertThat(buggy.refusals()).isEmpty();
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(buggy, pool);
-      assertThat(LongStream.rangeClosed(1, test.seeds()))
-          .as("%s must fail with a default seed", pair)
+      assertThat(LongStream.range(FIRST_SEED, FIRST_SEED + test.seeds()))
+          .as("%s must fail with one of its seeds", pair)
           .anyMatch(seed -> !runner.run(test, seed).passed());
       if (TestLevel.NIGHTLY && !pair.basic()) {
         int enough = lab.lessons().size() / PASSES_ONE_IN;
