@@ -26,7 +26,7 @@ record Block(Explanation told) {
 
   /**
    * The same in steps, each of which tells more than a student may want to know yet: the rule and
-   * the line; a question; the run; how to compare and replay it. Empty ones are left out.
+   * the line; a question; the run; how to replay it. Empty ones are left out.
    */
   List<String> steps() {
     return Stream.of(breach(), question(), run() + output(), again())
@@ -103,8 +103,7 @@ record Block(Explanation told) {
   }
 
   private String again() {
-    return (told.hints == Hints.FULL ? paragraph("Compare", told.nearest) : "")
-        + (told.hints == Hints.NONE ? "" : lines("Watch it", told.watch.stream()))
+    return (told.hints == Hints.NONE ? "" : lines("Watch it", told.watch.stream()))
         + lines("Variables", told.variables.stream())
         + lines(
             "Debug it",

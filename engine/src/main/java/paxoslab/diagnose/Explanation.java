@@ -50,7 +50,6 @@ public final class Explanation {
   boolean whole;
 
   String run = "";
-  String nearest = "";
   List<String> watch = List.of();
   List<String> variables = List.of();
   List<String> debug = List.of();
@@ -118,12 +117,6 @@ public final class Explanation {
 
   Explanation withStory(List<Step> steps) {
     story = steps;
-    return this;
-  }
-
-  /** Adds a comparison with the nearest run that passed. */
-  public Explanation withNearest(String text) {
-    nearest = text;
     return this;
   }
 

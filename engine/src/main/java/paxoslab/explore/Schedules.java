@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -165,11 +164,6 @@ public final class Schedules {
       }
     }
     return best;
-  }
-
-  /** See {@link Divergence#nearest}. */
-  public Optional<Divergence> nearest(ShrinkResult failing) {
-    return Divergence.nearest(again(failing.trace()), failing.trace(), budget());
   }
 
   /** One run. */

@@ -51,9 +51,6 @@ record FailureBlock(RunAgain again, Hints hints) {
           mistake.told().header().lab().isEmpty() ? "" : RunFaults.besideTheRowsOf(told);
       told = faults.isEmpty() ? told : told.withRun(length(mistake) + ". Its faults: " + faults);
     }
-    if (result.parting() != null) {
-      told = told.withNearest(result.parting().text());
-    }
     if (trace.isPresent()) {
       List<String> debug = again.debug(trace.get(), lesson.id(), seed);
       if (again.hasPeers() && mistake.finding().rule().equals(HostRules.DETERMINISTIC.id())) {

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import paxoslab.explore.Divergence;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.rules.Severity;
 import paxoslab.scenario.Measurement;
@@ -20,22 +19,12 @@ import paxoslab.trace.Trace;
  * @param lesson the lesson
  * @param runs one for each seed, in order; traces of passed runs may be without events
  * @param shortest the first failure, made short; null if that was not tried
- * @param parting the event at which that run and the nearest passing one part; null if there is
- *     none
  */
 public record LessonResult(
-    LessonMethod lesson,
-    List<SeedRun> runs,
-    @Nullable ShrinkResult shortest,
-    @Nullable Divergence parting) {
+    LessonMethod lesson, List<SeedRun> runs, @Nullable ShrinkResult shortest) {
   /** A result whose failure was not shortened. */
   public LessonResult(LessonMethod lesson, List<SeedRun> runs) {
-    this(lesson, runs, null, null);
-  }
-
-  /** A result whose first failure was shortened. */
-  public LessonResult(LessonMethod lesson, List<SeedRun> runs, ShrinkResult shortest) {
-    this(lesson, runs, shortest, null);
+    this(lesson, runs, null);
   }
 
   public LessonResult {

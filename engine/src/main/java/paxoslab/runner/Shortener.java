@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import paxoslab.explore.Budget;
-import paxoslab.explore.Divergence;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.host.StuckTaskException;
 import paxoslab.host.ThreadRefusedException;
@@ -40,9 +39,6 @@ public final class Shortener {
 
   /** The largest budget for one failure in those labs. */
   private static final int LARGEST_LAB_BUDGET = 100_000;
-
-  /** The budget for finding the passing run nearest to one failure. */
-  private static final int DIVERGENCE_BUDGET = 60_000;
 
   /** A run that times out hardly shrinks, so one with more events is left unchanged. */
   private static final int MAX_TIMEOUT_EVENTS = 30_000;
@@ -111,10 +107,7 @@ public final class Shortener {
       // The shorter run violates the same rule, but has another cause.
       shortest = new ShrinkResult(failing.trace(), shortest.runs(), false);
     }
-    Budget tries =
-        runner.budget(result.lesson(), DIVERGENCE_BUDGET / Effort.ofEvent(result.lesson()));
-    Divergence divergence = runner.nearest(result.lesson(), shortest, tries).orElse(null);
-    return new LessonResult(result.lesson(), result.runs(), shortest, divergence);
+    return new LessonResult(result.lesson(), result.runs(), shortest);
   }
 
   /**

@@ -10,8 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import paxoslab.diagnose.EventText;
-import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.GoodPeer;
 import paxoslab.solution.Solution;
@@ -97,28 +95,6 @@ class SchedulesTest {
     assertThat(shrunk.steps()).isLessThanOrEqualTo(14);
     assertThat(shrunk.steps()).isLessThanOrEqualTo(schedules.shrink(failing).steps());
     assertThat(shrunk.trace().findings()).extracting(Finding::rule).contains(rule);
-  }
-
-  @Test
-  void theNearestRunThatPassesDiffersInOneChoiceAndIsTold() {
-    Solution flawed = GoodPeer.but("slot.np = slot.na = args.n();", "slot.na = args.n();");
-    Schedules schedules = new Schedules(flawed, pool, DUEL);
-    Search search = new Search(schedules);
-    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
-    ShrinkResult shrunk = schedules.shrink(failing);
-    Divergence nearest = schedules.nearest(shrunk).orElseThrow();
-    assertThat(nearest.text()).startsWith("A run with one different random choice has no failure");
-    assertThat(shrunk.trace().choices())
-        .anySatisfy(
-            choice -> {
-              Map<String, Long> others = shrunk.trace().choiceValues();
-              others.remove(choice.key());
-              RunResult other = schedules.replay(failing.trace().header().seed(), others, 100_000);
-              assertThat(other.failure()).isEmpty();
-              EventText words = new EventText(new TraceIndex(other.trace()));
-              assertThat(nearest.text())
-                  .endsWith(words.sentence(other.trace().events().get(nearest.event())) + ".");
-            });
   }
 
   @Test

@@ -24,7 +24,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.diagnose.Hints;
-import paxoslab.explore.Divergence;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
@@ -147,18 +146,6 @@ class ReportTest {
 
     assertThat(report.text(grading(new LessonResult(lesson, List.of(run)))))
         .contains("before the first event");
-  }
-
-  @Test
-  void tellsAtWhichChoiceTheNearestRunThatPassedParts() {
-    LessonResult failed =
-        failed(
-            lesson("A01", "One proposer", 1), finding("agreement", "Broken.", "PaxosPeer.java:88"));
-    Divergence parting = new Divergence(7, "The runs differ from event 7 on: here p0 is killed.");
-    LessonResult compared = new LessonResult(failed.lesson(), failed.runs(), null, parting);
-
-    assertThat(report.text(grading(compared)))
-        .contains("  Compare         The runs differ from event 7 on: here p0 is killed.\n");
   }
 
   @Test

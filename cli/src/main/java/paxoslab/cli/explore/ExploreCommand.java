@@ -355,7 +355,7 @@ public final class ExploreCommand extends LabCommand {
                   c -> progress.now(() -> ExploreText.progress(c)))
               .orElse(null);
     }
-    FailingRun broken = broken(failing, schedules, schedules::shortest);
+    FailingRun broken = broken(failing, schedules::shortest);
     return new ExploreText(scope, coverage, null, broken);
   }
 
@@ -373,13 +373,12 @@ public final class ExploreCommand extends LabCommand {
               .orElse(null);
     }
     Schedules schedules = new Schedules(found, pool, scope);
-    FailingRun broken = broken(failing, schedules, schedules::shrink);
+    FailingRun broken = broken(failing, schedules::shrink);
     return new ExploreText(scope, new Coverage(), search, broken);
   }
 
   private @Nullable FailingRun broken(
-      @Nullable RunResult failing, Schedules schedules, Function<RunResult, ShrinkResult> shorten)
-      throws IOException {
+      @Nullable RunResult failing, Function<RunResult, ShrinkResult> shorten) throws IOException {
     if (failing == null) {
       return null;
     }
@@ -387,6 +386,6 @@ public final class ExploreCommand extends LabCommand {
       progress.found(failing.failure().orElseThrow());
     }
     String name = exhaustive ? "all" : String.valueOf(failing.trace().header().seed());
-    return FailingRun.write(failing, shorten.apply(failing), schedules, output(), name);
+    return FailingRun.write(failing, shorten.apply(failing), output(), name);
   }
 }

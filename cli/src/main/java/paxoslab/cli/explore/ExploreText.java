@@ -20,12 +20,10 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Hints;
 import paxoslab.explore.Coverage;
-import paxoslab.explore.Divergence;
 import paxoslab.explore.Exhaustive;
 import paxoslab.explore.Exhaustive.Gap;
 import paxoslab.explore.RequiredCoverage;
 import paxoslab.explore.RunResult;
-import paxoslab.explore.Schedules;
 import paxoslab.explore.Scope;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.report.Palette;
@@ -39,16 +37,14 @@ import paxoslab.trace.TraceWriter;
  */
 record ExploreText(
     Scope scope, Coverage coverage, @Nullable Exhaustive exhaustive, @Nullable FailingRun broken) {
-  /** A run that violated a rule; {@code nearest} says where the nearest passing run diverges. */
-  record FailingRun(RunResult failing, ShrinkResult shrunk, String nearest, Path file) {
+  /** A run that violated a rule. */
+  record FailingRun(RunResult failing, ShrinkResult shrunk, Path file) {
     /** Writes the short run to {@code explore-NAME.jsonl}. */
-    static FailingRun write(
-        RunResult failing, ShrinkResult shrunk, Schedules schedules, Path output, String name)
+    static FailingRun write(RunResult failing, ShrinkResult shrunk, Path output, String name)
         throws IOException {
       Path file = output.resolve("explore-" + name + ".jsonl");
       TraceWriter.write(file, shrunk.trace());
-      return new FailingRun(
-          failing, shrunk, schedules.nearest(shrunk).map(Divergence::text).orElse(""), file);
+      return new FailingRun(failing, shrunk, file);
     }
 
     Finding finding() {
@@ -182,7 +178,6 @@ record ExploreText(
     return Explanation.of(finding, made, heading)
         .withRun(length)
         .withWholeStory()
-        .withNearest(run.nearest())
         .withWatch(again.watch(run.file(), finding.at()))
         .withVariables(again.vars(run.file()))
         .withDebug(again.replay(run.file()), "(exactly this run, every time)")

@@ -116,7 +116,7 @@ public record ExtraSearch(
     progress.found(failing.failure().orElseThrow());
     String name = String.valueOf(failing.trace().header().seed());
     var shortest = schedules.shortest(failing);
-    FailingRun broken = FailingRun.write(failing, shortest, schedules, output, name);
+    FailingRun broken = FailingRun.write(failing, shortest, output, name);
     return found(
         new ExploreText(scope, search.coverage(), null, broken).block(broken, again, hints),
         shortest.trace());

@@ -57,7 +57,7 @@ class FailureFilesTest {
             .orElseThrow();
     ShrinkResult shortest =
         shortened == null ? null : new ShrinkResult(trace(id, shortened), 9, true);
-    return new LessonResult(lesson, List.of(new SeedRun(trace(id, found), 90, 0)), shortest, null);
+    return new LessonResult(lesson, List.of(new SeedRun(trace(id, found), 90, 0)), shortest);
   }
 
   private static Trace trace(String lesson, Finding finding) {
