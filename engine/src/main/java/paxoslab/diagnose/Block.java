@@ -79,7 +79,7 @@ record Block(Explanation told) {
 
   /** The last lines that the failing node logged or printed. */
   private String output() {
-    List<String> all = new Output(told.trace).preferring(told.finding.peer());
+    List<String> all = new Output(told.trace).before(told.finding);
     int hidden = Math.max(0, all.size() - MOST_OUTPUT);
     String which =
         hidden == 0

@@ -4,9 +4,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import paxoslab.rules.Severity;
+import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Log;
+import paxoslab.trace.TruncatedTrace;
 import paxoslab.wire.OutputLine;
 
 /** The lines that the nodes of a run logged or printed, each with its virtual time and node. */
@@ -15,10 +19,20 @@ public record Output(Trace trace) {
     return lines(logs()).toList();
   }
 
-  /** Returns this node's lines, or all nodes' lines if it printed nothing. */
-  List<String> preferring(int node) {
-    List<Log> printed = logs().filter(log -> !log.isClaim()).toList(); // Claims would bury them.
-    List<String> own = lines(printed.stream().filter(log -> log.peer() == node)).toList();
+  /** The lines up to a violation: those of its node, or of all nodes if that printed nothing. */
+  List<String> before(Finding violation) {
+    // A missed deadline is also about what came after its evidence.
+    long end =
+        new RunIndex(trace.events())
+            .event(Story.end(violation))
+            .filter(
+                last -> violation.severity() == Severity.HARD && !TruncatedTrace.isTruncated(trace))
+            .map(TraceEvent::t)
+            .orElse(Long.MAX_VALUE);
+    // Claims would bury the printed lines.
+    List<Log> printed = logs().filter(log -> !log.isClaim() && log.t() <= end).toList();
+    List<String> own =
+        lines(printed.stream().filter(log -> log.peer() == violation.peer())).toList();
     return own.isEmpty() ? lines(printed.stream()).toList() : own;
   }
 

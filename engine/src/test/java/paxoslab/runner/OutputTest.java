@@ -10,13 +10,18 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.Output;
 import paxoslab.host.CarrierPool;
+import paxoslab.host.GoodPeer;
 import paxoslab.host.Limits;
 import paxoslab.host.PeerSource;
 import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Topic;
+import paxoslab.rules.Rules;
+import paxoslab.solution.Solution;
+import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent.Log;
 
@@ -129,5 +134,27 @@ class OutputTest {
     assertThat(new Output(again.trace()).comparedWith(recorded.trace()))
         .extracting(line -> line.startsWith("+"))
         .containsExactly(true, false, true);
+  }
+
+  @Test
+  void outputOfPolledMethodsIsReplacedByOneNoticeForEachPeer() {
+    String status = "public Status status(int seq) {";
+    Solution prints =
+        GoodPeer.but(status, status + "System.out.println(\"asked\"); env.log(\"asked\");");
+
+    SeedRun run = new LessonRunner(prints, pool).run(WAITS, 1);
+
+    assertThat(lines(run)).hasSize(2).noneMatch(line -> line.contains("asked"));
+  }
+
+  @Test
+  void reportLeavesOutWhatWasPrintedAfterTheViolation() {
+    Trace trace =
+        run("env.log(\"before\"); env.sleep(Duration.ofMillis(5)); env.log(\"later\");").trace();
+    Finding early = Finding.of(Rules.AGREEMENT, "wrong").at(0, 1).shownBy(List.of(0), null);
+
+    String report = Explanation.of(early, trace, new Heading("T01", "", "", 1)).text();
+
+    assertThat(report).contains("p1: before").doesNotContain("p1: later");
   }
 }

@@ -53,6 +53,7 @@ final class HostRuntime implements GuardRuntime {
   /** Marks the time when the host asks status, min and max: the peer must not send then. */
   void asking(boolean now) {
     asking = now;
+    node.output.polled = now;
     if (now && node.tracer != null) {
       node.tracer.questionsBegin();
     }

@@ -30,8 +30,24 @@ final class NodeOutput {
   private long letters;
   private boolean full;
 
+  /** True during a poll of status, min or max. There are several for each event of a run. */
+  boolean polled;
+
+  private boolean hasDiscarded;
+
   NodeOutput(NodeExecutor node) {
     this.node = node;
+  }
+
+  /**
+   * True if the running code's output is dropped. Says so once, in place of a poll's first line.
+   */
+  boolean discards() {
+    if (polled && !hasDiscarded) {
+      hasDiscarded = true;
+      log("(output of polled methods is left out; handout §8.4)", node.code.here());
+    }
+    return polled;
   }
 
   /** A line of {@code env.log}. */

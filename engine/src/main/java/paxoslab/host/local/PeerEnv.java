@@ -224,6 +224,10 @@ final class PeerEnv implements NodeEnv {
   @Override
   public void log(String format, Object... args) {
     node.checkRunning();
+    if (node.output.discards()) {
+      node.guard.takeLine();
+      return;
+    }
     String text =
         args == null || args.length == 0 ? format : PortableText.format(Locale.ROOT, format, args);
     node.output.log(String.valueOf(text), node.line());

@@ -4,11 +4,23 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** A peer's {@code System.out} or {@code System.err}: passes its text to the trace. */
 final class PeerPrint extends PrintStream {
+  private final NodeExecutor node;
+
   PeerPrint(NodeExecutor node) {
     super(new Text(node), false, StandardCharsets.UTF_8);
+    this.node = node;
+  }
+
+  /** Avoids encoding a line only to drop it. */
+  @Override
+  public void println(@Nullable String line) {
+    if (!node.output.discards()) {
+      super.println(line);
+    }
   }
 
   /** The process's own output. */
@@ -19,13 +31,17 @@ final class PeerPrint extends PrintStream {
   /** Unlike the JDK's version, holds no lock while it formats arguments, whose code may wait. */
   @Override
   public PrintStream format(String format, Object... args) {
-    print(String.format(format, args));
+    if (!node.output.discards()) {
+      print(String.format(format, args));
+    }
     return this;
   }
 
   @Override
   public PrintStream format(Locale locale, String format, Object... args) {
-    print(String.format(locale, format, args));
+    if (!node.output.discards()) {
+      print(String.format(locale, format, args));
+    }
     return this;
   }
 
@@ -45,7 +61,7 @@ final class PeerPrint extends PrintStream {
     @Override
     public void write(byte[] bytes, int from, int length) {
       // Nobody needs the output of a peer that is being unwound.
-      if (!node.over() && !node.muted) {
+      if (!node.over() && !node.muted && !node.output.discards()) {
         node.output.print(new String(bytes, from, length, StandardCharsets.UTF_8));
       }
     }

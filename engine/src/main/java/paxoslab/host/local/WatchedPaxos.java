@@ -125,9 +125,11 @@ final class WatchedPaxos implements Paxos {
   /** Calls the peer without counting its conditions, because probes target the server's. */
   private <T> T ask(Supplier<T> question) {
     node.guard.count(false);
+    node.output.polled = true;
     try {
       return question.get();
     } finally {
+      node.output.polled = false;
       node.guard.count(true);
     }
   }
