@@ -136,7 +136,7 @@ class SentBytesTest {
             HostCodecs.STIMULUS.read(frame);
             stimuli++;
           }
-          case Frame.ASK_TASKS -> assertThat(frame.i32()).isBetween(0, 9);
+          case Frame.ASK_TASKS, Frame.ASK_SNAPSHOTS -> assertThat(frame.i32()).isBetween(0, 9);
           default -> assertThat(frame.kind).isEqualTo(Frame.CLOSE);
         }
         frame.end();

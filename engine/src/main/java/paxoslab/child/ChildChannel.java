@@ -104,6 +104,10 @@ final class ChildChannel {
     answer(Frame.COMPILED, token, body -> body.bool(false).text(why));
   }
 
+  void snapshots(long token, Host host) throws IOException {
+    answer(Frame.TASKS, token, body -> HostCodecs.SNAPSHOTS.write(body, host.snapshots()));
+  }
+
   void tasks(long token, Host host) throws IOException {
     answer(
         Frame.TASKS,

@@ -9,6 +9,7 @@ import paxoslab.host.LostHostException;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
+import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
 import paxoslab.host.WorkMeter;
 
@@ -75,9 +76,18 @@ final class ChildHost implements Host {
     return tasks().alive;
   }
 
+  @Override
+  public List<TaskSnapshot> snapshots() {
+    return ask(Frame.ASK_SNAPSHOTS, HostCodecs.SNAPSHOTS::read);
+  }
+
   private Tasks tasks() {
+    return ask(Frame.ASK_TASKS, ChildHost::tasks);
+  }
+
+  private <T> T ask(int question, Codec.Reading<T> answer) {
     try {
-      return child.ask(Frame.ASK_TASKS, out -> out.i32(peer), Frame.TASKS, ChildHost::tasks);
+      return child.ask(question, out -> out.i32(peer), Frame.TASKS, answer);
     } catch (LostChildException e) {
       throw new LostHostException(peer, String.valueOf(e.getMessage()));
     }

@@ -69,6 +69,8 @@ final class ChildRun implements Conductor {
           return new Cue(host, frame.i64(), HostCodecs.STIMULUS.read(frame));
         } else if (frame.kind == Frame.ASK_TASKS) {
           channel.tasks(token, host);
+        } else if (frame.kind == Frame.ASK_SNAPSHOTS) {
+          channel.snapshots(token, host);
         } else {
           throw new BrokenFrameException("a frame of unexpected kind " + frame.kind);
         }

@@ -31,6 +31,9 @@ final class Frame {
   /** A node's whole input, to be replayed with traced classes; answered by TAPE. */
   static final int RECORD = 7;
 
+  /** A question about the details of one peer's tasks; answered by TASKS. */
+  static final int ASK_SNAPSHOTS = 8;
+
   // From the child.
   /** The child has started and hidden its pipes. Sent once, without a request, with token 0. */
   static final int HELLO = 16;

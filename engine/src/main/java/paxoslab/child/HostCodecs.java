@@ -35,6 +35,7 @@ import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
+import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.Solution;
@@ -195,6 +196,20 @@ public final class HostCodecs {
 
   static final Codec<List<WaitingTask>> TASKS =
       list(record(WaitingTask.class, BOOL, BOOL, LINE, LONG));
+
+  static final Codec<List<TaskSnapshot>> SNAPSHOTS =
+      list(
+          record(
+              TaskSnapshot.class,
+              BOOL,
+              oneOf(TaskSnapshot.State.values()),
+              LINES,
+              LONG,
+              INT,
+              LONG,
+              LONG,
+              LONG,
+              list(INT)));
 
   static final Codec<Map<String, byte[]>> CLASSES = map(BLOB);
 

@@ -10,6 +10,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.Host;
 import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
+import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Patch;
@@ -124,6 +125,11 @@ final class TokenHost implements Host {
   @Override
   public @Nullable Task nextTask() {
     return delegate.nextTask();
+  }
+
+  @Override
+  public List<TaskSnapshot> snapshots() {
+    return delegate.snapshots();
   }
 
   @Override

@@ -56,7 +56,15 @@ record Block(Explanation told) {
         + paragraph("In detail", told.numbers())
         + lines("Requests", told.requests().stream().flatMap(Block::wrap))
         + lines("Quorums", told.quorums().stream().flatMap(Block::wrap))
-        + told.histories();
+        + told.histories()
+        + lines(
+            "Tasks",
+            told.finding.facts().tasks().stream().flatMap(String::lines).flatMap(Block::hanging));
+  }
+
+  /** Wraps a row, and indents its further lines. */
+  private static Stream<String> hanging(String row) {
+    return wrap(row, TEXT - MARGIN.length()).collect(Collectors.joining("\n" + MARGIN)).lines();
   }
 
   /** A history below its heading, without its middle if it is long; empty if it has no rows. */

@@ -36,15 +36,6 @@ public record Diagnosis(
     return new Diagnosis(cause, text, peer, evidence, where, List.of(proof), headline);
   }
 
-  /** Returns a copy with a clause appended to the text. */
-  public Diagnosis and(String clause) {
-    return new Diagnosis(cause, text + "; " + clause, peer, evidence, where, steps, headline);
-  }
-
-  public Diagnosis withoutLine() {
-    return new Diagnosis(cause, text, peer, evidence, null, steps, headline);
-  }
-
   public Diagnosis headed(String words) {
     return new Diagnosis(cause, text, peer, evidence, where, steps, words);
   }

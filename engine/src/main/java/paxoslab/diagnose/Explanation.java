@@ -35,7 +35,7 @@ public final class Explanation {
 
   /** These say what became of a client's requests, but not why. */
   private static final Set<String> UNEXPLAINED =
-      Set.of(Cause.SERVER_REFUSES.id(), Cause.SERVER_SILENT.id(), Cause.SERVER_REJECTED.id());
+      Set.of(Cause.SERVER_REFUSES.id(), Cause.SERVER_SILENT.id());
 
   final Heading heading;
   final Finding finding;

@@ -2,7 +2,6 @@ package paxoslab.diagnose;
 
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
-import paxoslab.rules.LabRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
@@ -22,8 +21,7 @@ public final class Question {
 
   /** A {@code Law} may share its id with a Paxos rule, so its own question takes precedence. */
   private static String template(Finding finding, boolean ofStore) {
-    if (finding.rule().equals(LabRules.PROGRESS.id())
-        && Cause.SERVER_SILENT.id().equals(finding.cause())) {
+    if (Cause.SERVER_SILENT.id().equals(finding.cause())) {
       return "What does the server's handler wait for, and which code should end that wait?";
     }
     String own = finding.law() == null ? "" : finding.law().question();

@@ -7,7 +7,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.NetworkCut;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.VirtualTime;
 
 /** Tracks which peers are alive and can reach each other as a run's events are applied. */
 public final class Reachability {
@@ -80,21 +79,6 @@ public final class Reachability {
   /** The number of live peers that a peer reaches, itself included. */
   public long reached(int peer) {
     return IntStream.range(0, peers).filter(p -> !isDead(p) && join(peer, p)).count();
-  }
-
-  /** Returns a clause saying that a server is cut off from a majority, or "" if it isn't. */
-  public String alone(int server) {
-    return alone(server, IntStream.range(0, peers).boxed().toList());
-  }
-
-  /** Like {@link #alone(int)}, for a majority of the server's replica group. */
-  public String alone(int server, List<Integer> group) {
-    long reached = group.stream().filter(peer -> !isDead(peer) && join(server, peer)).count();
-    String of = group.size() + (group.size() < peers ? " servers of its group" : " servers");
-    return partition == null || 2 * reached > group.size()
-        ? ""
-        : ": after the partition at %s, it now reaches only %d of %s, itself included"
-            .formatted(VirtualTime.of(partition.t()), reached, of);
   }
 
   /** The partition in force, or null. */

@@ -52,6 +52,16 @@ public interface Host {
   List<WaitingTask> waiting();
 
   /**
+   * The waiting tasks in detail, the long timers, and for each line the last task that ended after
+   * waiting there. Slow, because it reads stacks.
+   *
+   * @throws LostHostException if the peer lives elsewhere and can't be asked any more
+   */
+  default List<TaskSnapshot> snapshots() {
+    return List.of();
+  }
+
+  /**
    * The number of live tasks: running, ready or waiting.
    *
    * @throws LostHostException if the peer lives elsewhere and can't be asked any more

@@ -1,5 +1,6 @@
 package paxoslab.host;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A piece of a student's code with its own stack: it runs until it waits, and continues later. */
@@ -22,6 +23,11 @@ public abstract class Task {
   /** True if it can be dropped without running: it can't continue, or it stops before it began. */
   protected final boolean isDead(boolean stopping) {
     return buried || (stopping && carrier == null);
+  }
+
+  /** The stack of this task, which must be waiting. */
+  protected final StackTraceElement[] stack() {
+    return Objects.requireNonNull(carrier, "a waiting task has a thread").thread().getStackTrace();
   }
 
   /** True if this may run on the stack of a waiting task, which continues only after this ends. */

@@ -100,12 +100,9 @@ final class Causes {
           // ---- Nothing is proved, so fall back on the best available clue.
 
           // The line at which most tasks wait.
-          known(violates(StoreRules.KV_PROGRESS, LabRules.PROGRESS), StoppedRun::waiting),
           known(violates(HostRules.TASK_LEAK), StoppedRun::mostWait),
           // A ballot was reused.
-          known(undecided(), run -> run.earlierWarning(Rules.BALLOT_FRESH)),
-          // A task has waited for a long time.
-          known(late(), run -> Optional.of(run.suspected())));
+          known(undecided(), run -> run.earlierWarning(Rules.BALLOT_FRESH)));
 
   /**
    * Causes checked after a run, by replaying one node with changes until it behaves correctly. A

@@ -2,9 +2,10 @@ package paxoslab.localize;
 
 import java.util.List;
 import java.util.Optional;
+import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.host.Host;
+import paxoslab.host.LostHostException;
 import paxoslab.rules.HostRules;
-import paxoslab.rules.LabRules;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -41,15 +42,28 @@ public final class RunInspector {
    */
   public Finding explain(Finding late, int instance, int node, int floodedSince) {
     Finding found = Causes.explain(new StoppedRun(late, state, instance, node, floodedSince));
-    if (!found.rule().equals(LabRules.PROGRESS.id()) || !found.evidence().isEmpty()) {
+    // Other clients may wait too, so the evidence must identify this client's call.
+    if (!found.evidence().isEmpty() || found.kind() != Finding.Kind.PROGRESS) {
       return found;
     }
-    // Other clients may wait too, so the evidence must identify this client's call.
-    return state.events().stream()
-        .filter(event -> event instanceof TraceEvent.Call && event.peer() == node)
-        .reduce((earlier, later) -> later)
+    return state
+        .operationOf(node)
+        .map(StalledOperation::call)
         .map(call -> found.shownBy(List.of(call.id()), found.where()))
         .orElse(found);
+  }
+
+  /**
+   * Adds to a stall what the tasks wait for; the instance and the node are as in {@link #explain}.
+   */
+  public Finding withTasks(Finding finding, int instance, int node) {
+    try {
+      return StallReport.isStall(finding)
+          ? new StallReport(finding, state, instance, node).finding()
+          : finding;
+    } catch (LostHostException e) {
+      return finding.followedByAside("Its tasks are unknown: " + e.getMessage());
+    }
   }
 
   /** The violation of a run that has too many events. */

@@ -1,18 +1,18 @@
 package paxoslab.localize;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import paxoslab.diagnose.StuckTasks;
+import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
+import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Rules;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /** A paused run: its events and violations so far, and its nodes. */
@@ -22,39 +22,51 @@ record RunState(
     return header.nodes().get(node).name();
   }
 
+  Optional<StalledOperation> operationOf(int node) {
+    return StalledOperation.of(events, node, header, world.now());
+  }
+
   /** Creates a violation for a node, at the latest event. */
   Finding finding(RuleEntry rule, String text, int node, @Nullable String line) {
     return Finding.of(rule, text).at(world.latestEvent(), node).shownBy(List.of(), line);
   }
 
-  StuckTasks tasks() {
-    boolean hasClients = world.nodes() > world.peers();
-    return new StuckTasks(
-        hasClients ? List.of() : hosts.stream().map(Host::waiting).toList(),
-        world.isIdle(),
-        world.now());
-  }
-
-  /** Detects a task that waits for something that its own peer will never complete. */
+  /**
+   * Detects a Paxos handler that has waited long for its own peer, or any task that waits when no
+   * message or timer is left.
+   */
   Optional<Finding> stuck() {
-    return tasks()
-        .certain()
-        .map(
-            stuck ->
-                finding(
-                    Rules.find(stuck.rule()).orElseThrow(),
-                    stuck.text(),
-                    stuck.peer(),
-                    stuck.where()));
+    if (world.nodes() > world.peers()) {
+      return Optional.empty(); // Servers rightly wait for clients, and for each other.
+    }
+    Finding first = null;
+    for (int peer = 0; peer < hosts.size(); peer++) {
+      for (WaitingTask task : hosts.get(peer).waiting()) {
+        if (task.handler()
+            && task.plain()
+            && VirtualTime.isLongAgo(task.sinceMicros(), world.now())) {
+          return Optional.of(stuck(peer, task));
+        } else if (first == null && world.isIdle()) {
+          first = stuck(peer, task);
+        }
+      }
+    }
+    return Optional.ofNullable(first);
   }
 
-  /** A line at which a node waits, or null. */
-  @Nullable String waitsAt(int peer) {
-    return hosts.get(peer).waiting().stream()
-        .map(WaitingTask::at)
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
+  private Finding stuck(int peer, WaitingTask task) {
+    String who = (task.handler() ? "a handler of " : "a task of ") + name(peer);
+    String where = task.at() == null ? "" : " at " + task.at();
+    String text =
+        world.isIdle()
+            ? who + " waits" + where + " for a future that will never complete"
+            : who
+                + " has been waiting"
+                + where
+                + " for "
+                + VirtualTime.of(world.now() - task.sinceMicros());
+    return finding(
+        task.handler() ? HostRules.HANDLER_DEADLOCK : HostRules.STUCK, text, peer, task.at());
   }
 
   /** Points a busy node's violation to the request that it repeats without a pause, if any. */

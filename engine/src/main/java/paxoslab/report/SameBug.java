@@ -95,7 +95,7 @@ enum SameBug {
 
   /** The reasons why a peer's done doesn't reach the others, so that their min() doesn't rise. */
   private static final Set<String> DONE_UNSENT =
-      Set.of(Cause.DONE_UNSENT.id(), Cause.DONE_BLOCKED.id(), Cause.DONE_LOST.id());
+      Set.of(Cause.DONE_UNSENT.id(), Cause.DONE_LOST.id());
 
   /** The rules that a peer violates by a wrong comparison, even if it has lost no state. */
   private static final Set<String> COMPARISONS =

@@ -62,12 +62,10 @@ public enum Cause {
   // Why a decision does not spread; the same rule.
   CHOOSE_UNSENT,
   CHOOSE_LOST,
-  CHOOSE_BLOCKED,
 
   // Why min() does not rise; rule min-progress.
   DONE_UNCALLED,
   DONE_UNSENT,
-  DONE_BLOCKED,
   DONE_LOST,
   DONE_TOLD_ONCE,
   DONE_OVERWRITTEN,
@@ -97,8 +95,11 @@ public enum Cause {
   CLIENT_IDLE,
   SERVER_REFUSES,
   SERVER_SILENT,
-  SERVER_REJECTED,
   REQUESTS_LOST,
+
+  // Why a node has stopped sending; any rule with a deadline.
+  LONG_SLEEP(
+      "How long can this sleep become, and how long does the test wait once the network works?"),
 
   // Which requirement a client violated; the rules once and linearizable ask about servers.
   RENUMBERED("What does {p} change in its request when it retries, and what must stay the same?"),

@@ -228,7 +228,11 @@ final class LessonRun implements ReplayableRun {
         findings = lesson.lab().explained(findings, header, supervisor.events());
       }
       // Add the evidence last, so that it can't affect which invariant explains a failure.
-      findings = findings.stream().map(one -> supervisor.lastRead().addedTo(one, world)).toList();
+      findings =
+          findings.stream()
+              .map(one -> supervisor.lastRead().addedTo(one, world))
+              .map(supervisor::withTasks)
+              .toList();
       Trace trace = new Trace(header, choices.made(), supervisor.events(), findings);
       int printed = world.nextEvent() == world.length() ? 0 : printedLines(supervisor.events());
       SeedRun run =

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
@@ -84,14 +85,15 @@ record BoundedWait(
   }
 
   private Finding slow(WaitCondition awaited, Duration waited, String rule) {
+
     String text =
         "%s after %s on a lossy network.%s The wait ended once the network was reliable."
             .formatted(
                 awaited.missing(),
                 VirtualTime.of(MICROSECONDS.convert(waited)),
-                supervisor
-                    .lastAttempts(rule, awaited)
-                    .map(attempts -> " " + attempts.closed())
+                StalledOperation.of(
+                        supervisor.events(), awaited.node(), supervisor.header(), world.now())
+                    .map(stalled -> " Its recent calls: " + stalled.outcomes() + ".")
                     .orElse(""));
     RuleEntry warning =
         RuleEntry.ofLab(

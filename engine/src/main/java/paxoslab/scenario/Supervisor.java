@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
@@ -18,8 +17,6 @@ import paxoslab.check.ballots.RoundFloodDetector;
 import paxoslab.check.paxos.Causality;
 import paxoslab.check.restart.CrashExplainer;
 import paxoslab.config.Nearest;
-import paxoslab.diagnose.paxos.RejectedRounds;
-import paxoslab.diagnose.service.LastAttempts;
 import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
 import paxoslab.lab.InstalledLab;
@@ -30,13 +27,11 @@ import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
-import paxoslab.rules.StoreRules;
 import paxoslab.sim.PeerFault;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
-import paxoslab.trace.Sentence;
 import paxoslab.trace.TextOnlyFindings;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
@@ -68,6 +63,9 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private boolean faultReported;
   private boolean failsOnClaims;
   private boolean warnsIfUndecided;
+
+  /** The condition that the test waited for in vain, or null. */
+  private @Nullable WaitCondition missed;
 
   /** The prepare that began one round too many, or null. */
   private TraceEvent.@Nullable Send multiplied;
@@ -301,8 +299,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
     FirstUndecided awaited = new FirstUndecided(world(), events, seq, seq + 1, world().peers());
     Duration now = Duration.ofNanos(world().now() * 1_000);
     Finding late = late(Rules.DECIDES_AFTER_HEAL.id(), now, awaited, 0, false);
-    String reason = RejectedRounds.in(events, seq, this::name).orElseThrow();
-    return late.followedByAside("The simulator stopped the run early, because " + reason);
+    return late.followedByAside(
+        "The simulator stopped the run early, because so many rounds were rejected");
   }
 
   /** Ends the run: checks that judge a whole run report now. */
@@ -367,26 +365,20 @@ public final class Supervisor implements Consumer<TraceEvent> {
     if (rule.equals(Rules.DECIDES_AFTER_HEAL.id())) {
       late = late.headed(awaited.missing());
     }
-    Finding explained =
-        inspector()
-            .explain(
-                late.with(late.facts().withWaited(micros)),
-                awaited.instance(),
-                awaited.node(),
-                busy ? began : TraceEvent.NONE);
-    return lastAttempts(rule, awaited)
-        .map(Sentence::words)
-        .map(explained::followedBy)
-        .orElse(explained);
+    missed = awaited;
+    return inspector()
+        .explain(
+            late.with(late.facts().withWaited(micros)),
+            awaited.instance(),
+            awaited.node(),
+            busy ? began : TraceEvent.NONE);
   }
 
-  /** What the last calls of a waiting client ran into, as a sentence. */
-  Optional<Sentence> lastAttempts(String rule, WaitCondition awaited) {
-    boolean ofClient =
-        rule.equals(LabRules.PROGRESS.id()) || rule.equals(StoreRules.KV_PROGRESS.id());
-    return ofClient && awaited.node() != TraceEvent.NONE
-        ? LastAttempts.of(events, awaited.node(), header)
-        : Optional.empty();
+  /** Adds to a violation that is a stall what the nodes' tasks wait for now. */
+  public Finding withTasks(Finding finding) {
+    return missed == null
+        ? inspector().withTasks(finding, TraceEvent.NONE, TraceEvent.NONE)
+        : inspector().withTasks(finding, missed.instance(), missed.node());
   }
 
   private RunInspector inspector() {

@@ -16,6 +16,8 @@ import java.util.List;
  * @param countsVotes true if the proof depends on how many servers did something
  * @param duplicate true if a lab's invariant is about a repeated operation or a reused id
  * @param anomaly what the history shows about a wrong result
+ * @param tasks for a stall, what each task waits for, as reports print it; further lines are its
+ *     calls
  */
 public record Facts(
     String key,
@@ -27,7 +29,8 @@ public record Facts(
     long waited,
     boolean countsVotes,
     boolean duplicate,
-    Anomaly anomaly) {
+    Anomaly anomaly,
+    List<String> tasks) {
   public static final Facts NONE =
       new Facts("", List.of(), List.of(), List.of(), List.of(), 0, 0, false, false);
 
@@ -36,6 +39,7 @@ public record Facts(
     values = List.copyOf(values);
     expected = List.copyOf(expected);
     fields = List.copyOf(fields);
+    tasks = List.copyOf(tasks);
   }
 
   /** The facts of a violation that is no anomaly of the history. */
@@ -59,31 +63,87 @@ public record Facts(
         waited,
         countsVotes,
         duplicate,
-        Anomaly.NONE);
+        Anomaly.NONE,
+        List.of());
   }
 
   public Facts withKey(String id) {
     return new Facts(
-        id, nodes, values, expected, fields, logIndex, waited, countsVotes, duplicate, anomaly);
+        id,
+        nodes,
+        values,
+        expected,
+        fields,
+        logIndex,
+        waited,
+        countsVotes,
+        duplicate,
+        anomaly,
+        tasks);
   }
 
   public Facts withValues(List<String> named, List<String> right) {
     return new Facts(
-        key, nodes, named, right, fields, logIndex, waited, countsVotes, duplicate, anomaly);
+        key, nodes, named, right, fields, logIndex, waited, countsVotes, duplicate, anomaly, tasks);
   }
 
   public Facts withFields(List<String> names) {
     return new Facts(
-        key, nodes, values, expected, names, logIndex, waited, countsVotes, duplicate, anomaly);
+        key,
+        nodes,
+        values,
+        expected,
+        names,
+        logIndex,
+        waited,
+        countsVotes,
+        duplicate,
+        anomaly,
+        tasks);
   }
 
   public Facts withWaited(long micros) {
     return new Facts(
-        key, nodes, values, expected, fields, logIndex, micros, countsVotes, duplicate, anomaly);
+        key,
+        nodes,
+        values,
+        expected,
+        fields,
+        logIndex,
+        micros,
+        countsVotes,
+        duplicate,
+        anomaly,
+        tasks);
   }
 
   public Facts withAnomaly(Anomaly named) {
     return new Facts(
-        key, nodes, values, expected, fields, logIndex, waited, countsVotes, duplicate, named);
+        key,
+        nodes,
+        values,
+        expected,
+        fields,
+        logIndex,
+        waited,
+        countsVotes,
+        duplicate,
+        named,
+        tasks);
+  }
+
+  public Facts withTasks(List<String> described) {
+    return new Facts(
+        key,
+        nodes,
+        values,
+        expected,
+        fields,
+        logIndex,
+        waited,
+        countsVotes,
+        duplicate,
+        anomaly,
+        described);
   }
 }

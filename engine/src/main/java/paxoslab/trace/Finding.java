@@ -337,7 +337,9 @@ public record Finding(
 
   /** The same for readers who may not know which code ran. */
   public Finding withoutLines() {
-    return (blamed().isPresent() ? blaming(null) : this).shownBy(evidence, null);
+    return (blamed().isPresent() ? blaming(null) : this)
+        .shownBy(evidence, null)
+        .with(facts.withTasks(List.of()));
   }
 
   /** The rule in words; empty if this version doesn't know it. */

@@ -102,7 +102,8 @@ final class LineDecoder {
         facts.has("waited") ? facts.whole("waited") : 0,
         isSet(facts, "countsVotes"),
         isSet(facts, "duplicate"),
-        Anomaly.withId(stringOrEmpty(facts, "anomaly")));
+        Anomaly.withId(stringOrEmpty(facts, "anomaly")),
+        strings(facts, "tasks"));
   }
 
   private static Summary summary(JsonValue summary) throws TraceFormatException {

@@ -100,7 +100,7 @@ final class LineEncoder {
     texts("expected", facts.expected()).texts("fields", facts.fields());
     numberUnlessZero("logIndex", facts.logIndex()).numberUnlessZero("waited", facts.waited());
     flag("countsVotes", facts.countsVotes()).flag("duplicate", facts.duplicate());
-    textUnlessEmpty("anomaly", facts.anomaly().id()).end();
+    textUnlessEmpty("anomaly", facts.anomaly().id()).texts("tasks", facts.tasks()).end();
   }
 
   private void summary(Summary summary) {

@@ -82,7 +82,8 @@ final class Samples {
                     5,
                     true,
                     true,
-                    Anomaly.LOST_WRITE))
+                    Anomaly.LOST_WRITE,
+                    List.of("p0 sleeps\n→ p1  prepare 3: in flight")))
             .with(
                 new Summary(
                     "p0 asks twice",

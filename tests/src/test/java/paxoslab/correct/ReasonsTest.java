@@ -157,18 +157,13 @@ class ReasonsTest {
             "but instance 0 had chosen c0's get(a) #1007. Then get(a) returned",
             "if (!kind.equals(\"get\"))"),
         new Case(
-            "eachhandler",
-            start,
-            start + "\npaxos.done(seq);",
-            "K02",
-            "it was proposed in 1 instance",
-            "env.sleep("),
+            "eachhandler", start, start + "\npaxos.done(seq);", "K02", "start(0)", "env.sleep("),
         new Case(
             "askall",
             "for (String server : servers) {",
             "for (String server : servers.subList(0, 1)) {",
             "N03",
-            " keeps asking s0 although ",
+            " keeps asking s0",
             "env.await(first.copy()"));
   }
 

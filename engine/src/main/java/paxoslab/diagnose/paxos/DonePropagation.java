@@ -7,8 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -194,16 +192,8 @@ public final class DonePropagation {
     String whom = all.isEmpty() ? "any other peer" : names.get(peer);
     String text =
         "%s never reported its done(%d) to %s".formatted(names.get(other), called.seq(), whom);
-    List<DoneMessage> unanswered = longestUnanswered(all);
-    if (unanswered.isEmpty()) {
-      return Diagnosis.of(Cause.DONE_UNSENT, text, other, null, Stream.of(called));
-    }
-    Send last = unanswered.get(unanswered.size() - 1).send();
-    String instead =
-        "; meanwhile it sent that number or a higher one to %s %d times and got no reply"
-            .formatted(names.get(last.to()), unanswered.size());
-    return Diagnosis.of(
-        Cause.DONE_BLOCKED, text + instead, other, last.at(), Stream.of(called, last));
+
+    return Diagnosis.of(Cause.DONE_UNSENT, text, other, null, Stream.of(called));
   }
 
   private Diagnosis lost(int peer, int other, List<DoneMessage> all) {
@@ -266,22 +256,6 @@ public final class DonePropagation {
         .filter(arrival -> arrival.to() == server)
         .flatMap(arrival -> run.request(arrival).stream())
         .anyMatch(send -> Messages.isOfStore(send.msg()));
-  }
-
-  /** The longest series of done messages to one peer that never replied. */
-  private List<DoneMessage> longestUnanswered(List<DoneMessage> all) {
-    return all.stream()
-        .collect(Collectors.groupingBy(one -> one.send().to(), TreeMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .filter(sent -> sent.size() > 1)
-        .filter(sent -> sent.stream().noneMatch(this::isAnswered))
-        .max(Comparator.comparingInt(List::size))
-        .orElse(List.of());
-  }
-
-  private boolean isAnswered(DoneMessage one) {
-    return run.about(one.send(), TraceEvent.DeliverReply.class).findAny().isPresent();
   }
 
   /** A peer's first done call that covers this instance. */

@@ -128,17 +128,11 @@ public record UndecidedCause(InstanceLog log) {
               text(current));
       return current.diagnosis(Cause.SAME_BALLOT, text, phase.last());
     }
-    String text = "%s last sent %s".formatted(who, text(current));
-    return many ? lost(all) : current.diagnosis(Cause.UNFINISHED_ROUND, text, phase.last());
-  }
-
-  private Diagnosis lost(List<BallotAttempt> all) {
-    BallotAttempt lost = all.get(all.size() - 2);
-    String text = "%s has begun %d rounds%s; the second-to-last round ended with %s";
-    text =
-        text.formatted(
-            log.name(lost.proposer), all.size(), log.sinceRestart(lost.proposer), text(lost));
-    return lost.diagnosis(Cause.ROUNDS_ALIKE, text, lost.latest().last());
+    String text =
+        "%s is in round %d%s, and last sent %s"
+            .formatted(who, all.size(), log.sinceRestart(current.proposer), text(current));
+    return current.diagnosis(
+        many ? Cause.ROUNDS_ALIKE : Cause.UNFINISHED_ROUND, text, phase.last());
   }
 
   /** Returns text such as {@code prepare 3 at 40 ms (a majority: p0 and p1 promised)}. */

@@ -17,7 +17,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
-import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
 /**
@@ -29,42 +28,6 @@ public final class RepeatedProposals {
   private static final int MANY = 21;
 
   private RepeatedProposals() {}
-
-  /**
-   * Returns a clause that counts the operation's instances; empty if its client sent no request.
-   */
-  static Optional<String> count(StalledOperation operation) {
-    return operation
-        .sinceTheCall(Send.class)
-        .filter(send -> send.from() == operation.client)
-        .findFirst()
-        .map(request -> count(operation, OperationMatcher.parts(request.msg())));
-  }
-
-  private static String count(StalledOperation operation, List<Object> ids) {
-    List<Call> starts =
-        operation
-            .sinceTheCall(Call.class)
-            .filter(call -> call.op().equals("start") && OperationMatcher.in(call.value(), ids))
-            .toList();
-    if (starts.isEmpty()) {
-      return "no server has proposed a value with its key, clientId and opId";
-    }
-    long chosen =
-        operation
-            .sinceTheCall(Result.class)
-            .filter(result -> result.isChosen() && OperationMatcher.in(result.value(), ids))
-            .mapToInt(Result::seq)
-            .distinct()
-            .count();
-    long proposed = instances(starts);
-    return "it was proposed in %d instance%s, last at %s, and reported as chosen in %s"
-        .formatted(
-            proposed,
-            proposed == 1 ? "" : "s",
-            VirtualTime.of(last(starts).t()),
-            chosen == 0 ? "none" : chosen);
-  }
 
   /** Diagnoses the operation that was proposed in the most instances. */
   public static Optional<Diagnosis> in(List<TraceEvent> events, Header header) {

@@ -4,7 +4,8 @@
  * <p>Imports {@code check.store}, {@code diagnose}, {@code rules}, {@code trace}, {@code wire}.
  *
  * <pre>{@code
- * Optional<Diagnosis> why = StalledOperation.in(events, client, header);
+ * Optional<Diagnosis> why =
+ *     StalledOperation.of(events, client, header, now).flatMap(StalledOperation::diagnosis);
  * }</pre>
  */
 package paxoslab.diagnose.service;

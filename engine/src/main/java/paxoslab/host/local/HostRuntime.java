@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.guard.Guard;
 import paxoslab.guard.GuardRuntime;
@@ -12,6 +13,7 @@ import paxoslab.guard.TaskFuture;
 import paxoslab.guard.Tracer;
 import paxoslab.guard.Unwind;
 import paxoslab.host.Effect;
+import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TurnBreakpoint;
 import paxoslab.host.local.TaskTracer.Wait;
 import paxoslab.rules.HostRules;
@@ -28,6 +30,9 @@ final class HostRuntime implements GuardRuntime {
 
   /** Enough for a long round of an endless loop, and a small part of a turn's fuel. */
   private static final int FUEL_FOR_A_LOOK = 50_000;
+
+  /** A shorter timer can't stall a test, and finding a timer's line takes a stack walk. */
+  private static final long LONG_TIMER_MICROS = 3_000_000;
 
   private final NodeExecutor node;
   private final Executor tasks = this::spawn;
@@ -102,7 +107,7 @@ final class HostRuntime implements GuardRuntime {
     if (!future.isDone()) {
       LocalTask self = checkMayWait();
       onDone(future, new Wakeup(self));
-      pause(self, isCall(future) ? Wait.REPLY : Wait.FUTURE);
+      pause(self, isCall(future) ? Wait.REPLY : Wait.FUTURE, 0);
     }
   }
 
@@ -113,7 +118,7 @@ final class HostRuntime implements GuardRuntime {
       Wakeup wakeup = new Wakeup(self);
       onDone(future, wakeup);
       node.setTimer(micros, wakeup);
-      pause(self, isCall(future) ? Wait.REPLY : Wait.TIMED_FUTURE);
+      pause(self, isCall(future) ? Wait.REPLY : Wait.TIMED_FUTURE, micros);
     }
     return future.isDone();
   }
@@ -124,7 +129,7 @@ final class HostRuntime implements GuardRuntime {
   void sleep(long micros, @Nullable String at) {
     LocalTask self = checkMayWait();
     node.setTimer(micros, new Wakeup(self));
-    node.pause(self, Wait.SLEEP, at);
+    node.pause(self, Wait.SLEEP, at, micros);
     node.checkRunning();
   }
 
@@ -132,7 +137,7 @@ final class HostRuntime implements GuardRuntime {
   void sync(@Nullable String at) {
     LocalTask self = checkMayWait();
     node.sync(new Wakeup(self), at);
-    node.pause(self, Wait.DISK, at);
+    node.pause(self, Wait.DISK, at, 0);
     node.checkRunning();
   }
 
@@ -148,8 +153,8 @@ final class HostRuntime implements GuardRuntime {
     }
   }
 
-  private void pause(LocalTask self, Wait kind) {
-    node.pause(self, kind, node.line());
+  private void pause(LocalTask self, Wait kind, long micros) {
+    node.pause(self, kind, node.line(), micros);
     node.checkRunning();
   }
 
@@ -310,8 +315,21 @@ final class HostRuntime implements GuardRuntime {
   public void later(long micros, Runnable action) {
     node.checkRunning();
     if (!node.muted) {
-      node.setTimer(micros, action);
+      node.setTimer(micros, micros < LONG_TIMER_MICROS ? action : recorded(micros, action));
     }
+  }
+
+  /** Lists a timer among the node's tasks until the returned action runs. */
+  private Runnable recorded(long micros, Runnable action) {
+    TaskHistory history = new TaskHistory(false, node.now);
+    history.waits(node.code.here(), node.now, micros);
+    TaskSnapshot timer =
+        history.snapshot(TaskSnapshot.State.TIMER, Stream.ofNullable(history.line).toList());
+    node.tasks.timers.add(timer);
+    return () -> {
+      node.tasks.timers.remove(timer);
+      action.run();
+    };
   }
 
   @Override

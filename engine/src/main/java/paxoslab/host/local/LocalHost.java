@@ -13,6 +13,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
+import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TurnBreakpoint;
 import paxoslab.host.WaitingTask;
 import paxoslab.host.node.MachineHistory;
@@ -273,6 +274,11 @@ public final class LocalHost implements Host, Host.InThisJvm {
   @Override
   public List<String> frames(StackTraceElement[] stack, boolean waits) {
     return waits ? node.code.framesOfWaiting(stack) : node.code.frames(stack);
+  }
+
+  @Override
+  public List<TaskSnapshot> snapshots() {
+    return node.tasks.snapshots(node.code);
   }
 
   @Override

@@ -1,11 +1,15 @@
 package paxoslab.host.local;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.guard.Guard;
 import paxoslab.host.Task;
+import paxoslab.host.TaskSnapshot;
+import paxoslab.host.TaskSnapshot.State;
+import paxoslab.wire.Place;
 
 /** A task of a node in this JVM: a handler, a client's operation, or one that was spawned. */
 final class LocalTask extends Task {
@@ -49,15 +53,17 @@ final class LocalTask extends Task {
 
   TaskTracer.@Nullable Wait waitsFor;
 
-  /** The student's line at which it waits, or null. */
-  @Nullable String waitsAt;
-
-  long waitsSince;
+  final TaskHistory history;
 
   /** Numbers this wait among the peer's, because many may begin at one moment. */
   long order;
 
-  LocalTask(BiConsumer<LocalTask, Runnable> executor, @Nullable Request<?> request, Runnable body) {
+  LocalTask(
+      BiConsumer<LocalTask, Runnable> executor,
+      @Nullable Request<?> request,
+      Runnable body,
+      long now) {
+    this.history = new TaskHistory(request != null, now);
     this.executor = executor;
     this.request = request;
     this.body = body;
@@ -65,6 +71,21 @@ final class LocalTask extends Task {
 
   boolean isHandler() {
     return request != null;
+  }
+
+  /** Describes this task, which must be waiting. */
+  TaskSnapshot snapshot(StudentCode code) {
+    StackTraceElement[] stack = stack();
+    State state =
+        switch (Objects.requireNonNull(waitsFor)) {
+          case REPLY -> State.REPLY;
+          case SLEEP -> State.SLEEP;
+          case DISK -> State.DISK;
+          case FUTURE, TIMED_FUTURE -> State.FUTURE;
+        };
+    List<String> lines =
+        code.framesOfWaiting(stack).stream().map(Place::withoutMethod).distinct().toList();
+    return history.snapshot(code.waitsInGroup(stack) ? State.GROUP : state, lines);
   }
 
   @Override

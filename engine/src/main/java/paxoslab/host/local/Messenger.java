@@ -59,6 +59,9 @@ final class Messenger {
       loopback.called(node.current, request);
     }
     int call = nextCall++;
+    if (node.current != null) {
+      node.current.history.called(call);
+    }
     calls.put(call, new OpenCall(future, to, request, at));
     node.effects.add(new Effect.SendRequest(call, to, request, at));
     return future;

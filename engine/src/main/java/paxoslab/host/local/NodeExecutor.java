@@ -175,7 +175,7 @@ final class NodeExecutor {
           request != null ? "the handler for " + Messages.name(request) + " requests" : "a task");
     } finally {
       current = null;
-      tasks.ended(task);
+      tasks.ended(task, now);
     }
     Optional<HeldLocks.Held> lock = task.locks.first();
     if (lock.isPresent() && !over() && !probes.hasStopped()) {
@@ -200,7 +200,7 @@ final class NodeExecutor {
 
   /** Queues a new task; {@code request} is null unless it is a handler. */
   LocalTask schedule(@Nullable Request<?> request, Runnable body) {
-    LocalTask task = new LocalTask(taskRunner, request, body);
+    LocalTask task = new LocalTask(taskRunner, request, body, now);
     task.ofBase = request != null ? code.isOfBase(request) : code.isOfBase(body);
     effects.spawned();
     tasks.add(task);
@@ -230,12 +230,14 @@ final class NodeExecutor {
     effects.add(new Effect.DiskSync(timer, at));
   }
 
-  /** Suspends the current task until another one resumes it. */
-  void pause(LocalTask self, TaskTracer.Wait waitsFor, @Nullable String at) {
+  /**
+   * Suspends the current task until another one resumes it; {@code micros} is its timer's length,
+   * or 0.
+   */
+  void pause(LocalTask self, TaskTracer.Wait waitsFor, @Nullable String at, long micros) {
     self.depth = guard.depth();
     self.waitsFor = waitsFor;
-    self.waitsAt = at;
-    self.waitsSince = now;
+    self.history.waits(at, now, micros);
     self.order = ++waits;
     self.ofStatus = false;
     current = null;
@@ -253,7 +255,7 @@ final class NodeExecutor {
     if (over()) {
       LocalTask self = current;
       if (self != null && ++self.stops > MAX_STOPS) {
-        tasks.ended(self);
+        tasks.ended(self, now);
         current = null;
         stage.abandonCurrent();
       }

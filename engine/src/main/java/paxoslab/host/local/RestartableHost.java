@@ -10,6 +10,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
+import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
 import paxoslab.host.node.MachineHistory;
 import paxoslab.solution.Solution;
@@ -90,6 +91,11 @@ public final class RestartableHost implements Host {
   @Override
   public boolean beginStop() {
     return life.beginStop();
+  }
+
+  @Override
+  public List<TaskSnapshot> snapshots() {
+    return life.snapshots();
   }
 
   @Override

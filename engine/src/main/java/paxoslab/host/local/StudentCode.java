@@ -3,11 +3,13 @@ package paxoslab.host.local;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.guard.Guard;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
+import paxoslab.host.node.NodeEnv;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.bytecode.RecordMethods;
@@ -79,6 +81,16 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
       first++;
     }
     return frames(Arrays.copyOfRange(stack, first, stack.length));
+  }
+
+  /**
+   * True if the student's code has called its replica group, and waits in the simulator's code for
+   * that.
+   */
+  boolean waitsInGroup(StackTraceElement[] stack) {
+    return Stream.of(stack)
+        .takeWhile(frame -> !isStudents(frame))
+        .anyMatch(frame -> frame.getClassName().startsWith(NodeEnv.class.getPackageName()));
   }
 
   private boolean isStudents(StackTraceElement frame) {

@@ -1,18 +1,29 @@
 package paxoslab.host.local;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import paxoslab.host.TaskSnapshot;
+import paxoslab.host.TaskSnapshot.State;
 import paxoslab.host.WaitingTask;
 
 /** A peer's tasks: those that wait, and those that can run, first come first served. */
 final class TaskQueue {
   private final ArrayDeque<LocalTask> ready = new ArrayDeque<>();
   private final Set<LocalTask> alive = new LinkedHashSet<>();
+
+  /** By the line of its last wait: the task that ended most recently. */
+  private final Map<String, TaskHistory> ended = new LinkedHashMap<>();
+
+  /** The long timers that will run a callback. */
+  final Set<TaskSnapshot> timers = new LinkedHashSet<>();
 
   void add(LocalTask task) {
     alive.add(task);
@@ -23,8 +34,12 @@ final class TaskQueue {
     ready.add(task);
   }
 
-  void ended(LocalTask task) {
+  void ended(LocalTask task, long now) {
     alive.remove(task);
+    if (task.history.line != null) {
+      task.history.since = now;
+      ended.put(task.history.line, task.history);
+    }
   }
 
   /** The task to run next, or null; once the peer's run is over, only tasks that unwind. */
@@ -66,9 +81,19 @@ final class TaskQueue {
                 new WaitingTask(
                     task.isHandler(),
                     task.waitsFor == TaskTracer.Wait.FUTURE,
-                    task.waitsAt,
-                    task.waitsSince))
+                    task.history.line,
+                    task.history.since))
         .toList();
+  }
+
+  /** As {@link paxoslab.host.Host#snapshots}. */
+  List<TaskSnapshot> snapshots(StudentCode code) {
+    List<TaskSnapshot> all = new ArrayList<>(timers);
+    alive.stream()
+        .filter(task -> task.waitsFor != null)
+        .forEach(task -> all.add(task.snapshot(code)));
+    ended.forEach((line, task) -> all.add(task.snapshot(State.ENDED, List.of(line))));
+    return all;
   }
 
   /** The lines at which they wait, as an addition to a sentence; or "". */

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import paxoslab.check.Checks;
 import paxoslab.check.TraceBuilder;
-import paxoslab.diagnose.paxos.RejectedRounds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
@@ -105,15 +104,5 @@ class LostRoundsTest {
   void refusalsWithoutAReasonCountMore() {
     refused(1, 120);
     assertThat(endsAfter(true)).isEqualTo(LostRounds.ENDLESS / 10);
-  }
-
-  @Test
-  void allThatRefusedAProposerAreNamed() {
-    for (int n = 6; n <= 7; n++) {
-      int rpc = run.sendPrepare(0, n - 5, n);
-      run.deliver(rpc).refuse(rpc, -1).receive(rpc);
-    }
-    assertThat(RejectedRounds.in(run.trace().events(), 0, peer -> "p" + peer))
-        .hasValue("p0 had heard p1 and p2 reject 2 of its ballots, most recently ballot 7");
   }
 }

@@ -63,21 +63,6 @@ class DonePropagationTest {
   }
 
   @Test
-  void whoTellsASilentPeerAgainAndAgainBeforeTheOthersIsFound() {
-    events.add(new TraceEvent.Call(0, 0, 1, "done", 4, null));
-    tell(2, 1_000_000);
-    tell(2, 2_000_000);
-
-    assertThat(
-            new DonePropagation(events, List.of("p0", "p1", "p2"), 9_000_000)
-                .missingAt(0, 4)
-                .text())
-        .isEqualTo(
-            "p1 never reported its done(4) to p0; meanwhile it sent that number or a higher one to p2"
-                + " 2 times and got no reply");
-  }
-
-  @Test
   void serverThatNeverCalledDoneIsNamed() {
     arrive(0, 4);
     ask(0);

@@ -74,7 +74,8 @@ class InstanceLogTest {
     promise(0, 0, 3);
     after(900);
 
-    expect(Cause.UNFINISHED_ROUND, "p0 last sent prepare 3 at 0 s (p0 promised)");
+    expect(
+        Cause.UNFINISHED_ROUND, "p0 is in round 1, and last sent prepare 3 at 0 s (p0 promised)");
   }
 
   @Test
@@ -219,10 +220,7 @@ class InstanceLogTest {
             + " p0's next ballot was 12 (handout §4.1)");
 
     refuse(0, 2, 3003, 3001);
-    expect(
-        Cause.ROUNDS_ALIKE,
-        "p0 has begun 6 rounds; the second-to-last round ended with prepare 12 at 0"
-            + " s (p2 rejected)");
+    expect(Cause.ROUNDS_ALIKE, "p0 is in round 6, and last sent prepare 3003 at 0 s (p2 rejected)");
   }
 
   @Test
@@ -342,37 +340,19 @@ class InstanceLogTest {
   }
 
   @Test
-  void whoWasNeverToldTheDecisionIsNamedWithThoseWhoWere() {
+  void whoWasNeverToldTheDecisionIsNamed() {
     chosen(0);
     ask(0, 1, new ChooseArgs(0, V));
     after(5_000);
-    expect(
-        Cause.CHOOSE_UNSENT,
-        "p0 reported the decision at 0 s, but nobody has sent p2 a choose; p0 sent choose only to"
-            + " p1");
+    expect(Cause.CHOOSE_UNSENT, "p0 reported the decision at 0 s, but nobody has sent p2 a choose");
 
     ask(0, 2, new ChooseArgs(0, V));
     after(5_000);
-    expect(Cause.CHOOSE_LOST, "p1 was sent choose once, by p0 at 0 s, but it has not arrived");
+    expect(Cause.CHOOSE_LOST, "p1 was sent choose once, by p0 at 0 s");
 
     chosen(1);
     chosen(2);
     assertThat(diagnosis()).as("all know it").isEmpty();
-  }
-
-  @Test
-  void tellerThatWaitsForASilentPeerIsNamed() {
-    chosen(0);
-    ask(0, 2, new ChooseArgs(0, V));
-    for (int tries = 0; tries < 5; tries++) {
-      after(600);
-      ask(0, 1, new ChooseArgs(0, V));
-    }
-    chosen(1);
-    expect(
-        Cause.CHOOSE_BLOCKED,
-        "p0 learned the decision, and has sent choose to p1 without getting a reply (5 times"
-            + " from event 2 on), but none to p2 in between");
   }
 
   @Test

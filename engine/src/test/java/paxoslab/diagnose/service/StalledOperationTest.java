@@ -8,14 +8,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.api.AppendArgs;
 import paxoslab.api.AppendReply;
 import paxoslab.api.Fate;
 import paxoslab.api.KvResult;
 import paxoslab.diagnose.Diagnosis;
+import paxoslab.diagnose.TraceIndex;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Header;
 import paxoslab.trace.Header.Node;
+import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
@@ -27,6 +31,7 @@ class StalledOperationTest {
 
   private final List<TraceEvent> events = new ArrayList<>();
   private long now;
+  private Header header = HEADER;
 
   /** Of a run whose clients have names that begin with a c. */
   static Header header(String lab, String... names) {
@@ -36,27 +41,6 @@ class StalledOperationTest {
             .toList();
     Map<String, String> params = lab.isEmpty() ? Map.of() : Map.of(Header.LAB, lab);
     return new Header("T01", "", 1, params, nodes, null, null, Header.RPC_TIMEOUT_MICROS);
-  }
-
-  @Test
-  void clientThatAsksOnlyAServerThatIsCutOffIsToBlame() {
-    calls();
-    asks(0);
-    start(0, 4);
-    after(100);
-    add(new TraceEvent.Partition(id(), now, "0 3 | 1 2"));
-    after(4_000);
-    asks(0);
-
-    assertThat(diagnosis())
-        .hasValueSatisfying(
-            why -> {
-              assertThat(why.text())
-                  .isEqualTo(
-                      "c0 asks only s0, which is cut off: after the partition at 100 ms, it now"
-                          + " reaches only 1 of 3 servers, itself included");
-              assertThat(why.peer()).isEqualTo(C0);
-            });
   }
 
   @Test
@@ -85,48 +69,6 @@ class StalledOperationTest {
   }
 
   @Test
-  void clientThatKeepsToAServerThatIsDeadIsNamed() {
-    calls();
-    asks(0);
-    add(new TraceEvent.Kill(id(), now, 1));
-    after(300);
-    for (int i = 0; i < 4; i++) {
-      AppendArgs request = new AppendArgs("k", "a", "c0", 1);
-      add(new TraceEvent.Send(id(), now, id(), C0, 1, request, NONE, "KvStoreClient.java:40"));
-      after(500);
-    }
-
-    expect(Cause.REQUESTS_LOST, "c0 keeps asking s1 although s1 was killed at 0 s");
-  }
-
-  @Test
-  void clientThatNeverReachedItsDeadServerIsNamedWithTheReason() {
-    add(new TraceEvent.Kill(id(), now, 1));
-    calls();
-    for (int i = 0; i < 4; i++) {
-      AppendArgs request = new AppendArgs("k", "a", "c0", 1);
-      add(new TraceEvent.Send(id(), now, id(), C0, 1, request, NONE, "KvStoreClient.java:40"));
-      after(500);
-    }
-
-    expect(Cause.REQUESTS_LOST, "c0 keeps asking s1 although s1 was killed at 0 s");
-  }
-
-  @Test
-  void clientThatFellSilentIsNamed() {
-    calls();
-    asks(2);
-    after(3_000);
-
-    assertThat(diagnosis())
-        .hasValueSatisfying(
-            why -> {
-              assertThat(why.text()).isEqualTo("c0 asked s2 at 0 s and has asked no server since");
-              assertThat(why.peer()).isEqualTo(C0);
-            });
-  }
-
-  @Test
   void nothingIsSaidOfDeadServersNorOfWhatIsGoingOn() {
     calls();
     asks(0);
@@ -139,65 +81,104 @@ class StalledOperationTest {
     assertThat(diagnosis()).isEmpty();
   }
 
-  @Test
-  void clientThatHasItsAnswerIsToBlameAndNoServer() {
+  /**
+   * Each call is an outcome and a server: Lost, Unanswered, Rejected, rejected Slowly, rejected by
+   * a scriPt, or Done.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+    # lab, fault, earlier calls, repeated calls, cause, node
+    '', kill, U0, L1, REQUESTS_LOST, 3
+    '', kill, U0, L1 L2, ,
+    '', 0 3 | 1 2, L1, U0, REQUESTS_LOST, 3
+    '', 0 3 | 1 2, L1, R0, REQUESTS_LOST, 3
+    '', 0 | 1 2, L1, U0 L1, ,
+    '', , D0, R0, DONE_IGNORED, 3
+    '', , R0, R0, SERVER_REFUSES, 0
+    '', , R0, U2, SERVER_SILENT, 2
+    any, , R1, R1, REQUESTS_LOST, 3
+    any, 0 | 1 2, L1, R0, SERVER_REFUSES, 0
+    any, , R0, R0 R1 R2, SERVER_REFUSES, 2
+    any, , R0, R0 S1 R2, SERVER_REFUSES, 1
+    any, , R0, R0 P1 P2, SERVER_REFUSES, 0
+    any, , R0, R0 U1 R2, SERVER_SILENT, 1
+    any, , R0 R0, L0, ,
+    """)
+  void blamesTheNodeThatHoldsTheOperationUp(
+      String lab, String fault, String earlier, String repeated, Cause cause, Integer node) {
+    header = header(lab, "s0", "s1", "s2", "c0");
     calls();
-    asks(0);
-    Record done = new AppendReply(KvResult.DONE);
-    int reply = add(new TraceEvent.Reply(id(), now, 1, 0, C0, done, 2, null));
-    int arrival = add(new TraceEvent.DeliverReply(id(), now, 1, 0, C0, reply));
-    after(4_000);
-    asks(0);
+    if (fault != null) {
+      add(
+          fault.equals("kill")
+              ? new TraceEvent.Kill(id(), now, 1)
+              : new TraceEvent.Partition(id(), now, fault));
+    }
+    Stream.of((earlier + (" " + repeated).repeat(8)).split(" ")).forEach(this::finishes);
 
-    Diagnosis why = diagnosis().orElseThrow();
-    assertThat(why.cause()).isEqualTo(Cause.DONE_IGNORED);
-    assertThat(why.peer()).isEqualTo(C0);
-    assertThat(why.evidence()).contains(arrival);
+    assertThat(diagnosis().map(Diagnosis::cause).orElse(null)).isEqualTo(cause);
+    assertThat(diagnosis().map(Diagnosis::peer).orElse(null)).isEqualTo(node);
   }
 
   @Test
-  void retriesAreCountedWithTheProposalsOfTheOperation() {
+  void clientThatFellSilentIsNamed() {
     calls();
-    for (int i = 0; i < 7; i++) {
-      after(500);
-      isSentAway();
-    }
-    Diagnosis why = diagnosis().orElseThrow();
-    assertThat(why.cause()).isEqualTo(Cause.SERVER_REFUSES);
-    assertThat(why.where()).isEqualTo("KvServer.java:80");
-    assertThat(why.text()).contains("RETRY", "7 times", "no server has proposed");
+    finishes("U2");
+    after(3_000);
 
-    start(0, 0, "append k a c0 1");
-    start(0, 1, "append k a c0 1");
-    chosen(0, 0, "append k b c1 7");
-    assertThat(diagnosis().orElseThrow().text()).contains("2 instances").endsWith("none");
-
-    chosen(0, 1, "append k a c0 1");
-    assertThat(diagnosis().orElseThrow().text()).endsWith("chosen in 1");
+    assertThat(diagnosis().map(Diagnosis::cause)).contains(Cause.CLIENT_IDLE);
   }
 
   @Test
-  void serverThatLeavesRequestsUnansweredIsNamed() {
+  void rejectionsOfAnEarlierOperationDoNotCount() {
     calls();
-    for (int i = 0; i < 4; i++) {
-      after(500);
-      asks(2);
-    }
+    finishes("R0");
+    finishes("R0");
+    calls();
+    finishes("R0");
 
-    Diagnosis why = diagnosis().orElseThrow();
-    assertThat(why.cause()).isEqualTo(Cause.SERVER_SILENT);
-    assertThat(why.peer()).isEqualTo(2);
+    assertThat(diagnosis()).isEmpty();
+  }
+
+  @Test
+  void firstUndecidedInstanceFollowsThoseThatAreDoneOrKnownAtThatServer() {
+    add(new TraceEvent.Call(id(), now, 0, "done", 5, null));
+    chosen(0, 6, "a");
+    chosen(1, 7, "b");
+    chosen(0, 8, "c");
+
+    TraceIndex run = new TraceIndex(new Trace(HEADER, List.of(), events, List.of()));
+    UndecidedInstance hole = UndecidedInstance.at(0, run);
+
+    assertThat(hole.seq()).isEqualTo(7);
+    assertThat(hole.evidence()).extracting(TraceEvent::id).containsOnly(0, 3);
+  }
+
+  private void finishes(String call) {
+    char outcome = call.charAt(0);
+    int server = call.charAt(1) - '0';
+    int send = id();
+    asks(server);
+    if (outcome == 'L') {
+      events.set(send + 1, new TraceEvent.Drop(send + 1, now, send, TraceEvent.Why.LOSS));
+    }
+    if (outcome == 'L' || outcome == 'U') {
+      after(500);
+      add(new TraceEvent.Timeout(id(), now, send, C0, send));
+      return;
+    }
+    after(outcome == 'S' ? 300 : 0);
+    Record result = new AppendReply(outcome == 'D' ? KvResult.DONE : KvResult.RETRY);
+    String line = outcome == 'P' ? TraceEvent.PLAYED : "KvServer.java:80";
+    int reply = add(new TraceEvent.Reply(id(), now, send, server, C0, result, send + 1, line));
+    add(new TraceEvent.DeliverReply(id(), now, send, server, C0, reply));
+    after(500);
   }
 
   private Optional<Diagnosis> diagnosis() {
-    add(new TraceEvent.Note(id(), now, "the bound is missed"));
-    return StalledOperation.in(events, C0, HEADER);
-  }
-
-  private void expect(Cause cause, String text) {
-    Diagnosis why = diagnosis().orElseThrow();
-    assertThat(why.text()).isEqualTo(text);
-    assertThat(why.cause()).isEqualTo(cause);
+    return StalledOperation.of(events, C0, header, now).flatMap(StalledOperation::diagnosis);
   }
 
   private int id() {
@@ -221,12 +202,6 @@ class StalledOperationTest {
     AppendArgs request = new AppendArgs("k", "a", "c0", 1);
     int send = add(new TraceEvent.Send(id(), now, id(), C0, server, request, NONE, null));
     add(new TraceEvent.Deliver(id(), now, send, C0, server, send));
-  }
-
-  private void isSentAway() {
-    asks(0);
-    Record retry = new AppendReply(KvResult.RETRY);
-    add(new TraceEvent.Reply(id(), now, id() - 2, 0, C0, retry, id() - 1, "KvServer.java:80"));
   }
 
   private int start(int server, int seq) {

@@ -1,0 +1,197 @@
+package paxoslab.diagnose;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+import paxoslab.host.TaskSnapshot;
+import paxoslab.host.TaskSnapshot.State;
+import paxoslab.trace.RunIndex;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Brief;
+import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
+
+/**
+ * One entry of a stall's report: the tasks of a node that wait at the same place, or one that has
+ * ended.
+ *
+ * @param task the oldest of them; null if only the calls of ended tasks and callbacks are known
+ * @param request the request that it handles, or null
+ * @param calls for each receiver, the latest calls of one type that ended alike, and then those in
+ *     flight
+ */
+public record StalledTask(
+    int node,
+    Relevance relevance,
+    @Nullable TaskSnapshot task,
+    int count,
+    @Nullable Send request,
+    List<List<CallOutcome>> calls) {
+  private static final int MAX_FRAMES = 3;
+  private static final int LONGEST_MESSAGE = 110;
+
+  /** An older call is shown with its time, because the task has stopped making it. */
+  private static final long STALE_MICROS = 5_000_000;
+
+  /** How a task relates to what the test waits for, the closest first. */
+  public enum Relevance {
+    /** It handles a client's request. */
+    SERVES,
+    /** It made calls for the awaited work, or began to wait right after them. */
+    WORKS,
+    /** It did the same, and has ended. */
+    WORKED,
+    /** It made no calls, so it may be waiting for its turn. */
+    UNKNOWN,
+    /** It made only other calls. */
+    OTHER
+  }
+
+  /** The line at which it waits or last waited; null if none is known. */
+  public @Nullable String line() {
+    return task == null ? null : task.stack().get(0);
+  }
+
+  /** The length of its sleep or timer in microseconds; 0 if it isn't asleep. */
+  public long sleep() {
+    return task != null && (task.state() == State.SLEEP || task.state() == State.TIMER)
+        ? task.length()
+        : 0;
+  }
+
+  /** The latest of its calls, which must exist. */
+  public Send lastCall() {
+    return calls.stream()
+        .flatMap(List::stream)
+        .map(CallOutcome::request)
+        .max(Comparator.comparingInt(Send::id))
+        .orElseThrow();
+  }
+
+  public boolean hasOnlySucceeded() {
+    return calls.stream().allMatch(series -> shown(series).kind() == CallOutcome.Kind.ANSWERED);
+  }
+
+  /**
+   * The events of the calls that {@link #text} names; without calls, the event at which the task
+   * began to wait or ended.
+   */
+  public List<TraceEvent> evidence(RunIndex run) {
+    List<TraceEvent> events = new ArrayList<>();
+    for (List<CallOutcome> series : calls) {
+      CallOutcome call = shown(series);
+      if (call.end() instanceof TraceEvent.Timeout) {
+        events.addAll(List.of(call.request(), call.end()));
+      } else {
+        events.add(call.reply() == null ? call.request() : call.reply());
+      }
+    }
+    if (task != null && calls.isEmpty()) {
+      long time = task.state() == State.ENDED ? task.since() : task.firstWait();
+      List<TraceEvent> inputs =
+          run.before(Integer.MAX_VALUE, TraceEvent.class)
+              .filter(event -> event.peer() == node && event.t() == time)
+              .filter(event -> event instanceof TraceEvent.Timer || event.send() != TraceEvent.NONE)
+              .toList();
+      // The time doesn't say which of several inputs woke the task.
+      events.addAll(inputs.size() == 1 ? inputs : List.of());
+    }
+    return events;
+  }
+
+  /** The sentence, and a line for the calls to each receiver. */
+  public String text(EventText words) {
+    Map<List<String>, List<String>> receivers = new LinkedHashMap<>();
+    for (List<CallOutcome> series : calls) {
+      Send last = shown(series).request();
+      receivers
+          .computeIfAbsent(
+              List.of(
+                  Brief.fitWords(Step.label(last, words), LONGEST_MESSAGE), outcome(series, words)),
+              row -> new ArrayList<>())
+          .add(words.index.name(last.to()));
+    }
+    StringBuilder text = new StringBuilder(sentence(words));
+    receivers.forEach(
+        (row, names) ->
+            text.append(
+                "\n→ %s  %s: %s".formatted(String.join(" ", names), row.get(0), row.get(1))));
+    return text.toString();
+  }
+
+  /** Says where the task waits, since when and for what; without a full stop. */
+  public String sentence(EventText words) {
+    String name = words.index.name(node);
+    if (task == null) {
+      return "%s's task or callback ended after its call at %s, made at %s"
+          .formatted(name, lastCall().at(), VirtualTime.of(lastCall().t()));
+    }
+    String since = VirtualTime.of(task.state() == State.GROUP ? task.firstWait() : task.since());
+    String limit = task.length() == 0 ? "" : " up to " + VirtualTime.of(task.length());
+    String action =
+        switch (task.state()) {
+          case SLEEP -> "sleeps for " + VirtualTime.of(task.length());
+          case TIMER -> "has a timer of " + VirtualTime.of(task.length());
+          case REPLY -> "waits" + limit + " for a reply";
+          case FUTURE -> "waits" + limit + " for a future";
+          case DISK -> "waits for the disk";
+          case GROUP -> "waits for its replica group";
+          case ENDED -> "ended at " + since + "; its last wait was";
+        };
+    String who = request == null ? "task" : "handler of " + Messages.name(request.msg());
+    String text =
+        "%s's %s %s at %s".formatted(name, who, action, place(task.stack()))
+            + (task.state() == State.ENDED ? "" : ", since " + since);
+    if (task.waits() > 1 && task.state() != State.GROUP) {
+      text +=
+          String.format(
+              Locale.ROOT,
+              " (%,d waits there since %s)",
+              task.waits(),
+              VirtualTime.of(task.firstWait()));
+    }
+    return count == 1 ? text : text + "; " + count + " tasks wait there";
+  }
+
+  /** A line with its callers, as {@code ./lab vars} writes it: {@code Peer.java:27 from 20}. */
+  private static String place(List<String> stack) {
+    StringJoiner text = new StringJoiner(" from ");
+    String file = null;
+    for (Place frame :
+        stack.stream().limit(MAX_FRAMES).flatMap(line -> Place.of(line).stream()).toList()) {
+      text.add(frame.file().equals(file) ? String.valueOf(frame.line()) : frame.toString());
+      file = frame.file();
+    }
+    return text.toString();
+  }
+
+  /** The latest finished call, because it says more than one in flight. */
+  private static CallOutcome shown(List<CallOutcome> series) {
+    return series.stream()
+        .reduce((earlier, later) -> later.kind() == earlier.kind() ? later : earlier)
+        .orElseThrow();
+  }
+
+  private String outcome(List<CallOutcome> series, EventText words) {
+    CallOutcome call = shown(series);
+    String text = call.kind().text;
+    if (call.reply() != null && call.end() instanceof TraceEvent.DeliverReply) {
+      text = Brief.fitWords(Step.label(call.reply(), words), LONGEST_MESSAGE);
+    }
+    long alike = series.stream().filter(other -> other.kind() == call.kind()).count();
+    if (task != null && task.since() - call.request().t() > STALE_MICROS) {
+      text += ", back at " + VirtualTime.of(call.request().t());
+    }
+    if (alike > 1) {
+      text += String.format(Locale.ROOT, " (%,d such calls)", alike);
+    }
+    return alike < series.size() ? text + "; the next is in flight" : text;
+  }
+}

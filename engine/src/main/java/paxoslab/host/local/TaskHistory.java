@@ -1,0 +1,60 @@
+package paxoslab.host.local;
+
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import paxoslab.host.TaskSnapshot;
+
+/**
+ * A task's calls and latest waits. It may outlive the task, so it holds none of the student's
+ * values.
+ */
+final class TaskHistory {
+  private final boolean handler;
+  private final long began;
+
+  /** The numbers of its calls, relative to the first; null if it made none. */
+  private @Nullable BitSet calls;
+
+  private int firstCall;
+  private int waits;
+  private long firstWait;
+  private long length;
+
+  /** The student's line of the latest wait, or null. */
+  @Nullable String line;
+
+  /** When that wait began, or the task ended. */
+  long since;
+
+  TaskHistory(boolean handler, long began) {
+    this.handler = handler;
+    this.began = began;
+  }
+
+  void called(int call) {
+    if (calls == null) {
+      calls = new BitSet();
+      firstCall = call;
+    }
+    calls.set(call - firstCall);
+  }
+
+  void waits(@Nullable String at, long now, long micros) {
+    if (waits == 0 || !Objects.equals(at, line)) {
+      waits = 0;
+      firstWait = now;
+    }
+    waits++;
+    line = at;
+    since = now;
+    length = micros;
+  }
+
+  TaskSnapshot snapshot(TaskSnapshot.State state, List<String> stack) {
+    List<Integer> numbers =
+        calls == null ? List.of() : calls.stream().mapToObj(bit -> firstCall + bit).toList();
+    return new TaskSnapshot(handler, state, stack, began, waits, firstWait, since, length, numbers);
+  }
+}
