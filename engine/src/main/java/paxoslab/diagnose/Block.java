@@ -17,6 +17,7 @@ record Block(Explanation told) {
   private static final int MOST_TITLE = 56;
 
   private static final int MOST_OUTPUT = 5;
+  private static final int ROWS_PER_OUTPUT = 3;
   private static final String SYMPTOM = "Only the symptom is known; the bug may be elsewhere.";
 
   String text() {
@@ -102,7 +103,13 @@ record Block(Explanation told) {
         : lines("Your output", Stream.of(which))
             + all.stream()
                 .skip(hidden)
-                .map(line -> StoryTable.INDENT + Brief.fit(line, StoryTable.WIDTH) + "\n")
+                .map(line -> Brief.fit(line, ROWS_PER_OUTPUT * StoryTable.WIDTH))
+                .flatMap(
+                    line ->
+                        line.length() <= StoryTable.WIDTH
+                            ? Stream.of(line)
+                            : wrap(line, StoryTable.WIDTH))
+                .map(row -> StoryTable.INDENT + row + "\n")
                 .collect(Collectors.joining());
   }
 
@@ -111,7 +118,8 @@ record Block(Explanation told) {
   }
 
   private String again() {
-    return (told.hints == Hints.NONE ? "" : lines("Watch it", told.watch.stream()))
+    return lines("The test", Stream.ofNullable(told.source))
+        + (told.hints == Hints.NONE ? "" : lines("Watch it", told.watch.stream()))
         + lines("Variables", told.variables.stream())
         + lines(
             "Debug it",

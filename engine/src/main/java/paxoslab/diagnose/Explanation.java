@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
@@ -50,6 +51,7 @@ public final class Explanation {
   boolean whole;
 
   String run = "";
+  @Nullable String source;
   List<String> watch = List.of();
   List<String> variables = List.of();
   List<String> debug = List.of();
@@ -117,6 +119,12 @@ public final class Explanation {
 
   Explanation withStory(List<Step> steps) {
     story = steps;
+    return this;
+  }
+
+  /** Adds the file and line of the test. */
+  public Explanation withSource(String place) {
+    source = place;
     return this;
   }
 
@@ -201,7 +209,7 @@ public final class Explanation {
     boolean isLost = Cause.STATE_LOST.id().equals(finding.cause());
     int lost = isLost ? finding.origin().event() : TraceEvent.NONE;
     String line = finding.where();
-    List<Step> steps = withSharedArrows();
+    List<Step> steps = LookalikeValues.distinguish(withSharedArrows(), index);
     return lost == TraceEvent.NONE || line == null
         ? steps
         : steps.stream()

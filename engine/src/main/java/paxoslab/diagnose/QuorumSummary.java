@@ -105,7 +105,12 @@ record QuorumSummary(EventText eventText, int majority) {
             .toList();
     List<Votes> shown = all.subList(Math.max(0, all.size() - MAX_BALLOTS), all.size());
     List<String> lines = new ArrayList<>();
-    shown.forEach(votes -> lines.add(line(votes)));
+    LookalikeValues values =
+        new LookalikeValues(
+            shown.stream().flatMap(votes -> Stream.ofNullable(votes.round.value())));
+    shown.forEach(
+        votes ->
+            lines.add(values.distinguish(line(votes), Stream.ofNullable(votes.round.value()))));
     if (!lines.isEmpty()) {
       lines.add("a majority is %d of %d".formatted(majority, peers));
       lines.addAll(shared(shown));

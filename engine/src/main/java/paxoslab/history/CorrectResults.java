@@ -112,7 +112,10 @@ final class CorrectResults {
   }
 
   private List<String> named() {
-    return right.stream().limit(MAX_NAMED).map(OperationText::value).toList();
+    return right.stream()
+        .limit(MAX_NAMED)
+        .map(value -> OperationText.beside(value, misfit.operation().answer()))
+        .toList();
   }
 
   /** Describes the correct results in a clause. */

@@ -1,5 +1,6 @@
 package paxoslab.history;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -42,6 +43,18 @@ public final class OperationText {
   /** A result or an argument: a string in quotes, any other value abbreviated. */
   public static String value(@Nullable Value value) {
     return value instanceof Value.Text text ? value(text.text()) : Brief.of(value);
+  }
+
+  /** As {@link #value(Value)}, with the difference if it would look like the wrong result. */
+  static String beside(Value right, @Nullable Value wrong) {
+    if (wrong == null || !value(right).equals(value(wrong))) {
+      return value(right);
+    }
+    return "%s%s, unlike the result%s"
+        .formatted(
+            value(right),
+            Brief.difference(right, List.of(wrong)),
+            Brief.difference(wrong, List.of(right)));
   }
 
   /** A call, such as {@code put(x, "a")} or {@code get(x)}. */

@@ -335,11 +335,12 @@ public final class ServiceChecks extends AnswerChecks {
                     new Step(
                         first.id(),
                         "%s answered %s to %s"
-                            .formatted(name(last.from()), Brief.of(right), describe(one))),
+                            .formatted(
+                                name(last.from()), Brief.beside(right, actual), describe(one))),
                     new Step(
                         last.id(),
                         "%s got the request again, and returned %s%s"
-                            .formatted(name(last.from()), Brief.of(actual), why))))
+                            .formatted(name(last.from()), Brief.beside(actual, right), why))))
             .at(one.result().id(), last.from())
             .because(Cause.REPEATED_READ.id())
             .shownBy(proof, last.at())

@@ -52,6 +52,7 @@ record FailureBlock(RunAgain again, Hints hints) {
       told = faults.isEmpty() ? told : told.withRun(length(mistake) + ". Its faults: " + faults);
     }
     if (trace.isPresent()) {
+      TestSource.of(lesson, again).ifPresent(told::withSource);
       List<String> debug = again.debug(trace.get(), lesson.id(), seed);
       if (again.hasPeers() && mistake.finding().rule().equals(HostRules.DETERMINISTIC.id())) {
         debug = debug.subList(0, 1); // The remark promises the same run every time.

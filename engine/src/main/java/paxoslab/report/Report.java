@@ -85,7 +85,7 @@ public record Report(
     List<Mistake> mistakes = grading.mistakes();
     GradedFile graded = new GradedFile(again, code);
     if (grading.refused()) {
-      return refusals(mistakes) + graded.solution();
+      return forbidden(grading);
     }
     boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
     String file =
@@ -111,7 +111,7 @@ public record Report(
   /** The report on an incomplete grading. It has no points, so that nobody takes it for a grade. */
   private String incomplete(Grading grading, int mistakes, int lines) {
     if (grading.refused()) {
-      return refusals(grading.mistakes());
+      return forbidden(grading);
     }
     String counts =
         "%d passed, %d failed, %d not run. There is no grade until all tests run."
@@ -179,7 +179,7 @@ public record Report(
   /** The section of a report for tests without points. It has no total that looks like a grade. */
   public String ownTests(Grading grading) {
     return grading.refused()
-        ? refusals(grading.mistakes())
+        ? forbidden(grading)
         : inFull(grading) + total("Your own tests (no points)", grading);
   }
 
@@ -197,6 +197,10 @@ public record Report(
 
   private String advice(Grading grading) {
     return new AdviceList(palette, hints).text(grading);
+  }
+
+  private static String forbidden(Grading grading) {
+    return refusals(grading.mistakes()) + "No test ran, because of the forbidden code above.\n";
   }
 
   /** Nothing was played, and all there is to say is which lines to change. */
@@ -217,7 +221,7 @@ public record Report(
     String bugs =
         grading.points() == 0 ? list().withoutPoints(grading, all, all) : list().all(grading);
     return grading.refused()
-        ? refusals(grading.mistakes())
+        ? forbidden(grading)
         : (bugs + advice(grading) + total("Total", grading)).stripLeading();
   }
 

@@ -1,8 +1,13 @@
 package paxoslab.wire;
 
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +25,7 @@ public final class Brief {
   /** So many parts of a record still make a sentence. */
   private static final int FEW = 4;
 
+  private static final Pattern END_OF_ITEM = Pattern.compile(", |]");
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
 
   /** A string that can't be taken for a number or a boolean without its quotes. */
@@ -72,6 +78,31 @@ public final class Brief {
     int from = difference < 2 * LONGEST ? 0 : difference - LONGEST / 2;
     String part = fit(exact.substring(from), difference - from + LONGEST / 2);
     return (from == 0 ? "" : "…") + escaped(whole(part));
+  }
+
+  /**
+   * What tells a value apart from others that look the same when shortened, such as {@code "
+   * (differs: opId=7)"}; empty if it equals them all.
+   */
+  public static String difference(Value value, Collection<Value> others) {
+    if (others.stream().allMatch(value::equals)) {
+      return "";
+    }
+    String text = plain(value);
+    Map<Integer, Integer> ranges = new TreeMap<>();
+    for (Value other : others) {
+      int first = Arrays.mismatch(text.toCharArray(), plain(other).toCharArray());
+      if (first >= 0) {
+        // The whole field or item, unless it is long.
+        int from = Math.max(text.lastIndexOf(' ', first - 1) + 1, first - LONGEST);
+        Matcher end = END_OF_ITEM.matcher(text);
+        int to = first < text.length() && end.find(first + 1) ? end.start() : text.length();
+        ranges.merge(from, Math.min(to, first + LONGEST / 2), Math::max);
+      }
+    }
+    StringJoiner parts = new StringJoiner(" … ", " (differs: ", ")").setEmptyValue("");
+    ranges.forEach((from, to) -> parts.add(whole(text.substring(from, to))));
+    return parts.toString();
   }
 
   /**

@@ -1,6 +1,7 @@
 package paxoslab.wire;
 
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
@@ -70,6 +71,21 @@ public final class Messages {
       return (M) new PrepareReply(p.ok(), p.n(), p.na(), change.apply(p.va()));
     }
     return message;
+  }
+
+  /** The value that a Paxos message carries, if any; any other message as a whole. */
+  public static Stream<Value> values(Object message) {
+    if (message instanceof AcceptArgs accept) {
+      return Stream.ofNullable((Value) accept.v());
+    } else if (message instanceof ChooseArgs choose) {
+      return Stream.ofNullable((Value) choose.v());
+    } else if (message instanceof PrepareReply promise) {
+      return Stream.ofNullable((Value) promise.va());
+    } else if (message instanceof LabReply reply) {
+      return Stream.of(reply.body());
+    }
+    return Stream.of(
+        message instanceof LabRequest request ? request.body() : Encoder.encode(message));
   }
 
   /** The length of a message's value or text; 0 for a message of numbers. */

@@ -321,7 +321,7 @@ class TraceCommandsTest {
     assertThat(lab.run("test", "--solution", clocks.toString())).isEqualTo(1);
     assertThat(lab.out())
         .matches(
-            "PaxosPeer.java:\\d+: System.nanoTime is forbidden; use env.now\\(\\)\ngraded .*\n");
+            "PaxosPeer.java:\\d+: System.nanoTime is forbidden; use env.now\\(\\)\nNo test ran.*\n");
   }
 
   @Test

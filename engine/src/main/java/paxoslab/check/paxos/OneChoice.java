@@ -58,14 +58,15 @@ final class OneChoice extends Monitor {
           text,
           evidence,
           null,
-          chosen(first),
-          chosen(now));
+          chosen(first, now),
+          chosen(now, first));
     }
   }
 
-  private static Step chosen(Accepted last) {
+  private static Step chosen(Accepted last, Accepted other) {
     return new Step(
         last.at(),
-        "A majority accepted %s at ballot %d".formatted(Brief.of(last.value()), last.ballot()));
+        "A majority accepted %s at ballot %d"
+            .formatted(Brief.beside(last.value(), other.value()), last.ballot()));
   }
 }

@@ -39,7 +39,7 @@ final class PromiseHonest extends Monitor {
     int told = choose != null && Objects.equals(choose.value(), va) ? choose.at() : TraceEvent.NONE;
     String reported =
         va != null
-            ? pair(na, va)
+            ? pair(na, va, owed.value())
             : na < 0 ? "nothing accepted" : "ballot %d without a value".formatted(na);
     String learned =
         told == TraceEvent.NONE ? "" : "; it had learned that value from a choose message";
@@ -51,7 +51,7 @@ final class PromiseHonest extends Monitor {
         unsure
             ? "had acknowledged no accept"
             : "accepted "
-                + (owed.ballot() < 0 ? nothing(handling) : pair(owed.ballot(), owed.value()));
+                + (owed.ballot() < 0 ? nothing(handling) : pair(owed.ballot(), owed.value(), va));
     String text =
         onlyBallot
             ? "%s reported accepted ballot %d without a value when it promised ballot %d for instance %d."
@@ -64,7 +64,7 @@ final class PromiseHonest extends Monitor {
             text,
             List.of(owed.at(), handling.deliver, told),
             null,
-            step(owed.at(), handling.peer(), "accepted %s", pair(owed.ballot(), owed.value())),
+            step(owed.at(), handling.peer(), "accepted %s", pair(owed.ballot(), owed.value(), va)),
             step(told, handling.peer(), "learned %s from a choose", Brief.of(va)),
             step(
                 handling.reply(),
@@ -105,7 +105,7 @@ final class PromiseHonest extends Monitor {
     return own.value() == null ? own.mostPromisers() >= book.majority() : own.value().equals(va);
   }
 
-  private static String pair(int ballot, @Nullable Value value) {
-    return "ballot %d with %s".formatted(ballot, Brief.of(value));
+  private static String pair(int ballot, @Nullable Value value, @Nullable Value other) {
+    return "ballot %d with %s".formatted(ballot, Brief.beside(value, other));
   }
 }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -100,7 +101,7 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   /** An instance that chose an operation; {@code again} if a lower one did too. */
-  public record LogEntry(int seq, String operation, boolean again) {}
+  public record LogEntry(int seq, String operation, boolean again, Value value) {}
 
   /** Where the operations that begin or end at these events were chosen, by instance. */
   public List<LogEntry> entriesOf(List<TraceEvent> events) {
@@ -109,7 +110,13 @@ public final class StoreChecks extends AnswerChecks {
       if (events.contains(one.call()) || (one.isComplete() && events.contains(one.result()))) {
         List<Result> all = instancesOf(one);
         all.forEach(
-            at -> entries.add(new LogEntry(at.seq(), numbered(one), at.seq() > all.get(0).seq())));
+            at ->
+                entries.add(
+                    new LogEntry(
+                        at.seq(),
+                        numbered(one),
+                        at.seq() > all.get(0).seq(),
+                        Objects.requireNonNull(at.value()))));
       }
     }
     entries.sort(Comparator.comparingInt(LogEntry::seq));

@@ -34,7 +34,13 @@ final class ValueDifference {
       }
       return first;
     }
-    return Optional.of("%s is %s instead of %s".formatted(name, shown(actual), shown(expected)));
+    boolean lookEqual = shown(actual).equals(shown(expected));
+    return Optional.of(
+        "%s is %s instead of %s"
+            .formatted(
+                name,
+                lookEqual ? Brief.beside(actual, expected) : shown(actual),
+                lookEqual ? Brief.beside(expected, actual) : shown(expected)));
   }
 
   private static Optional<String> ofLists(String name, List<Value> actual, List<Value> expected) {

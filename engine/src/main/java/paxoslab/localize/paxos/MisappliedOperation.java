@@ -188,8 +188,10 @@ public record MisappliedOperation(
   /** Handles a write that was applied with the wrong effect, so that no condition is to blame. */
   private Optional<Finding> miswritten(Finding finding) {
     int turn = firstRead(wrong.seq());
-    String value = Brief.of(new Value.Text(Objects.requireNonNull(valueAfter(turn))));
-    String right = Brief.of(new Value.Text(get.chosen().valueAfter(wrong.seq())));
+    Value actual = new Value.Text(Objects.requireNonNull(valueAfter(turn)));
+    Value expected = new Value.Text(get.chosen().valueAfter(wrong.seq()));
+    String value = Brief.beside(actual, expected);
+    String right = Brief.beside(expected, actual);
     String text =
         "In a replay, a get at %s returns %s instead of %s once %1$s has read the decision on %s."
             + " In the run, %s";
