@@ -18,7 +18,6 @@ import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LessonChoice;
-import paxoslab.cli.common.OptionSyntax;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.InstalledLab;
@@ -112,7 +111,7 @@ final class CourseLessons {
     if (!part.isEmpty()) {
       return course.asked(part, root);
     } else if (!only.isEmpty()) {
-      return labOf(LessonChoice.of(root, only, OptionSyntax.MAVEN).get(0));
+      return labOf(LessonChoice.of(root, only).get(0));
     }
     return course.latest(DefaultSolution.STUB, root);
   }

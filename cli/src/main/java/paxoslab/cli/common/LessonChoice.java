@@ -3,6 +3,7 @@ package paxoslab.cli.common;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -39,15 +40,11 @@ public final class LessonChoice {
   }
 
   /**
-   * Lessons of all parts, or the project's own, or those of one of its labs; these are compiled
-   * only if a word names one.
+   * Lessons of all parts, or the project's own, or those of its labs; these are compiled only if a
+   * word names one.
    */
   public static List<LessonMethod> of(Path root, List<String> wanted) {
-    return of(root, wanted, OptionSyntax.LAUNCHER);
-  }
 
-  /** The same, with the syntax in which an error gives its remedy. */
-  public static List<LessonMethod> of(Path root, List<String> wanted, OptionSyntax syntax) {
     List<LessonMethod> all = new ArrayList<>();
     for (Part part : Part.values()) {
       if (TaughtLabs.shows(part, root)) {
@@ -57,17 +54,25 @@ public final class LessonChoice {
     if (needsOwn(all, wanted, root)) {
       all = OwnLessons.after(all, OwnLessons.of(root));
     }
-    List<LessonMethod> known = new ArrayList<>(all);
+    List<List<LessonMethod>> suites = new ArrayList<>(List.of(all));
     for (String lab : isMissing(all, wanted) ? labs(root) : labsBeforePaxos(root, wanted)) {
       List<LessonMethod> lessons = LessonMethod.of(Labs.find(lab, root));
       if (!isMissing(lessons, wanted)) {
         return of(lessons, wanted);
       }
-      known.addAll(lessons);
+      suites.add(lessons);
     }
-    // A lesson that no lab has is told with the ids of all.
-    wanted.forEach(word -> of(known, List.of(word)));
-    return ofOneLab(of(all, wanted), syntax);
+    // No lab has them all, so each word selects from the first lab that has it.
+    List<LessonMethod> known = suites.stream().flatMap(List::stream).toList();
+    Set<LessonMethod> chosen = new HashSet<>();
+    for (String word : wanted) {
+      List<String> alone = List.of(word);
+      chosen.addAll(
+          of(
+              suites.stream().filter(suite -> !isMissing(suite, alone)).findFirst().orElse(known),
+              alone));
+    }
+    return wanted.isEmpty() ? all : known.stream().filter(chosen::contains).toList();
   }
 
   private static boolean needsOwn(List<LessonMethod> builtIn, List<String> wanted, Path root) {
@@ -114,22 +119,8 @@ public final class LessonChoice {
             .allMatch(word -> ids.stream().anyMatch(id -> id.matches(word)));
   }
 
-  /** One solution plays all chosen lessons, but one's own may be about several labs. */
-  private static List<LessonMethod> ofOneLab(List<LessonMethod> chosen, OptionSyntax syntax) {
-    LessonMethod first = chosen.get(0);
-    for (LessonMethod other : chosen) {
-      if (!labOf(other).equals(labOf(first))) {
-        throw new UserError(
-            "%s belongs to the lab %s, and %s to %s; choose one lab, as with %s"
-                .formatted(
-                    first.id(), labOf(first), other.id(), labOf(other), syntax.lab(labOf(other))));
-      }
-    }
-    return chosen;
-  }
-
   /** All parts of Paxos are one solution. */
-  private static String labOf(LessonMethod lesson) {
+  public static String labOf(LessonMethod lesson) {
     return lesson.lab() == null ? Part.A.name() : lesson.lab().name();
   }
 

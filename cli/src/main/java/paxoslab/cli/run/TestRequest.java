@@ -11,17 +11,13 @@ import paxoslab.store.Part;
 /**
  * What one round of {@code ./lab test} runs, once its options and the course have been resolved.
  *
- * @param base the solution on whose consensus protocol the servers run; null for their own
- * @param offersReference true if the user has the reference base besides their own
- * @param tests all selected tests, in the order of the report
+ * @param labs all selected tests, in the order of the report
  * @param onlyFailed true to run only those that have failed, if there are any
  * @param keepsReport true if {@code ./lab why} should still explain the previous round
  */
 record TestRequest(
     String solution,
-    @Nullable String base,
-    boolean offersReference,
-    List<LessonMethod> tests,
+    List<LabTests> labs,
     boolean onlyFailed,
     RunOptions options,
     Hints hints,
@@ -43,16 +39,28 @@ record TestRequest(
 
   /** False if only the user's own tests run, which leave the last points as they are. */
   boolean isGraded() {
-    return !tests.stream().allMatch(LessonMethod::isOwn);
+    return !tests().stream().allMatch(LessonMethod::isOwn);
+  }
+
+  List<LessonMethod> tests() {
+    return labs.stream().flatMap(lab -> lab.tests().stream()).toList();
   }
 
   /**
-   * The assignment whose sources run; all parts of Paxos have one solution. A user's own test may
-   * crash peers, so the reference runs it with a disk.
+   * The selected tests of one lab.
+   *
+   * @param base the solution on whose consensus protocol the servers run; null for their own
+   * @param offersReference true if the user has the reference base besides their own
    */
-  Assignment assignment() {
-    boolean crashes = tests.stream().anyMatch(one -> one.isOwn() || Part.of(one) == Part.D);
-    return new Assignment(crashes ? Part.D : null, tests.get(0).lab());
+  record LabTests(List<LessonMethod> tests, @Nullable String base, boolean offersReference) {
+    /**
+     * The assignment whose sources run; all parts of Paxos have one solution. A user's own test may
+     * crash peers, so the reference runs it with a disk.
+     */
+    Assignment assignment() {
+      boolean crashes = tests.stream().anyMatch(one -> one.isOwn() || Part.of(one) == Part.D);
+      return new Assignment(crashes ? Part.D : null, tests.get(0).lab());
+    }
   }
 
   /** True if the user asked for one of their own tests, whose run is then the result. */

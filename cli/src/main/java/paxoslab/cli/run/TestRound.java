@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -24,8 +25,6 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.Processors;
 import paxoslab.host.StuckThreads;
 import paxoslab.intake.LeftOut;
-import paxoslab.lab.ConsensusProtocol;
-import paxoslab.lab.InstalledLab;
 import paxoslab.os.HeldFiles;
 import paxoslab.report.BaseComparison;
 import paxoslab.report.CodeLines;
@@ -50,10 +49,7 @@ import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.runner.Shortener;
 import paxoslab.solution.Solution;
-import paxoslab.solution.SolutionException;
-import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
-import paxoslab.store.Assignment;
 
 /** Compiles a solution, runs tests on it, and writes the report and its files. */
 final class TestRound {
@@ -71,16 +67,17 @@ final class TestRound {
   private final LastResults last;
   private final PeerOutput printed = new PeerOutput();
   private final BaseComparison bases = new BaseComparison(this::passesOnReference);
+  private final List<TestedLab> labs = new ArrayList<>();
+
+  /** The first lab's solution, which names the round. */
   private final Solution solution;
+
   private final Report report;
 
   /** The tests to run, in the order in which to run them. */
   private final List<LessonMethod> order;
 
   private final RunOptions options;
-
-  /** The solution on the reference base, once a test has failed. */
-  private @Nullable Solution onReference;
 
   /** The first file that could not be written. */
   private @Nullable IOException unwritten;
@@ -106,21 +103,33 @@ final class TestRound {
       why.add(WatchLoop.report(surroundings));
     }
     why.forEach(file -> write(file::delete));
-    Sources sources =
-        request
-            .assignment()
-            .sources(request.solution(), request.base() == null, surroundings.root());
-    // Before it is compiled: a missing class may be in a file that doesn't count.
-    list(sources.leftOut(), isJson() ? surroundings.err() : surroundings.out());
-    solution = onItsBase(SolutionFinder.compile(sources, surroundings.root()));
-    String base = request.base();
+    Map<String, String> quoted = new HashMap<>();
+    for (TestRequest.LabTests selected : request.labs()) {
+      Sources sources =
+          selected
+              .assignment()
+              .sources(request.solution(), selected.base() == null, surroundings.root());
+      // Before it is compiled: a missing class may be in a file that doesn't count.
+      list(sources.leftOut(), isJson() ? surroundings.err() : surroundings.out());
+      labs.add(new TestedLab(request, selected, sources, surroundings.root(), notices));
+      // A line can't be quoted if two labs have different files of its name.
+      sources
+          .quoted()
+          .forEach(
+              (file, text) ->
+                  quoted.merge(file, text, (first, second) -> first.equals(second) ? first : ""));
+    }
+    solution = labs.get(0).solution;
+    List<@Nullable String> chosenBases =
+        request.labs().stream().map(TestRequest.LabTests::base).distinct().toList();
+    String base = chosenBases.size() == 1 ? chosenBases.get(0) : null;
     report =
         new Report(
             surroundings.palette(),
             base == null ? again() : again().onPeersOf(base),
             traces::traceOf,
             request.hints(),
-            new CodeLines(sources.quoted()),
+            new CodeLines(quoted),
             bases::note);
     Map<LessonMethod, List<Long>> failures =
         request.onlyFailed() || isWatched()
@@ -200,14 +209,28 @@ final class TestRound {
 
   private void grade(Listener listener) {
     Processors.pin(0);
+    // Forbidden code in any lab stops the round, as a compile error does.
+    List<TestedLab> forbidden =
+        order.stream()
+            .map(this::labOf)
+            .filter(tested -> !tested.solution.refusals().isEmpty())
+            .toList();
+    for (TestedLab tested : order.stream().map(this::labOf).distinct().toList()) {
+      if (forbidden.isEmpty() || forbidden.contains(tested)) {
+        grade(tested.solution, order.stream().filter(tested::has).toList(), listener);
+      }
+    }
+  }
+
+  private void grade(Solution solution, List<LessonMethod> tests, Listener listener) {
     if (request.child()) {
       Jail jail = Jail.best();
       notices.accept(jail.describe());
       try (ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
-        new Grader(solution, options, hosts).grade(order, listener);
+        new Grader(solution, options, hosts).grade(tests, listener);
       }
     } else {
-      new Grader(solution, options).grade(order, listener, request.jobs());
+      new Grader(solution, options).grade(tests, listener, request.jobs());
     }
   }
 
@@ -218,7 +241,8 @@ final class TestRound {
     if (request.isGraded()) {
       write(() -> last.replace(json));
       Path points = surroundings.output().resolve("points.json");
-      if (options.hasDefaultSeeds() && request.base() == null) {
+      if (options.hasDefaultSeeds()
+          && request.labs().stream().allMatch(selected -> selected.base() == null)) {
         write(() -> fell.append(new LastPoints(points).update(grading)));
       } else {
         write(() -> HeldFiles.delete(points)); // The next report can't be compared with this.
@@ -241,48 +265,17 @@ final class TestRound {
       return ""; // Such code must not run in this process.
     }
     try (CarrierPool pool = new CarrierPool()) {
-      return printed.text(() -> new LessonRunner(solution, pool), report.again()::only);
+      return printed.text(
+          () -> new LessonRunner(labOf(order.get(0)).solution, pool), report.again()::only);
     }
   }
 
-  private Solution onItsBase(Solution own) {
-    String base = request.base();
-    if (base == null) {
-      return own;
-    }
-    InstalledLab tested = request.tests().get(0).lab();
-    Solution combined = own.onPeersOf(Assignment.peers(base, tested, surroundings.root()));
-    notices.accept(
-        "the servers run on the %s from '%s'"
-            .formatted(ConsensusProtocol.below(tested).title(), base));
-    return combined;
+  private TestedLab labOf(LessonMethod test) {
+    return labs.stream().filter(tested -> tested.has(test)).findFirst().orElseThrow();
   }
 
   private boolean passesOnReference(LessonMethod test) {
-    if (!request.offersReference() || request.base() != null) {
-      return false;
-    }
-    if (onReference == null) {
-      Path root = surroundings.root();
-      try {
-        Solution store =
-            SolutionFinder.compile(
-                request.assignment().sources(request.solution(), false, root), root);
-        onReference = store.onPeersOf(Assignment.peers(InstalledLab.REFERENCE, test.lab(), root));
-      } catch (SolutionException e) {
-        return false; // The store is the reference itself, or can't do without its own base.
-      }
-    }
-    if (!request.child()) {
-      return passes(new Grader(onReference, options), test);
-    }
-    try (ChildHosts hosts = new ChildHosts(onReference, Jail.best(), ChildLimits.DEFAULT)) {
-      return passes(new Grader(onReference, options, hosts), test);
-    }
-  }
-
-  private static boolean passes(Grader grader, LessonMethod test) {
-    return grader.score(List.of(test), GradingListener.SILENT).allPassed();
+    return labOf(test).passesOnReference(test, options);
   }
 
   private RunAgain again() {
@@ -405,7 +398,7 @@ final class TestRound {
       if (!firstFailure.isEmpty() && ended < order.size() && !stops()) {
         showEarly(firstFailure);
       }
-      lab.results().ended(result, solution, report);
+      lab.results().ended(result, labOf(result.lesson()).solution, report);
     }
 
     private void showEarly(String failure) {

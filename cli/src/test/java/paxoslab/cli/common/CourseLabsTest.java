@@ -40,7 +40,7 @@ class CourseLabsTest {
   }
 
   @Test
-  void ownLessonsOfTwoLabsArePlayedOneLabAtATime() throws IOException {
+  void ownLessonsOfTwoLabsRunTogetherUnlessALabIsNamed() throws IOException {
     writeLock();
     Assignment lock = Assignment.of("lock", root);
     Path paxos = root.resolve(ExampleLesson.FILE);
@@ -51,9 +51,9 @@ class CourseLabsTest {
         paxos.resolveSibling("Locks.java"),
         example.replace("MyLessons", "Locks").replace("X01", "X02"));
 
-    assertThatThrownBy(() -> LessonChoice.of(root, List.of("X")))
-        .hasMessage(
-            "X01 belongs to the lab A, and X02 to lock; choose one lab, as with --lab lock");
+    assertThat(LessonChoice.of(root, List.of("X")))
+        .extracting(LessonMethod::id)
+        .containsExactly("X01", "X02");
     assertThat(LessonChoice.of(lock, root, List.of("X"), OptionSyntax.LAUNCHER))
         .extracting(LessonMethod::id)
         .containsExactly("X02");

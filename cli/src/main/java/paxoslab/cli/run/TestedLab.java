@@ -1,0 +1,82 @@
+package paxoslab.cli.run;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import paxoslab.child.ChildHosts;
+import paxoslab.child.ChildLimits;
+import paxoslab.child.Jail;
+import paxoslab.cli.common.LessonChoice;
+import paxoslab.lab.ConsensusProtocol;
+import paxoslab.lab.InstalledLab;
+import paxoslab.report.Grader;
+import paxoslab.report.GradingListener;
+import paxoslab.runner.LessonMethod;
+import paxoslab.runner.RunOptions;
+import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionException;
+import paxoslab.solution.SolutionFinder;
+import paxoslab.solution.Sources;
+import paxoslab.store.Assignment;
+
+/** One lab's part in a round of tests: its compiled solution, on the chosen base. */
+final class TestedLab {
+  final TestRequest.LabTests selected;
+  final Solution solution;
+  private final TestRequest request;
+  private final Path root;
+
+  /** The solution on the reference base, once a test has failed. */
+  private @Nullable Solution onReference;
+
+  TestedLab(
+      TestRequest request,
+      TestRequest.LabTests selected,
+      Sources sources,
+      Path root,
+      Consumer<String> notices) {
+    this.request = request;
+    this.selected = selected;
+    this.root = root;
+    Solution own = SolutionFinder.compile(sources, root);
+    String base = selected.base();
+    InstalledLab lab = selected.tests().get(0).lab();
+    solution = base == null ? own : own.onPeersOf(Assignment.peers(base, lab, root));
+    if (base != null) {
+      notices.accept(
+          "the servers run on the %s from '%s'"
+              .formatted(ConsensusProtocol.below(lab).title(), base));
+    }
+  }
+
+  boolean has(LessonMethod test) {
+    return LessonChoice.labOf(test).equals(LessonChoice.labOf(selected.tests().get(0)));
+  }
+
+  boolean passesOnReference(LessonMethod test, RunOptions options) {
+    if (!selected.offersReference() || selected.base() != null) {
+      return false;
+    }
+    if (onReference == null) {
+      try {
+        Solution store =
+            SolutionFinder.compile(
+                selected.assignment().sources(request.solution(), false, root), root);
+        onReference = store.onPeersOf(Assignment.peers(InstalledLab.REFERENCE, test.lab(), root));
+      } catch (SolutionException e) {
+        return false; // The store is the reference itself, or can't do without its own base.
+      }
+    }
+    if (!request.child()) {
+      return passes(new Grader(onReference, options), test);
+    }
+    try (ChildHosts hosts = new ChildHosts(onReference, Jail.best(), ChildLimits.DEFAULT)) {
+      return passes(new Grader(onReference, options, hosts), test);
+    }
+  }
+
+  private static boolean passes(Grader grader, LessonMethod test) {
+    return grader.score(List.of(test), GradingListener.SILENT).allPassed();
+  }
+}
