@@ -201,7 +201,7 @@ public final class HostCodecs {
       list(
           record(
               TaskSnapshot.class,
-              BOOL,
+              LINE,
               oneOf(TaskSnapshot.State.values()),
               LINES,
               LONG,

@@ -31,8 +31,8 @@ public final class NodeTasks {
   /** The node's calls since it last started, by their numbers. */
   private final List<Send> sent = new ArrayList<>();
 
-  /** By the time of its arrival: a request that the node has received, preferably from a client. */
-  private final Map<Long, Send> received = new HashMap<>();
+  /** The clients' requests that the node has received, by their type and time of arrival. */
+  private final Map<List<Object>, Send> received = new HashMap<>();
 
   /** The time of the node's latest call for the awaited work, or else the time when that began. */
   private long lastWork;
@@ -61,10 +61,11 @@ public final class NodeTasks {
       sent.add(send);
       lastWork = isAwaited.test(send) ? send.t() : lastWork;
     } else if (event instanceof TraceEvent.Deliver) {
-      received.merge(
-          event.t(),
-          index.request(event).orElseThrow(),
-          (first, next) -> isFromClient(first) ? first : next);
+      index
+          .request(event)
+          .filter(request -> request.from() >= index.header.peers())
+          .ifPresent(
+              request -> received.put(List.of(Messages.name(request.msg()), event.t()), request));
     }
   }
 
@@ -95,7 +96,7 @@ public final class NodeTasks {
         series(sent.stream().filter(call -> isAwaited.test(call) && !listed.contains(call.id())));
     unlisted.removeIf(series -> !latest.contains(series.get(series.size() - 1).request().id()));
     if (!unlisted.isEmpty()) {
-      entries.add(new StalledTask(node, Relevance.WORKED, null, 1, null, unlisted));
+      entries.add(new StalledTask(node, Relevance.WORKED, null, 1, unlisted));
     }
     entries.sort(
         Comparator.comparing(StalledTask::relevance).thenComparing(StalledTask::hasOnlySucceeded));
@@ -113,16 +114,18 @@ public final class NodeTasks {
   private boolean isNotableEnd(
       TaskSnapshot ended, Set<String> occupiedLines, Set<Integer> latestCalls) {
     if (!ended.calls().isEmpty()) {
-      return callsOf(ended).anyMatch(call -> latestCalls.contains(call.id()));
+      boolean nothingElseToShow = occupiedLines.isEmpty() && latestCalls.isEmpty();
+      return nothingElseToShow || callsOf(ended).anyMatch(call -> latestCalls.contains(call.id()));
     }
-    return (!ended.handler() || relevance(ended) == Relevance.SERVES)
+    return (ended.handles() == null || relevance(ended) == Relevance.SERVES)
         && !occupiedLines.containsAll(ended.stack());
   }
 
   private Relevance relevance(TaskSnapshot task) {
-    Send request = task.handler() ? received.get(task.began()) : null;
+    Send request =
+        task.handles() == null ? null : received.get(List.of(task.handles(), task.began()));
     boolean ended = task.state() == State.ENDED;
-    if (request != null && isFromClient(request) && (!ended || isAwaited.test(request))) {
+    if (request != null && (!ended || isAwaited.test(request))) {
       return Relevance.SERVES;
     }
     // A task may leave its calls to other tasks or to callbacks.
@@ -138,21 +141,11 @@ public final class NodeTasks {
     return time >= lastWork && !VirtualTime.isLongAgo(lastWork, time);
   }
 
-  private boolean isFromClient(Send request) {
-    return request.from() >= index.header.peers();
-  }
-
   private StalledTask entry(List<TaskSnapshot> group) {
     TaskSnapshot oldest = group.get(0);
     List<Send> calls =
         group.stream().flatMap(this::callsOf).sorted(Comparator.comparingInt(Send::id)).toList();
-    return new StalledTask(
-        node,
-        relevance(oldest),
-        oldest,
-        group.size(),
-        oldest.handler() ? received.get(oldest.began()) : null,
-        series(calls.stream()));
+    return new StalledTask(node, relevance(oldest), oldest, group.size(), series(calls.stream()));
   }
 
   /** The numbers may come from a sandboxed process, so they are checked. */

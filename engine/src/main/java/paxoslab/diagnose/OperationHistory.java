@@ -38,6 +38,7 @@ record OperationHistory(List<TraceEvent> evidence, List<TraceEvent> past, TraceI
         all.stream()
             .filter(other -> other.operation().equals(entry.operation()))
             .map(StoreChecks.LogEntry::value)
+            .filter(value -> Brief.of(value).equals(Brief.of(entry.value())))
             .distinct()
             .limit(2)
             .toList();

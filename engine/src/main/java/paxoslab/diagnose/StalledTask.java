@@ -15,7 +15,6 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Brief;
-import paxoslab.wire.Messages;
 import paxoslab.wire.Place;
 
 /**
@@ -23,7 +22,6 @@ import paxoslab.wire.Place;
  * ended.
  *
  * @param task the oldest of them; null if only the calls of ended tasks and callbacks are known
- * @param request the request that it handles, or null
  * @param calls for each receiver, the latest calls of one type that ended alike, and then those in
  *     flight
  */
@@ -32,7 +30,6 @@ public record StalledTask(
     Relevance relevance,
     @Nullable TaskSnapshot task,
     int count,
-    @Nullable Send request,
     List<List<CallOutcome>> calls) {
   private static final int MAX_FRAMES = 3;
   private static final int LONGEST_MESSAGE = 110;
@@ -145,7 +142,7 @@ public record StalledTask(
           case GROUP -> "waits for its replica group";
           case ENDED -> "ended at " + since + "; its last wait was";
         };
-    String who = request == null ? "task" : "handler of " + Messages.name(request.msg());
+    String who = task.handles() == null ? "task" : "handler of " + task.handles();
     String text =
         "%s's %s %s at %s".formatted(name, who, action, place(task.stack()))
             + (task.state() == State.ENDED ? "" : ", since " + since);

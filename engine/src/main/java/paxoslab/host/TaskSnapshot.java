@@ -1,11 +1,12 @@
 package paxoslab.host;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task's latest wait and its calls, for the report of a stall. Times are in virtual microseconds.
  *
- * @param handler true if it handles a request
+ * @param handles the type of the request that it handles, or null
  * @param stack the student's lines at that wait, innermost first
  * @param began when the task began
  * @param waits how often in a row it has waited at this line
@@ -15,7 +16,7 @@ import java.util.List;
  * @param calls the numbers of its calls, as in {@link Effect.SendRequest}
  */
 public record TaskSnapshot(
-    boolean handler,
+    @Nullable String handles,
     State state,
     List<String> stack,
     long began,

@@ -179,15 +179,22 @@ public final class StalledOperation {
     int server = slowestServer().filter(this::hasMajority).orElse(TraceEvent.NONE);
     List<CallOutcome> open =
         calls.stream()
-            .filter(call -> call.request().to() == server && call.kind() == Kind.UNANSWERED)
+            .filter(call -> call.request().to() == server && timedOutInHandler(call))
             .toList();
     if (open.size() <= MAX_PENDING || !recent.contains(last(open))) {
       return Optional.empty();
     }
     String text =
-        "%s has not replied to %d of %s's requests".formatted(name(server), open.size(), client);
+        "%s has not replied in time to %d of %s's requests"
+            .formatted(name(server), open.size(), client);
     return blame(
         Cause.SERVER_SILENT, text, arrival(last(open)).orElseThrow(), last(open).request());
+  }
+
+  private boolean timedOutInHandler(CallOutcome call) {
+    return call.end() instanceof TraceEvent.Timeout timeout
+        && arrival(call).filter(arrival -> arrival.id() < timeout.id()).isPresent()
+        && (call.reply() == null || call.reply().id() > timeout.id());
   }
 
   private Optional<Diagnosis> rejected() {

@@ -321,7 +321,7 @@ final class HostRuntime implements GuardRuntime {
 
   /** Lists a timer among the node's tasks until the returned action runs. */
   private Runnable recorded(long micros, Runnable action) {
-    TaskHistory history = new TaskHistory(false, node.now);
+    TaskHistory history = new TaskHistory(node.now);
     history.waits(node.code.here(), node.now, micros);
     TaskSnapshot timer =
         history.snapshot(TaskSnapshot.State.TIMER, Stream.ofNullable(history.line).toList());

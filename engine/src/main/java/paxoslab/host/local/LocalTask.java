@@ -63,7 +63,7 @@ final class LocalTask extends Task {
       @Nullable Request<?> request,
       Runnable body,
       long now) {
-    this.history = new TaskHistory(request != null, now);
+    this.history = new TaskHistory(now);
     this.executor = executor;
     this.request = request;
     this.body = body;

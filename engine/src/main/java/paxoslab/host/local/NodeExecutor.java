@@ -237,6 +237,9 @@ final class NodeExecutor {
   void pause(LocalTask self, TaskTracer.Wait waitsFor, @Nullable String at, long micros) {
     self.depth = guard.depth();
     self.waitsFor = waitsFor;
+    if (self.request != null && self.history.handles == null) {
+      self.history.handles = Messages.name(self.request);
+    }
     self.history.waits(at, now, micros);
     self.order = ++waits;
     self.ofStatus = false;

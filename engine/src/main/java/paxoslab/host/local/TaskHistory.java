@@ -11,7 +11,7 @@ import paxoslab.host.TaskSnapshot;
  * values.
  */
 final class TaskHistory {
-  private final boolean handler;
+
   private final long began;
 
   /** The numbers of its calls, relative to the first; null if it made none. */
@@ -22,14 +22,17 @@ final class TaskHistory {
   private long firstWait;
   private long length;
 
+  /** The type of the request that it handles, once it has waited; else null. */
+  @Nullable String handles;
+
   /** The student's line of the latest wait, or null. */
   @Nullable String line;
 
   /** When that wait began, or the task ended. */
   long since;
 
-  TaskHistory(boolean handler, long began) {
-    this.handler = handler;
+  TaskHistory(long began) {
+
     this.began = began;
   }
 
@@ -55,6 +58,6 @@ final class TaskHistory {
   TaskSnapshot snapshot(TaskSnapshot.State state, List<String> stack) {
     List<Integer> numbers =
         calls == null ? List.of() : calls.stream().mapToObj(bit -> firstCall + bit).toList();
-    return new TaskSnapshot(handler, state, stack, began, waits, firstWait, since, length, numbers);
+    return new TaskSnapshot(handles, state, stack, began, waits, firstWait, since, length, numbers);
   }
 }

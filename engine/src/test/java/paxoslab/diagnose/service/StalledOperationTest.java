@@ -82,8 +82,8 @@ class StalledOperationTest {
   }
 
   /**
-   * Each call is an outcome and a server: Lost, Unanswered, Rejected, rejected Slowly, rejected by
-   * a scriPt, or Done.
+   * Each call is an outcome and a server: Lost, Unanswered, done Too late, Rejected, rejected
+   * Slowly, rejected by a scriPt, or Done.
    */
   @ParameterizedTest
   @CsvSource(
@@ -104,7 +104,8 @@ class StalledOperationTest {
     any, , R0, R0 S1 R2, SERVER_REFUSES, 1
     any, , R0, R0 P1 P2, SERVER_REFUSES, 0
     any, , R0, R0 U1 R2, SERVER_SILENT, 1
-    any, , R0 R0, L0, ,
+    any, , R0, R0 T1 R2, SERVER_SILENT, 1
+          any, , R0 R0, L0, ,
     """)
   void blamesTheNodeThatHoldsTheOperationUp(
       String lab, String fault, String earlier, String repeated, Cause cause, Integer node) {
@@ -164,9 +165,14 @@ class StalledOperationTest {
     if (outcome == 'L') {
       events.set(send + 1, new TraceEvent.Drop(send + 1, now, send, TraceEvent.Why.LOSS));
     }
-    if (outcome == 'L' || outcome == 'U') {
+    if (outcome == 'L' || outcome == 'U' || outcome == 'T') {
       after(500);
       add(new TraceEvent.Timeout(id(), now, send, C0, send));
+      if (outcome == 'T') {
+        add(
+            new TraceEvent.Reply(
+                id(), now, send, server, C0, new AppendReply(KvResult.DONE), send + 1, null));
+      }
       return;
     }
     after(outcome == 'S' ? 300 : 0);
