@@ -19,6 +19,12 @@ final class NodeOutput {
   /** The characters of a claimed value that its line of output shows. */
   private static final int LONGEST_CLAIMED = 300;
 
+  /**
+   * The student's code still builds each discarded line. So many cost a search as much as one
+   * event.
+   */
+  private static final int LINES_PER_EVENT = 4;
+
   private final NodeExecutor node;
 
   /** The printed line that has no line feed yet, as far as it is kept, and its whole length. */
@@ -33,7 +39,7 @@ final class NodeOutput {
   /** True during a poll of status, min or max. There are several for each event of a run. */
   boolean polled;
 
-  private boolean hasDiscarded;
+  private long discarded;
 
   NodeOutput(NodeExecutor node) {
     this.node = node;
@@ -43,11 +49,14 @@ final class NodeOutput {
    * True if the running code's output is dropped. Says so once, in place of a poll's first line.
    */
   boolean discards() {
-    if (polled && !hasDiscarded) {
-      hasDiscarded = true;
+    if (!polled) {
+      return false;
+    } else if (discarded++ == 0) {
       log("(output of polled methods is left out; handout §8.4)", node.code.here());
+    } else if (discarded % LINES_PER_EVENT == 0) {
+      node.stage.work().add(1);
     }
-    return polled;
+    return true;
   }
 
   /** A line of {@code env.log}. */
