@@ -67,8 +67,7 @@ record HtmlExporter(
   private static final double MOST = 1.2;
 
   static HtmlExporter of(Timeline run, RunSources sources, SnapshotOptions options) {
-    // Never embed the reference solution's code, because students may get the page.
-    RunSources code = sources.isReference() ? RunSources.NONE : sources;
+    RunSources code = sources.withoutReference();
     return new HtmlExporter(
         run,
         code,

@@ -18,7 +18,8 @@ import paxoslab.wire.Place;
  * @param changed true if the code is no longer what ran
  * @param place a file with the number of a line, or a method with its lines; it says if they
  *     changed
- * @param text the line as it ran; empty for several lines, and where that is unknown
+ * @param text the line as it ran; empty for several lines, for the reference's, and where that is
+ *     unknown
  * @param last the number of the last line
  */
 public record Blame(
@@ -60,7 +61,7 @@ public record Blame(
             !cause && LineLabel.of(finding, run.run()) != LineLabel.DETECTED,
             changed,
             place + (changed ? " (edited since this run)" : ""),
-            ran,
+            code.isReference() ? "" : ran,
             line,
             line.line());
     boolean exact =

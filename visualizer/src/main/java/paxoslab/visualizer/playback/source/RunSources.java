@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import paxoslab.config.ProjectRoot;
+import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
@@ -20,10 +21,21 @@ import paxoslab.wire.Place;
  *
  * @param files the lines by file name, such as {@code PaxosPeer.java}; empty if unavailable
  * @param changed true if the sources have changed since the run
- * @param isReference true if they are the reference solution's, which no student may get
+ * @param isReference true if they are the reference solution's, with or without a seeded bug, which
+ *     no student may get
+ * @param bugLines by file name, the lines that a seeded bug adds or changes; a class may see these
  */
-public record RunSources(Map<String, List<String>> files, boolean changed, boolean isReference) {
+public record RunSources(
+    Map<String, List<String>> files,
+    boolean changed,
+    boolean isReference,
+    Map<String, Snippet> bugLines) {
   public static final RunSources NONE = new RunSources(Map.of(), false, false);
+
+  /** Sources without a seeded bug. */
+  public RunSources(Map<String, List<String>> files, boolean changed, boolean isReference) {
+    this(files, changed, isReference, Map.of());
+  }
 
   /** Looks for the sources that a run names. */
   public static RunSources find(Header header) {
@@ -35,21 +47,31 @@ public record RunSources(Map<String, List<String>> files, boolean changed, boole
     }
     Labs.use(header, root);
     Sources sources;
+    Optional<String> bug = Optional.empty();
     try {
       // When servers run on another solution's peers, only the servers are the student's.
       SolutionName both = SolutionName.parse(wanted);
+      bug = SeededBugLines.nameIn(both.servers());
       sources =
           header.lab().isEmpty()
               ? SolutionFinder.sources(both.servers(), root)
               : Assignment.of(header, root).sources(both.servers(), both.base() == null, root);
     } catch (SolutionException e) {
       // A run can be viewed without its sources.
-      return NONE;
+      return new RunSources(Map.of(), false, bug.isPresent());
     }
     Map<String, List<String>> files = new TreeMap<>();
     sources.files().forEach((name, text) -> files.put(name, text.lines().toList()));
     String recorded = header.solutionSha256();
     boolean changed = recorded != null && !sources.wereIn(recorded);
+    if (bug.isPresent()) {
+      InstalledLab lab = header.lab().isEmpty() ? null : Assignment.of(header, root).lab();
+      return new RunSources(
+          files,
+          changed,
+          true,
+          changed ? Map.of() : SeededBugLines.of(bug.get(), sources, lab, root));
+    }
     return new RunSources(files, changed, !sources.packageName().startsWith("paxoslab.student"));
   }
 
@@ -62,5 +84,10 @@ public record RunSources(Map<String, List<String>> files, boolean changed, boole
   /** True if the sources are available and aren't the reference solution's. */
   public boolean isStudents() {
     return !files.isEmpty() && !isReference;
+  }
+
+  /** What an export may contain, because students may get it. */
+  public RunSources withoutReference() {
+    return isReference ? new RunSources(Map.of(), changed, true, bugLines) : this;
   }
 }

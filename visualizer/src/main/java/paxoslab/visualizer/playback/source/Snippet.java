@@ -180,4 +180,18 @@ public record Snippet(List<Row> rows) {
     }
     return new Snippet(rows);
   }
+
+  /** Only the lines with these ascending numbers, all marked. Blank ones are left out. */
+  static Snippet ofLines(List<String> file, List<Integer> numbers) {
+    List<Integer> shown =
+        numbers.stream().filter(number -> !file.get(number - 1).isBlank()).toList();
+    int least = shown.stream().mapToInt(number -> indent(file.get(number - 1))).min().orElse(0);
+    List<Row> rows = new ArrayList<>();
+    for (int number : shown) {
+      String line = file.get(number - 1);
+      boolean gap = !rows.isEmpty() && !numbers.contains(number - 1);
+      rows.add(new Row(number, indent(line) - least, line.strip(), true, gap));
+    }
+    return new Snippet(rows);
+  }
 }

@@ -141,8 +141,9 @@ public final class Boxes extends VBox {
     Finding violation = slide.violation();
     Predicate<Integer> red =
         violation == null ? i -> false : ProofPoint.wrong(violation, run.timeline());
-    Finding own = run.code().isReference() ? null : violation;
-    ProofPoint cause = own == null ? null : ProofPoint.cause(slide.boxes(), own, run.timeline());
+
+    ProofPoint cause =
+        violation == null ? null : ProofPoint.cause(slide.boxes(), violation, run.timeline());
     List<Node> boxes = new ArrayList<>();
     for (ProofPoint point : slide.boxes()) {
       int number = point.number();

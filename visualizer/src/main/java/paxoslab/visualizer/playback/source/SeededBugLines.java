@@ -1,0 +1,95 @@
+package paxoslab.visualizer.playback.source;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import paxoslab.cli.run.FaultsCommand;
+import paxoslab.faults.FaultFile;
+import paxoslab.faults.FaultFileException;
+import paxoslab.faults.FaultTrial;
+import paxoslab.lab.InstalledLab;
+import paxoslab.solution.SolutionException;
+import paxoslab.solution.Sources;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
+
+/** Finds the lines by which a solution that {@code --fault} wrote differs from the reference. */
+final class SeededBugLines {
+  /** All versions write it to {@code faults/NAME} in the output folder. */
+  private static final Pattern FOLDER =
+      Pattern.compile("(?:^|[/\\\\])faults[/\\\\]([^/\\\\]+)[/\\\\]?$");
+
+  private SeededBugLines() {}
+
+  /** The name of a solution's seeded bug; empty for any other solution. */
+  static Optional<String> nameIn(String solution) {
+    return FOLDER.matcher(solution).results().map(match -> match.group(1)).findFirst();
+  }
+
+  /**
+   * The lines that a bug adds or changes, by file name. A file is left out if the run had another
+   * version of it, whose differences may be lines of an earlier reference.
+   *
+   * @param lab null for Paxos
+   */
+  static Map<String, Snippet> of(String name, Sources ran, @Nullable InstalledLab lab, Path root) {
+    Path catalogue = lab == null ? FaultsCommand.catalogue(root) : lab.faults();
+    Map<String, String> reference;
+    Map<String, String> buggy;
+    try {
+      FaultFile bug = FaultFile.read(catalogue.resolve(name + ".fault"));
+      reference =
+          lab == null
+              ? FaultTrial.student(
+                  Assignment.of(Part.valueOf(bug.part())).sources("reference", root).files())
+              : lab.referenceAsStudents(root).files();
+      buggy = bug.apply(reference);
+    } catch (FaultFileException | SolutionException e) {
+      // A run can be viewed after its bug was removed, and in a tree without the reference.
+      return Map.of();
+    }
+    Map<String, Snippet> lines = new TreeMap<>();
+    buggy.forEach(
+        (file, text) -> {
+          String correct = reference.getOrDefault(file, "");
+          if (!text.equals(correct) && text.equals(ran.files().get(file))) {
+            List<String> all = text.lines().toList();
+            lines.put(file, Snippet.ofLines(all, addedLines(correct.lines().toList(), all)));
+          }
+        });
+    lines.values().removeIf(snippet -> snippet.rows().isEmpty());
+    return lines;
+  }
+
+  /** The numbers of the new lines outside a longest common subsequence, ignoring indentation. */
+  private static List<Integer> addedLines(List<String> before, List<String> after) {
+    int[][] common = new int[before.size() + 1][after.size() + 1];
+    for (int i = before.size() - 1; i >= 0; i--) {
+      for (int j = after.size() - 1; j >= 0; j--) {
+        boolean same = before.get(i).strip().equals(after.get(j).strip());
+        common[i][j] =
+            same ? common[i + 1][j + 1] + 1 : Math.max(common[i + 1][j], common[i][j + 1]);
+      }
+    }
+    List<Integer> added = new ArrayList<>();
+    int i = 0;
+    int j = 0;
+    while (j < after.size()) {
+      if (i < before.size() && before.get(i).strip().equals(after.get(j).strip())) {
+        i++;
+        j++;
+      } else if (common[i][j + 1] == common[i][j]) {
+        j++;
+        added.add(j);
+      } else {
+        i++;
+      }
+    }
+    return added;
+  }
+}
