@@ -76,6 +76,21 @@ final class ReplaySteps implements Steps {
   private void addEnding(Finding violation, RunSources code) {
     Step verdict = verdict(violation);
     ending.add(verdict);
+    code.bugLines()
+        .forEach(
+            (file, lines) -> {
+              Slide text =
+                  new Slide(
+                      "The seeded bug in " + file, Slide.Kind.STATEMENT, violation, List.of(), 0);
+              ending.add(
+                  new Step(
+                      verdict.index(),
+                      verdict.index(),
+                      verdict.events(),
+                      text,
+                      Content.Run.PROOF,
+                      lines));
+            });
     Blame blame = Blame.of(violation, run, code).orElse(null);
 
     // A class may be watching, so the reference solution's code is never shown.
