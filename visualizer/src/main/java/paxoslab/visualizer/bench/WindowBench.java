@@ -8,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.bench.Figure;
 import paxoslab.bench.Stopwatch;
@@ -19,7 +18,6 @@ import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.drawing.panes.Overview;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.image.RunExporter;
@@ -42,7 +40,6 @@ public final class WindowBench implements Workload {
   private static final int PLACES = 40;
 
   private static final DrawingOptions NEAR = new DrawingOptions(1280, 720, Theme.DARK, 1);
-  private static final DrawingOptions STRIP = new DrawingOptions(1280, 30, Theme.DARK, 1);
 
   @Override
   public String name() {
@@ -59,13 +56,13 @@ public final class WindowBench implements Workload {
       Stopwatch opening = new Stopwatch();
       Timeline run = new Timeline(TraceFile.open(trace).trace());
       Diagram diagram = new Diagram(run, ImagePainter.measure());
-      Overview overview = new Overview(run);
+
       Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
       String what = String.format("opening %,d events", events);
       return List.of(
           opening.figure(what, opening.cpuSeconds(), "CPU-s", "2"),
-          frames(steps, diagram, overview, NEAR, "a frame"),
-          frames(steps, diagram, overview, NEAR.zoomed(0), "a frame with the whole run"),
+          frames(steps, diagram, NEAR, "a frame"),
+          frames(steps, diagram, NEAR.zoomed(0), "a frame with the whole run"),
           export());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -110,8 +107,7 @@ public final class WindowBench implements Workload {
   }
 
   /** Times the second round only, because a real window is warmed up. */
-  private static Figure frames(
-      Steps steps, Diagram diagram, Overview overview, DrawingOptions frame, String what) {
+  private static Figure frames(Steps steps, Diagram diagram, DrawingOptions frame, String what) {
     Stopwatch watch = new Stopwatch();
     for (int round = 0; round < 2; round++) {
       watch = new Stopwatch();
@@ -120,7 +116,7 @@ public final class WindowBench implements Workload {
         int at = step.index();
         Drawing lanes =
             diagram.drawLanes(frame, at, frame.equals(NEAR) ? step.diagram() : Content.Run.WHOLE);
-        List.of(lanes, overview.draw(STRIP, at, Set.of())).forEach(ImagePainter::paint);
+        ImagePainter.paint(lanes);
       }
     }
     return watch.figure(what, watch.cpuSeconds() * 1e3 / PLACES, "CPU-ms", "20");

@@ -19,6 +19,7 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.steps.Step;
@@ -28,10 +29,10 @@ import paxoslab.visualizer.steps.Step;
  * the latest events. It scales with the frame. Draw it once, and then use it for hit testing.
  */
 public final class ClusterDrawing {
-  /** The frame size, in pixels, that needs no scaling. */
+  /** The size below the caption, in pixels, that needs no scaling. */
   private static final double WIDTH = 1200;
 
-  private static final double HEIGHT = 560;
+  private static final double HEIGHT = 488;
   private static final double MARGIN = 24;
   private static final double HEADLINE = 72;
   private static final double LINE = 25;
@@ -58,13 +59,12 @@ public final class ClusterDrawing {
    *
    * @param server the selected server, or -1
    * @param message the index of the event that sent the selected message, or -1
-   * @param advice a line below the headline that suggests what to do next
    * @param violation shown from the moment of the run's violation
    */
-  public record Overlay(int server, int message, String advice, @Nullable ViolationText violation) {
-    /** Without a selection or advice. */
+  public record Overlay(int server, int message, @Nullable ViolationText violation) {
+    /** Without a selection. */
     public static Overlay of(@Nullable ViolationText violation) {
-      return new Overlay(-1, -1, "", violation);
+      return new Overlay(-1, -1, violation);
     }
   }
 
@@ -108,16 +108,47 @@ public final class ClusterDrawing {
     }
   }
 
+  /** The sentence above the ring. */
+  public Slide caption(@Nullable ViolationText text) {
+    if (violation != null && text != null) {
+      return new Slide(
+          text.headline(), Slide.Kind.STATEMENT, isBug() ? violation : null, List.of(), 0);
+    } else if (questionIsOpen) {
+      return Slide.of("The slide's question is still open");
+    } else if (step != null) {
+      return step.text();
+    }
+    List<ClusterHeadlines.Item> past = pastHeadlines();
+    return Slide.of(past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text());
+  }
+
+  private List<ClusterHeadlines.Item> pastHeadlines() {
+    return ClusterHeadlines.of(run).stream()
+        .takeWhile(item -> item.index() <= now.index())
+        .toList();
+  }
+
   /** The whole view. */
   public Drawing draw(Overlay overlay) {
-    double scale = Math.min(frame.width() / WIDTH, frame.height() / HEIGHT);
+    return drawBelow(HEADLINE, overlay);
+  }
+
+  /** For a window, which shows the {@link #caption} itself. */
+  public Drawing drawWithoutCaption(Overlay overlay) {
+    return drawBelow(0, overlay);
+  }
+
+  private Drawing drawBelow(double captionHeight, Overlay overlay) {
+    double scale = Math.min(frame.width() / WIDTH, frame.height() / (HEIGHT + captionHeight));
     Pen pen = new Pen(frame.theme(), measure, scale);
     double width = frame.width() / scale;
     double height = frame.height() / scale;
     double split = 0.61 * width;
     StatePanel state = new StatePanel(run, now, nodes, fields, pen);
     Ring ring =
-        new Ring(run, new Box(MARGIN, HEADLINE, split - MARGIN, height - HEADLINE - captions()));
+        new Ring(
+            run,
+            new Box(MARGIN, captionHeight, split - MARGIN, height - captionHeight - captions()));
     MessageMarks messages = cluster(pen, ring, state, overlay);
     targets = new ClusterTargets(run, scale, ring, messages, state.cards, headlineRows);
     if (stroke != null) {
@@ -127,30 +158,26 @@ public final class ClusterDrawing {
     }
 
     ViolationText text = violation == null ? null : overlay.violation();
-    Box side = new Box(split + 12, HEADLINE, width - split - 12 - MARGIN, height - HEADLINE - 6);
+    Box side =
+        new Box(split + 12, captionHeight, width - split - 12 - MARGIN, height - captionHeight - 6);
     double top = text == null ? state.draw(side, cards) : state.drawAboveViolation(side, cards);
     Box rest = new Box(side.x(), top, side.width(), side.bottom() - top);
-    if (text == null && questionIsOpen) {
-      headline(pen, "The slide's question is still open", overlay.advice(), width - 2 * MARGIN);
-    } else if (text == null) {
-      List<ClusterHeadlines.Item> past =
-          ClusterHeadlines.of(run).stream().takeWhile(it -> it.index() <= now.index()).toList();
-      String latest = past.isEmpty() ? "The servers start" : past.get(past.size() - 1).text();
-      headline(
-          pen,
-          step == null ? latest : step.text().sentence(),
-          overlay.advice(),
-          width - 2 * MARGIN);
-      headlineList(pen, past, rest);
-    } else {
-      violation(pen, text, overlay.advice(), width - 2 * MARGIN, rest);
+    if (captionHeight > 0) {
+      headline(pen, caption(text), width - 2 * MARGIN);
+    }
+    if (text != null) {
+      violation(pen, text, rest);
+    } else if (!questionIsOpen) {
+      headlineList(pen, pastHeadlines(), rest);
     }
     Drawing drawn = new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
     List<MessageTarget> selectable = overlay.message() < 0 ? List.of() : messages.targets();
     return selectable.stream()
         .filter(message -> message.arrow().start() == overlay.message())
         .findFirst()
-        .map(message -> MessageCard.over(drawn, message, HEADLINE * scale, frame.theme(), measure))
+        .map(
+            message ->
+                MessageCard.over(drawn, message, captionHeight * scale, frame.theme(), measure))
         .orElse(drawn);
   }
 
@@ -205,11 +232,14 @@ public final class ClusterDrawing {
     return flights;
   }
 
-  private static void headline(Pen pen, String text, String advice, double width) {
-    Font font = pen.width(text, LARGE) <= width ? LARGE : MEDIUM;
-    pen.text(pen.fit(text, font, width), new Point(MARGIN, 25), font, pen.theme.text(), Pen.LEFT);
-    Point below = new Point(MARGIN, 55);
-    pen.text(pen.fit(advice, Pen.TEXT, width), below, Pen.TEXT, pen.theme.muted(), Pen.LEFT);
+  private static void headline(Pen pen, Slide caption, double width) {
+    Font font = pen.width(caption.sentence(), LARGE) <= width ? LARGE : MEDIUM;
+    int ink = caption.violation() == null ? pen.theme.text() : pen.theme.violation();
+    Point at = new Point(MARGIN, 25);
+    for (String line : pen.wrap(caption.sentence(), font, width, 2)) {
+      pen.text(line, at, font, ink, Pen.LEFT);
+      at = at.plus(0, 28);
+    }
   }
 
   private void headlineList(Pen pen, List<ClusterHeadlines.Item> past, Box area) {
@@ -226,17 +256,7 @@ public final class ClusterDrawing {
     }
   }
 
-  private void violation(Pen pen, ViolationText text, String advice, double width, Box area) {
-    Font font = pen.width(text.headline(), LARGE) <= width ? LARGE : MEDIUM;
-    Point at = new Point(MARGIN, 25);
-    List<String> lines = pen.wrap(text.headline(), font, width, 2);
-    if (lines.size() == 1) {
-      headline(pen, "", advice, width);
-    }
-    for (String line : lines) {
-      pen.text(line, at, font, isBug() ? pen.theme.violation() : pen.theme.text(), Pen.LEFT);
-      at = at.plus(0, 28);
-    }
+  private static void violation(Pen pen, ViolationText text, Box area) {
     Font body = new Font(16, false);
     double y = area.y() + LEADING / 2;
     for (ViolationText.Section section : text.sections()) {

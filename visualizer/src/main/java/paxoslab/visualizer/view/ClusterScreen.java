@@ -247,6 +247,9 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
     if (view != null) {
       view.update();
     }
+    if (isShown()) {
+      window.bar.show(view().playback());
+    }
   }
 
   @Override
@@ -255,13 +258,13 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   }
 
   @Override
-  public void showStart() {
-    window.toggleStart();
+  public double speed() {
+    return window.bar.speed();
   }
 
   @Override
-  public void showKeys() {
-    window.screens.toggleHelp();
+  public void changeSpeed(int by) {
+    window.bar.changeSpeed(by);
   }
 
   @Override
@@ -272,10 +275,5 @@ final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   @Override
   public void toggleFullScreen() {
     window.toggleFullScreen();
-  }
-
-  @Override
-  public void otherTheme() {
-    window.otherTheme();
   }
 }

@@ -55,9 +55,11 @@ record Controls(LabPane window, RunFiles files) {
     return window.screens.isBlank();
   }
 
-  /** Starts presenting; unlike P, it never stops. */
+  /** Starts presenting; unlike P, it never stops. The ring only toggles full screen. */
   void present() {
-    if (window.starts()) {
+    if (window.cluster.isShown()) {
+      window.toggleFullScreen();
+    } else if (window.starts()) {
       window.toggleStart();
     }
     if (window.watches() && !window.screens.wantsAll()) {
@@ -119,7 +121,31 @@ record Controls(LabPane window, RunFiles files) {
     }
   }
 
+  void showDiagram() {
+    if (window.cluster.isShown()) {
+      window.cluster.view().showDiagram();
+    } else {
+      window.branches.leave();
+      window.screens.desk.uncoverDiagram();
+    }
+  }
+
+  /** Opens or closes the debugger. From a slide it never opens, because a class is watching. */
+  void toggleCode() {
+    if (window.cluster.isShown()) {
+      window.cluster.view().showCode();
+    } else if (window.branches.isOn() && !window.presents()) {
+      window.branches.leave();
+      window.screens.desk.showCode();
+    } else {
+      window.screens.atDesk(DeskView::toggleCode);
+    }
+  }
+
   void toggleWhatIf() {
+    if (window.cluster.isShown() && window.cluster.player().session().isEmpty()) {
+      showDiagram();
+    }
     if (window.watches()) {
       window.player.pause();
 

@@ -1,14 +1,17 @@
 package paxoslab.visualizer.view;
 
+import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import javafx.application.Platform;
 import javafx.collections.FXCollections;
-import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
@@ -16,24 +19,30 @@ import javafx.scene.control.MenuButton;
 import javafx.scene.control.MenuItem;
 import javafx.scene.control.SeparatorMenuItem;
 import javafx.scene.control.TextField;
+import javafx.scene.control.skin.VirtualFlow;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.selection.EventQuery;
+import paxoslab.visualizer.steps.StepCursor;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** Lists the events with their captions, below a search field with saved filters. */
+/** Lists the steps of a run or, below a search field with saved filters, its events. */
 final class EventList extends BorderPane {
-  private static final double ROW = 28;
-  private static final double EDGE = 9;
+  private static final double EDGE = 8;
 
-  /** The height of a search in whole rows, including the input line. */
-  private static final int FOUND = 7;
+  /** A higher screen has larger letters, and room for another row. */
+  private static final double HIGH = 800;
+
+  /** The further rows that a search gets, including the input line. */
+  private static final int SEARCH_ROWS = 4;
 
   /** From this many events on, a search runs in the background so that typing stays responsive. */
   private static final int LONG = 50_000;
@@ -48,8 +57,17 @@ final class EventList extends BorderPane {
   private final ListView<Entry> list = new ListView<>();
   private final IntConsumer goTo;
   private RunScreen run = RunScreen.NONE;
-  private List<Integer> shown = List.of();
+
+  /** The steps in the list; null while it has events. */
+  private @Nullable Steps listed;
+
+  /** The indexes of the events in the list; null for all. */
+  private @Nullable List<Integer> matches;
+
   private boolean following;
+
+  /** The row of the playhead. */
+  private int current;
 
   /** The result of the current query; null while it is running, or if it is empty. */
   private @Nullable EventQuery found;
@@ -64,9 +82,9 @@ final class EventList extends BorderPane {
   /**
    * Creates an empty list.
    *
-   * @param home gets the focus when a search ends
+   * @param closed runs when a search ends
    */
-  EventList(IntConsumer goTo, Node home, Settings settings) {
+  EventList(IntConsumer goTo, Runnable closed, Settings settings) {
     this.goTo = goTo;
     bar.getStyleClass().addAll("bar", "search-bar");
     field.setId("search");
@@ -77,16 +95,22 @@ final class EventList extends BorderPane {
     filters.setMinWidth(USE_PREF_SIZE);
     filters.setOnShowing(e -> fillFilters(settings));
     field.textProperty().addListener((o, was, is) -> query());
-    field.addEventFilter(KeyEvent.KEY_PRESSED, key -> onKey(key, home));
+    field.addEventFilter(KeyEvent.KEY_PRESSED, key -> onKey(key, closed));
 
-    // Without a fixed size, scrolling measures all rows above.
-    list.setFixedCellSize(ROW);
-    list.setAccessibleText("Events");
+    fitTo(0);
     list.setCellFactory(view -> new EventCell());
     list.getSelectionModel().selectedItemProperty().addListener((o, was, is) -> selected(is));
+    list.heightProperty().addListener((o, was, is) -> Platform.runLater(this::scrollToCurrent));
     setCenter(list);
-    getStyleClass().addAll("above", "events");
-    setPrefHeight(FOUND * ROW + EDGE);
+    getStyleClass().add("events");
+  }
+
+  /** Chooses the number and the height of the rows for a screen's height. */
+  void fitTo(double screenHeight) {
+    int rows = (screenHeight < HIGH ? 4 : 5) + (searches() ? SEARCH_ROWS : 0);
+    // Without a fixed size, scrolling measures all rows above.
+    list.setFixedCellSize(screenHeight < HIGH ? 24 : 30);
+    setPrefHeight(rows * list.getFixedCellSize() + EDGE);
   }
 
   void show(RunScreen newRun) {
@@ -99,6 +123,7 @@ final class EventList extends BorderPane {
 
   void search() {
     setTop(bar);
+    filter(found);
     // Defer, so that the key that opened the search isn't typed into the field.
     Platform.runLater(field::requestFocus);
   }
@@ -120,7 +145,7 @@ final class EventList extends BorderPane {
     filters.getItems().addAll(new SeparatorMenuItem(), clear, save);
   }
 
-  private void onKey(KeyEvent key, Node home) {
+  private void onKey(KeyEvent key, Runnable closed) {
     if (key.getCode() == KeyCode.ENTER) {
       pendingJump = key.isShiftDown() ? -1 : 1;
       performPendingJump();
@@ -128,7 +153,7 @@ final class EventList extends BorderPane {
     } else if (key.getCode() == KeyCode.ESCAPE) {
       field.clear();
       setTop(null);
-      home.requestFocus();
+      closed.run();
       key.consume();
     }
   }
@@ -185,47 +210,102 @@ final class EventList extends BorderPane {
 
   private void selected(@Nullable Entry entry) {
     if (!following && entry != null) {
-      goTo.accept(entry.index);
+      entry.open.run();
     }
   }
 
   private void filter(@Nullable EventQuery query) {
-    following = true;
-    IntStream all = IntStream.range(0, run.timeline().size());
-    shown = query == null ? all.boxed().toList() : query.matches();
+    List<Integer> indexes = query == null ? null : query.matches();
+    Timeline timeline = run.timeline();
+    matches = indexes;
+    listed = null;
+    fill(
+        "Events",
+        indexes == null ? timeline.size() : indexes.size(),
+        row -> {
+          int index = indexes == null ? row : indexes.get(row);
+          return new Entry(
+              timeline.event(index).id(),
+              () -> new Captions(timeline).at(index),
+              () -> goTo.accept(index));
+        });
+    followEvent();
+  }
+
+  /** Makes rows only when the list asks for them, because a run may have 200,000. */
+  private void fill(String name, int size, IntFunction<Entry> rows) {
+    Map<Integer, Entry> made = new HashMap<>();
+    list.getSelectionModel().clearSelection();
+    list.setAccessibleText(name);
     list.setItems(
-        FXCollections.observableList(shown.stream().map(index -> new Entry(run, index)).toList()));
-    following = false;
-    follow();
+        FXCollections.observableList(
+            new AbstractList<>() {
+              @Override
+              public Entry get(int row) {
+                return made.computeIfAbsent(row, rows::apply);
+              }
+
+              @Override
+              public int size() {
+                return size;
+              }
+            }));
+  }
+
+  /** Selects the current step, or during a search the current event. */
+  void follow(StepCursor cursor, IntConsumer goToStep) {
+    if (searches()) {
+      followEvent();
+      return;
+    }
+    Steps steps = cursor.steps();
+    if (steps != listed) {
+      listed = steps;
+      fill(
+          "Steps",
+          steps.size(),
+          row ->
+              new Entry(
+                  row + 1, () -> steps.get(row).text().sentence(), () -> goToStep.accept(row)));
+    }
+    select(cursor.number());
+    if (!cursor.isOnStep()) {
+      list.getSelectionModel().clearSelection();
+    }
   }
 
   /** Selects the current event or, if it isn't listed, the last one before it. */
-  void follow() {
-    if (list.getItems().isEmpty()) {
-      return;
-    }
-    int place = Collections.binarySearch(shown, run.index());
-    int row = place >= 0 ? place : Math.max(0, -place - 2);
+  private void followEvent() {
+    int place = matches == null ? run.index() : Collections.binarySearch(matches, run.index());
+    select(place >= 0 ? place : Math.max(0, -place - 2));
+  }
+
+  private void select(int row) {
     following = true;
     list.getSelectionModel().select(row);
     following = false;
-    // The list's height is known only after the next layout.
-    Platform.runLater(() -> list.scrollTo(Math.max(0, row - (int) (list.getHeight() / ROW) + 1)));
+    current = row;
+    Platform.runLater(this::scrollToCurrent);
   }
 
-  /** An event; its string is what gets copied. */
-  private record Entry(RunScreen run, int index) {
-    int id() {
-      return run.timeline().event(index).id();
+  /** Scrolls only if the row is out of sight, so that a clicked row stays under the mouse. */
+  private void scrollToCurrent() {
+    if (list.lookup(".virtual-flow") instanceof VirtualFlow<?> flow) {
+      double visible = list.getHeight() / list.getFixedCellSize();
+      double hidden = list.getItems().size() - visible;
+      if (hidden > 0) {
+        double top =
+            Math.max(current + 1 - visible, Math.min(current, flow.getPosition() * hidden));
+        flow.setPosition(Math.min(1, top / hidden));
+      }
     }
+  }
 
-    String caption() {
-      return run.captions().at(index);
-    }
-
+  /** A step or an event; its string is what gets copied. */
+  private record Entry(int id, Supplier<String> caption, Runnable open) {
     @Override
     public String toString() {
-      return id() + "  " + caption();
+      return id + "  " + caption.get();
     }
   }
 
@@ -237,7 +317,7 @@ final class EventList extends BorderPane {
       super.updateItem(entry, empty);
       id.setText(entry == null ? "" : String.valueOf(entry.id()));
       setGraphic(id);
-      setText(entry == null ? "" : entry.caption());
+      setText(entry == null ? "" : entry.caption.get());
     }
   }
 }

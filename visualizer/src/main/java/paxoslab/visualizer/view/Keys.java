@@ -41,6 +41,7 @@ final class Keys {
     return switch (key.getCode()) {
       case ENTER -> key.getTarget() instanceof ButtonBase button ? button::fire : null;
       case L -> window.controls::playByHand;
+      case W -> window.controls::toggleWhatIf;
       case G -> window::toggleStart;
       case T -> window::otherTheme;
       case ESCAPE -> window::escape;
@@ -91,12 +92,12 @@ final class Keys {
       case MINUS, SUBTRACT -> () -> screens.zoom(-1);
       case DIGIT0, NUMPAD0 -> () -> screens.zoom(0);
       // Space plays wherever the focus is; a button that has it is pressed with Enter.
-      case SPACE -> player::playOrPause;
+      case SPACE -> window.playback()::playOrPause;
       case V -> () -> player.move(run -> run.toFinding(!shift));
       case N -> () -> window.lecture.nextNote(!shift);
       case F -> screens.spotlight::toggleCauses;
 
-      case D -> () -> screens.atDesk(DeskView::toggleCode);
+      case D -> controls::toggleCode;
       case E -> player::toggleAll;
       case R -> () -> screens.atDesk(DeskView::showRule);
       case A -> () -> screens.atDesk(desk -> desk.lanes.toggleHiddenMessages());
@@ -104,7 +105,6 @@ final class Keys {
       case O -> controls::jump;
       case M -> window.notes::write;
 
-      case W -> controls::toggleWhatIf;
       case P, PERIOD -> screens::togglePresent;
       case Q -> screens::toggleQuiz;
 

@@ -24,6 +24,7 @@ import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.debugger.DebuggerPane;
+import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.start.Chapters;
 import paxoslab.visualizer.view.start.StartView;
@@ -80,10 +81,13 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   /** The step from which the user began a what-if; -1 for a single event. */
   private int stepBeforeWhatIf = -1;
 
+  /** The player of the last what-if. */
+  private Playback whatIfPlayback = player;
+
   /** True for a run whose code is at hand, so that a what-if can run it again. */
   Predicate<RunScreen> canBranch = run -> true;
 
-  private boolean offersWhatIf;
+  boolean offersWhatIf;
 
   /** The file of the run; null if it was never saved. */
   @Nullable Path file;
@@ -97,6 +101,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     this.gallery = gallery;
     this.settings = settings;
     lecture = new Lecture(player, notice, gallery, this::open);
+    player.noted = () -> lecture.stops.noted().keySet();
     notes = new NoteBar(player, lecture, this::switched);
     controls = new Controls(this, new RunFiles(this, settings, gallery));
     opener = new Opener(this, new Background("trace reader"), Platform::runLater);
@@ -116,7 +121,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     setTop(new VBox(top, news));
     CopySupport.offerIn(this);
     setCenter(new StackPane(screens, notice));
-    placeNotice();
+    StackPane.setMargin(notice, new Insets(16, 24, 60, 24));
     setBottom(new VBox(notes, bar));
     focusRing = FocusRing.over(this);
     addEventFilter(KeyEvent.KEY_PRESSED, controls::onKey);
@@ -139,11 +144,6 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     Scene scene = new Scene(this, width, height, CanvasPainter.color(theme().ground()));
     scene.getStylesheets().add(Styles.SHEET);
     return scene;
-  }
-
-  /** Above the screen's own buttons, of which the cluster view has two rows. */
-  private void placeNotice() {
-    StackPane.setMargin(notice, new Insets(16, 24, cluster.isShown() ? 100 : 60, 24));
   }
 
   /** In a small window texts are smaller, in a large one larger. */
@@ -215,6 +215,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   public void show(Branch branch, int index, boolean byHand) {
     if (!screens.showsWhatIf()) {
       stepBeforeWhatIf = player.cursor().isOnStep() ? player.cursor().number() : -1;
+      whatIfPlayback = branches.playback(player.cursor().steps(), player);
     }
     if (byHand) {
       opener.stop();
@@ -301,11 +302,6 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
   }
 
   @Override
-  public void showCode() {
-    screens.desk.showCode();
-  }
-
-  @Override
   public boolean presents() {
     return screens.wantsAll();
   }
@@ -318,7 +314,7 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
     screens.back();
     player.goTo(index);
     if (debugger) {
-      showCode();
+      screens.desk.showCode();
     }
   }
 
@@ -333,11 +329,11 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       // At a desk, a lecturer keeps the steps among which they are writing notes.
       player.follow(lecture.stops);
     }
-    Styles.shown(top, !toClass && !cluster.isShown());
-    placeNotice();
+    Styles.shown(top, !toClass);
     news.allow(!toClass && watches());
-    top.show(watches() ? run().timeline().trace().header() : null, offersWhatIf);
-    Styles.shown(bar, !toClass && watches() && !(branches.isOn() && branches.hasChosen()));
+    top.update();
+    boolean byHand = branches.isOn() && branches.isByHand();
+    Styles.shown(bar, !toClass && !byHand && (watches() || cluster.isShown()));
     Styles.toggle(this, "present", toClass);
     moved();
     focus();
@@ -353,9 +349,18 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
 
     screens.moved();
     branches.moved();
-    if (bar.isVisible()) {
-      bar.moved(lecture.stops.noted().keySet());
+    // A what-if has no position while it switches branches.
+    if (bar.isVisible() && screens.showsWhatIf() == branches.isOn()) {
+      bar.show(playback());
     }
+  }
+
+  /** The player of the screen that is shown. */
+  Playback playback() {
+    if (cluster.isShown()) {
+      return cluster.view().playback();
+    }
+    return screens.showsWhatIf() && !branches.isByHand() ? whatIfPlayback : player;
   }
 
   /** Leaves what is over the run, or before it: the last of it first. */

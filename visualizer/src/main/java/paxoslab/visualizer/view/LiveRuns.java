@@ -74,8 +74,8 @@ final class LiveRuns implements ClusterWindow.Runs {
     return player;
   }
 
-  @Override
-  public boolean canResume(ClusterPlayer player) {
+  /** True for a saved live run that the user is only watching. */
+  boolean canResume(ClusterPlayer player) {
     String scenario = player.run().timeline().trace().header().scenario();
     return player.session().isEmpty() && LiveCluster.isId(scenario);
   }

@@ -1,7 +1,9 @@
 package paxoslab.visualizer.view;
 
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
@@ -11,10 +13,12 @@ import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
+import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.Track;
 
 /** Moves through the steps of the open run, and plays them. */
-final class PlaybackController {
+final class PlaybackController implements Playback {
   private static final Duration STEP = Duration.seconds(1.6);
 
   private final Timeline clock;
@@ -23,6 +27,9 @@ final class PlaybackController {
   private RunScreen run = RunScreen.NONE;
   private LectureStops stops = LectureStops.NONE;
   private boolean showsAll;
+
+  /** The indexes of the events that have notes, including those written just now. */
+  Supplier<Set<Integer>> noted = Set::of;
 
   /** Made on first use, because a what-if opens many runs and never needs their steps. */
   private @Nullable StepCursor cursor;
@@ -96,7 +103,8 @@ final class PlaybackController {
     clock.pause();
   }
 
-  boolean playing() {
+  @Override
+  public boolean playing() {
     return clock.getStatus() == Animation.Status.RUNNING;
   }
 
@@ -120,7 +128,8 @@ final class PlaybackController {
     moved.run();
   }
 
-  void playOrPause() {
+  @Override
+  public void playOrPause() {
     if (playing()) {
       clock.pause();
     } else {
@@ -138,6 +147,21 @@ final class PlaybackController {
     boolean exists = advance(forwards);
     moved.run();
     return exists;
+  }
+
+  @Override
+  public void stepOnce(boolean forwards) {
+    step(forwards);
+  }
+
+  @Override
+  public void seek(double share) {
+    goToStep(Track.stepAt(share, cursor().steps()));
+  }
+
+  @Override
+  public Track track() {
+    return Track.of(cursor(), run.timeline(), noted.get());
   }
 
   private boolean advance(boolean forwards) {

@@ -3,38 +3,46 @@ package paxoslab.visualizer.view;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import javafx.scene.Node;
 import javafx.scene.control.Button;
 import javafx.scene.control.ComboBox;
 import javafx.scene.control.Label;
 import javafx.scene.control.MenuButton;
 import javafx.scene.layout.HBox;
-import paxoslab.visualizer.steps.StepCursor;
-import paxoslab.visualizer.view.run.RunScreen;
+import paxoslab.visualizer.view.run.Playback;
+import paxoslab.visualizer.view.run.Track;
+import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
-/** The controls below a run, and the run in small, which moves when it is dragged. */
+/** The player below the diagram, the ring and a what-if. */
 final class PlayerBar extends HBox {
-  private static final List<String> SPEEDS = List.of("0.5×", "1×", "2×", "4×", "8×");
+  private static final List<String> SPEEDS =
+      List.of("0.25×", "0.5×", "1×", "2×", "4×", "8×", "16×");
   private static final double NARROW = 700;
 
   private final Button play;
-  private final CanvasView track = Styles.growing(new CanvasView("The whole run"));
+  private final CanvasView track = Styles.growing(new CanvasView("The steps of the run"));
   private final Label place = Styles.label("", "quiet");
   private final ComboBox<String> speed = new ComboBox<>();
   private final MenuButton instance = new MenuButton();
   private final PlaybackController player;
   private final Runnable focusRun;
+  private final Node playIcon = Icon.PLAY.node();
+  private final Node pauseIcon = Icon.PAUSE.node();
+
+  /** That of the screen that is shown. */
+  private Playback playback;
 
   PlayerBar(PlaybackController player, Runnable focusRun) {
     this.player = player;
+    this.playback = player;
     this.focusRun = focusRun;
     getStyleClass().addAll("above", "bar", "player-bar");
-    play = button(Icon.PLAY, "Play", "Play or pause (Space)", player::playOrPause);
+    play = button(Icon.PLAY, "Play", "Play or pause (Space)", () -> playback.playOrPause());
     play.getStyleClass().add("now");
-    track.setOnMousePressed(
-        e -> player.goTo(player.run().overview().indexAt(track.frame(), e.getX())));
+    track.setOnMousePressed(e -> playback.seek(Track.shareAt(e.getX(), track.getWidth())));
     track.setOnMouseDragged(track.getOnMousePressed());
     // The track must keep its length while it is dragged.
     place.setStyle("-fx-min-width: 15em; -fx-alignment: center-right;");
@@ -43,16 +51,21 @@ final class PlayerBar extends HBox {
     speed.setAccessibleText("Speed");
 
     speed.setMinWidth(USE_PREF_SIZE);
-    speed.setOnAction(e -> player.speed(Double.parseDouble(speed.getValue().replace("×", ""))));
-    instance.setMinWidth(USE_PREF_SIZE);
+    speed.valueProperty().addListener((o, was, is) -> player.speed(speed()));
+    instance.setStyle("-fx-min-width: 10em;");
     instance.setOnShowing(e -> listInstances());
     Styles.tooltip(instance, "Follow another instance (Up, Down)");
-    Button first = button(Icon.FIRST, "", "First step (Home)", () -> player.toEnd(false));
-    Button back = button(Icon.BACK, "", "Previous step (Left)", () -> player.step(false));
-    Button next = button(Icon.NEXT, "", "Next step (Right)", () -> player.step(true));
-    Button last = button(Icon.LAST, "", "Last step (End)", () -> player.toEnd(true));
+    Button first = button(Icon.FIRST, "", "First step (Home)", () -> playback.seek(0));
+    Button back = button(Icon.BACK, "", "Previous step (Left)", () -> playback.stepOnce(false));
+    Button next = button(Icon.NEXT, "", "Next step (Right)", () -> playback.stepOnce(true));
+    Button last = button(Icon.LAST, "", "Last step (End)", () -> playback.seek(1));
     getChildren().addAll(first, back, play, next, last, track, instance, place, speed);
     widthProperty().addListener((o, was, is) -> Styles.shown(speed, is.doubleValue() >= NARROW));
+  }
+
+  /** The factor by which playing is faster than usual. */
+  double speed() {
+    return Double.parseDouble(speed.getValue().replace("×", ""));
   }
 
   void changeSpeed(int by) {
@@ -67,25 +80,19 @@ final class PlayerBar extends HBox {
     return button;
   }
 
-  /** Shows where the run is, and the indexes of the events that have notes. */
-  void moved(Set<Integer> notes) {
-    RunScreen now = player.run();
-    boolean playing = player.playing();
-
-    int size = now.timeline().size();
-    track.paint(frame -> now.overview().draw(frame, now.index(), notes));
-    boolean atEnd = player.isAtEnd();
-    play.setText(playing ? "Pause" : atEnd && size > 1 ? "Again" : "Play");
-    play.setGraphic((playing ? Icon.PAUSE : Icon.PLAY).node());
-
-    String id = now.playhead().event().map(e -> "event " + e.id()).orElse("");
-    String event = size > 0 ? id + " of " + now.timeline().event(size - 1).id() : "";
-    StepCursor cursor = player.cursor();
-    String step = "step %d of %d · ".formatted(cursor.number() + 1, cursor.steps().size());
-    place.setText(cursor.isOnStep() && size > 0 ? step + id : event);
-    int followed = cursor.steps().instance(cursor.number());
-    instance.setText(followed < 0 ? "↑↓ instances" : "↑↓ instance " + followed);
-    Styles.shown(instance, !cursor.steps().instances().isEmpty());
+  /** Shows where a screen is, and controls it from now on. */
+  void show(Playback shown) {
+    playback = shown;
+    Track slider = shown.track();
+    track.paint(frame -> slider.draw(frame, CanvasPainter.measure()));
+    place.setText(slider.label());
+    play.setText(shown.playing() ? "Pause" : "Play");
+    play.setGraphic(shown.playing() ? pauseIcon : playIcon);
+    Styles.shown(instance, shown == player && !player.cursor().steps().instances().isEmpty());
+    if (instance.isVisible()) {
+      int followed = player.cursor().steps().instance(player.cursor().number());
+      instance.setText(followed < 0 ? "↑↓ instances" : "↑↓ instance " + followed);
+    }
   }
 
   private void listInstances() {

@@ -4,7 +4,6 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -13,14 +12,12 @@ import org.junit.jupiter.api.Test;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.drawing.panes.Overview;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.LongSample;
@@ -64,16 +61,6 @@ class LongRunDrawingTest {
 
     assertThat(more.drawLanes(FRAME, PLACE, Content.Run.PROOF).marks())
         .isEqualTo(diagram.drawLanes(FRAME, PLACE, Content.Run.PROOF).marks());
-  }
-
-  @Test
-  void stripOfALongRunHasNoMoreMarksThanCanBeToldApart() {
-    Drawing strip =
-        new Overview(longer).draw(new DrawingOptions(2_000, 30, Theme.DARK, 1), 0, Set.of());
-    long lost = longer.trace().events().stream().filter(Drop.class::isInstance).count();
-    assertThat(lost).isGreaterThan(1_000);
-    assertThat(strip.marks(Mark.Cross.class)).hasSizeLessThan((int) lost);
-    assertThat(strip.marks()).hasSizeLessThan(2_000);
   }
 
   @Test

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import javafx.scene.control.Label;
 import javafx.scene.control.ListView;
 import javafx.scene.control.TextField;
 import javafx.scene.input.KeyCode;
@@ -26,7 +25,7 @@ class EventListTest {
   private final BlockingQueue<Integer> gone = new LinkedBlockingQueue<>();
 
   private EventList list() {
-    EventList list = new EventList(gone::add, new Label(), new Settings(directory));
+    EventList list = new EventList(gone::add, () -> {}, new Settings(directory));
     list.show(RunScreen.of(LONG));
     list.search();
     return list;
@@ -61,7 +60,7 @@ class EventListTest {
   void aSearchStillNarrowsTheListWhenAnotherRunIsOpened() throws Exception {
     Toolkit.onScreen(
         () -> {
-          EventList list = new EventList(gone::add, new Label(), new Settings(directory));
+          EventList list = new EventList(gone::add, () -> {}, new Settings(directory));
           list.show(RunScreen.of(new Timeline(Samples.healthy())));
           list.search();
           type(list, "finding");

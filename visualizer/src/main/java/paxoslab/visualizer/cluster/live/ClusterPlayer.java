@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.Executor;
@@ -35,9 +36,6 @@ public final class ClusterPlayer {
   /** A step advances this many virtual microseconds if only routine messages are ahead. */
   private static final long QUIET_STEP = 100_000;
 
-  private static final double SLOWEST = 0.25;
-  private static final double FASTEST = 16;
-
   private final Path root;
   private final Host host;
   private final Deque<Branch> undo = new ArrayDeque<>();
@@ -46,7 +44,7 @@ public final class ClusterPlayer {
   private PreparedRun run;
   private Moment now;
   private double seen;
-  private double speed = 1;
+
   private boolean playing;
   private double pauseAt = Double.POSITIVE_INFINITY;
 
@@ -121,10 +119,6 @@ public final class ClusterPlayer {
     return playing;
   }
 
-  public double speed() {
-    return speed;
-  }
-
   /** True while the screen doesn't show the effect of the last command yet. */
   public boolean isBehind() {
     return session != computed;
@@ -171,23 +165,33 @@ public final class ClusterPlayer {
 
   /** The step or single event that the ring shows; empty in a live run, and between events. */
   public Optional<Step> currentStep() {
-    return Optional.ofNullable(steps)
-        .map(StepPlayback::cursor)
+    return cursor()
         .filter(cursor -> cursor.isOnStep() || now.equals(run.motion().atEvent(now.index())))
         .map(StepCursor::current);
   }
 
-  public void toStart() {
+  /** The place among a recorded run's steps; empty in a live run. */
+  public Optional<StepCursor> cursor() {
+    return Optional.ofNullable(steps).map(StepPlayback::cursor);
+  }
+
+  /** Moves a recorded run to a step. */
+  public void goToStep(int number) {
+    Objects.requireNonNull(steps).cursor().goTo(number);
+    show(steps.rest());
+  }
+
+  private void toStart() {
     if (steps == null) {
       goTo(0);
     } else {
-      steps.cursor().goTo(0);
-      show(steps.rest());
+      goToStep(0);
     }
   }
 
   public void play() {
-    if (isAtEnd() && session == null) {
+    boolean atVerdict = currentStep().map(step -> step.text().violation()).isPresent();
+    if ((isAtEnd() || atVerdict) && session == null) {
       toStart();
     }
     playing = !isAtEnd();
@@ -200,22 +204,16 @@ public final class ClusterPlayer {
     host.changed();
   }
 
-  /** Doubles the speed, or halves it. */
-  public void changeSpeed(boolean faster) {
-    speed = Math.max(SLOWEST, Math.min(FASTEST, faster ? 2 * speed : speed / 2));
-    host.changed();
-  }
-
-  /** Advances by the real time since the last frame. */
+  /** Advances by some seconds of playing at the usual speed. */
   public void tick(double seconds) {
     if (!playing) {
       return;
     } else if (steps != null) {
-      show(steps.play(seconds * speed));
+      show(steps.play(seconds));
       return;
     }
     Motion motion = run.motion();
-    double next = motion.atSecond(motion.secondsAt(now) + seconds * speed).micros();
+    double next = motion.atSecond(motion.secondsAt(now) + seconds).micros();
     if (isBehind()) {
       double left = validUntil - now.micros();
       next = Math.min(next, validUntil - left * Math.exp(-seconds / COASTING));
@@ -259,7 +257,7 @@ public final class ClusterPlayer {
 
   private boolean isAtEnd() {
     if (steps != null) {
-      return steps.isAtEnd() && !steps.isMoving();
+      return steps.cursor().isAtEnd() && !steps.isMoving();
     }
     return isComplete() && now.micros() >= run.end();
   }

@@ -24,15 +24,8 @@ final class StepPlayback {
     return cursor;
   }
 
-  /** The ring shows a violation's line beside it, so that needs no further step. */
-  boolean isAtEnd() {
-    return cursor.isAtEnd() || cursor.current().text().violation() != null;
-  }
-
   Moment move(boolean forwards) {
-    if (!(forwards && isAtEnd())) {
-      cursor.move(forwards);
-    }
+    cursor.move(forwards);
     return rest();
   }
 
@@ -49,7 +42,7 @@ final class StepPlayback {
   /** Plays for some seconds, and returns the moment to show. */
   Moment play(double elapsed) {
     seconds += elapsed;
-    if (seconds >= MOVE + REST && !isAtEnd()) {
+    if (seconds >= MOVE + REST && !cursor.isAtEnd()) {
       cursor.move(true);
       seconds = 0;
     }

@@ -1,11 +1,11 @@
 /**
- * The drawings of a run that have no lanes: its overview, and the student's lines.
+ * Draws source lines in place of a run's lanes.
  *
  * <p>Imports {@code trace}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
  * visualizer.playback.narration}, {@code visualizer.playback.source}.
  *
  * <pre>{@code
- * Drawing track = new Overview(run).draw(frame, index, Set.of());
+ * Drawing lines = CodeDrawing.of(snippet, frame, measure);
  * }</pre>
  */
 package paxoslab.visualizer.drawing.panes;

@@ -1,19 +1,16 @@
 package paxoslab.visualizer.view.cluster;
 
-import java.util.Locale;
+import java.util.List;
 import javafx.animation.AnimationTimer;
-import javafx.scene.control.Button;
+import javafx.application.Platform;
 import javafx.scene.control.Label;
 import javafx.scene.input.KeyCode;
 import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Header;
 import paxoslab.visualizer.cluster.ClusterDrawing;
 import paxoslab.visualizer.cluster.Moment;
-import paxoslab.visualizer.cluster.TrackDrawing;
 import paxoslab.visualizer.cluster.live.ClusterAdvice;
 import paxoslab.visualizer.cluster.live.ClusterCommands;
 import paxoslab.visualizer.cluster.live.ClusterPlayer;
@@ -22,17 +19,21 @@ import paxoslab.visualizer.cluster.live.OpenCards;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.view.run.RunTitles;
+import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.source.Snippet;
+import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.view.run.HeadlinePane;
+import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
-import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
- * The screen of the cluster view: the ring of one {@link ClusterPlayer}, with controls above and
- * below.
+ * The screen of the cluster view: the ring of one {@link ClusterPlayer}, with its caption and
+ * commands.
  */
 public final class ClusterView extends BorderPane {
   /** After a stall, the run continues where it was instead of jumping ahead. */
@@ -52,13 +53,11 @@ public final class ClusterView extends BorderPane {
   private final ClusterWindow window;
   private final TextMeasure measure = CanvasPainter.measure();
   private final CanvasView ring = new CanvasView("The servers and their messages");
-  private final CanvasView track = Styles.growing(new CanvasView("The run so far"));
+  private final HeadlinePane headline = new HeadlinePane();
   private final KeyButtons keys = new KeyButtons(this::requestFocus);
-  private final Label clock = Styles.label("", "clock");
-  private final Label speed = Styles.label("", "quiet", "speed");
+
   private final Label caveat = Styles.text("", "caveat");
-  private final Button play;
-  private final Button debug;
+
   private final @Nullable CommandBar commandBar;
 
   private final AnimationTimer frames =
@@ -75,12 +74,15 @@ public final class ClusterView extends BorderPane {
         public void handle(long nanos) {
           double seconds = last == 0 ? 0 : (nanos - last) / 1e9;
           last = nanos;
-          player.tick(Math.min(seconds, LONGEST_FRAME_SECONDS));
+          player.tick(Math.min(seconds, LONGEST_FRAME_SECONDS) * window.speed());
         }
       };
 
   private boolean animating;
   private boolean inspects;
+
+  /** What the headline shows, which needs no new layout in every frame. */
+  private List<Object> headlineInputs = List.of();
 
   /** The moment of the open question from whose slide this view was started; else null. */
   private @Nullable Moment question;
@@ -92,26 +94,19 @@ public final class ClusterView extends BorderPane {
     this.cards = new OpenCards(player, commands);
     this.fields = new FieldReader(player, run -> window.debugger(run, player));
     this.pointer = new RingPointer(player, commands, cards, this::update);
-    this.play = keys.button("Play", "Space", "Play or pause", this::playOrPause);
-    this.debug = keys.button("Debug", "D", "The code and variables now", () -> diagram(true));
+
     this.commandBar =
         player.session().isEmpty() ? null : new CommandBar(player, commands, cards, keys, window);
     getStyleClass().add("cluster");
-    setTop(new VBox(topBar(), caveat));
+    setTop(new VBox(caveat, headline));
     caveat.setMaxWidth(Double.MAX_VALUE);
     caveat("");
     setCenter(ring);
-    setBottom(commandBar == null ? playerBar() : new VBox(commandBar, playerBar()));
+    setBottom(commandBar);
     ring.setFocusTraversable(true);
     pointer.listenTo(ring);
     ring.paint(this::draw);
-    track.paint(frame -> track().draw(frame, player.now().micros()));
-    track.setOnMousePressed(
-        e -> {
-          player.pause();
-          player.goTo(track().microsAt(e.getX(), track.getWidth()));
-        });
-    track.setOnMouseDragged(track.getOnMousePressed());
+    widthProperty().addListener((o, was, is) -> Platform.runLater(this::update));
     // Pause when another screen replaces this one.
     parentProperty().addListener((o, was, is) -> player.pause());
     update();
@@ -142,49 +137,8 @@ public final class ClusterView extends BorderPane {
     update();
   }
 
-  private HBox topBar() {
-    Header header = player.run().timeline().trace().header();
-    String code =
-        header.solution() == null ? "" : header.solution().replace("skeleton", "your code");
-    HBox bar =
-        new HBox(
-            Styles.button(Icon.HOME, "", "The start screen (G)", window::showStart),
-            Styles.label(RunTitles.withId(header), "strong"),
-            Styles.label(code, "quiet"),
-            Styles.space());
-    if (window.runs().canResume(player)) {
-      bar.getChildren()
-          .add(keys.button("Take control", "O", "Continue this run", window.runs()::resume));
-    }
-    bar.getChildren()
-        .addAll(
-            window.returnsToSlide()
-                ? keys.button("Slide", "K", "Back to the lecture", () -> diagram(false))
-                : keys.button("Diagram", "K", "The space-time diagram now", () -> diagram(false)),
-            debug,
-            Styles.button(Icon.PRESENT, "", "Full screen (F11)", window::toggleFullScreen),
-            Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme),
-            Styles.button(null, "?", "All keys (?)", window::showKeys));
-    return Styles.styled(bar, "below", "bar", "top-bar");
-  }
-
-  private HBox playerBar() {
-    play.getStyleClass().addAll("now", "play");
-    HBox bar =
-        new HBox(
-            play,
-            keys.button("Back", "←", "The previous step", () -> player.step(false)),
-            keys.button("Step", "→", "The next step", () -> player.step(true)),
-            track,
-            clock,
-            keys.button("Slower", "[", "Half the speed", () -> player.changeSpeed(false)),
-            speed,
-            keys.button("Faster", "]", "Double the speed", () -> player.changeSpeed(true)));
-    return Styles.styled(bar, "bar", "cluster-bar");
-  }
-
-  private TrackDrawing track() {
-    return new TrackDrawing(player.run().timeline(), player.seen());
+  public Playback playback() {
+    return new RingPlayback(player);
   }
 
   /** Shows the player's present state. */
@@ -197,63 +151,84 @@ public final class ClusterView extends BorderPane {
         frames.stop();
       }
     }
-    play.setText(player.isPlaying() ? "Pause" : "Play");
-    play.setDisable(player.isAtViolation() && player.session().isPresent());
-    Styles.toggle(debug, "urgent", player.isAtViolation() && !player.isAtStub());
-    clock.setText(String.format(Locale.ROOT, "%,.1f ms", player.now().micros() / 1e3));
-    double factor = player.speed();
-    speed.setText(factor < 1 ? "1/" + Math.round(1 / factor) : Math.round(factor) + "×");
+    showCaption();
     if (commandBar != null) {
       commandBar.update();
     }
     ring.repaint();
-    track.repaint();
   }
 
-  private Drawing draw(DrawingOptions frame) {
+  private void showCaption() {
+    Slide caption =
+        player
+            .currentStep()
+            .filter(step -> step.code() != null)
+            .map(Step::text)
+            .orElseGet(() -> drawing(ring.frame()).caption(player.run().violation()));
+    String advice = advice();
+    List<Object> inputs = List.of(caption, advice, getWidth());
+    if (!inputs.equals(headlineInputs)) {
+      headlineInputs = inputs;
+      player.cursor().ifPresent(cursor -> headline.reserveSentence(cursor.steps(), this));
+      headline.say(caption, advice);
+    }
+  }
+
+  private ClusterDrawing drawing(DrawingOptions frame) {
     ClusterDrawing drawing =
         new ClusterDrawing(player.run().timeline(), player.now(), frame, measure);
     player.currentStep().ifPresent(drawing::describe);
     if (player.now().equals(question)) {
       drawing.keepQuestionOpen();
     }
+    return drawing;
+  }
+
+  private Drawing draw(DrawingOptions frame) {
+    Snippet code = player.currentStep().map(Step::code).orElse(null);
+    if (code != null) {
+      pointer.targets = null;
+      return CodeDrawing.of(code, frame, measure);
+    }
+    ClusterDrawing drawing = drawing(frame);
     // A recorded run may name anybody's code, which runs only once the user asks for a card.
     inspects |= player.session().isPresent() || !cards.isEmpty();
     if (inspects) {
       drawing.inspect(fields.fields(), cards.cards(), pointer.line());
     }
-    Drawing drawn = drawing.draw(overlay());
+    Drawing drawn = drawing.drawWithoutCaption(overlay());
     pointer.targets = drawing.targets();
     return drawn;
   }
 
   private ClusterDrawing.Overlay overlay() {
     int message = commands.message().map(flight -> flight.arrow().start()).orElse(-1);
-    if (!player.takesCommands()) {
-      String next = "Click a server or a message to see its fields.";
-      if (player.isAtViolation()) {
-        String other = window.returnsToSlide() ? "the slide" : "the events that led here";
-        next = player.isAtStub() ? AT_STUB : AT_VIOLATION.formatted(other);
-      }
-      return new ClusterDrawing.Overlay(-1, message, next, player.run().violation());
-    }
-
-    String advice = new ClusterAdvice(player, commands).line();
-    return new ClusterDrawing.Overlay(commands.server(), message, advice, null);
+    return new ClusterDrawing.Overlay(
+        player.takesCommands() ? commands.server() : -1, message, player.run().violation());
   }
 
-  private void playOrPause() {
-    if (player.isPlaying()) {
-      player.pause();
-    } else {
-      player.play();
+  /** Suggests what to do next. */
+  private String advice() {
+    if (player.takesCommands()) {
+      return new ClusterAdvice(player, commands).line();
+    } else if (player.isAtStub()) {
+      return AT_STUB;
+    } else if (player.isAtViolation()) {
+      return AT_VIOLATION.formatted(window.returnsToSlide() ? "the slide" : "the diagram");
     }
+    return "Click a server or a message to see its fields.";
   }
 
-  private void diagram(boolean debugger) {
+  /** Leaves for the diagram, at the same event. */
+  public void showDiagram() {
     player.pause();
-    player.whenComputed(
-        () -> window.showDiagram(debugger ? debugged() : player.now().index(), debugger));
+    player.whenComputed(() -> window.showDiagram(player.now().index(), false));
+  }
+
+  /** Leaves for the debugger. */
+  public void showCode() {
+    player.pause();
+    player.whenComputed(() -> window.showDiagram(debugged(), true));
   }
 
   /** The selected server's latest event, or the present one if none is selected. */
@@ -281,18 +256,18 @@ public final class ClusterView extends BorderPane {
       return false;
     }
     switch (key.getCode()) {
-      case SPACE -> playOrPause();
+      case SPACE -> playback().playOrPause();
       case LEFT -> step(false, key.isShiftDown());
       case RIGHT -> step(true, key.isShiftDown());
       case PAGE_UP -> player.turnPage(false);
       case PAGE_DOWN -> player.turnPage(true);
-      case HOME -> player.toStart();
-      case END -> player.goTo(player.seen());
-      case PLUS, ADD, EQUALS, CLOSE_BRACKET -> player.changeSpeed(true);
-      case MINUS, SUBTRACT, OPEN_BRACKET -> player.changeSpeed(false);
+      case HOME -> playback().seek(0);
+      case END -> playback().seek(1);
+      case PLUS, ADD, EQUALS, CLOSE_BRACKET -> window.changeSpeed(1);
+      case MINUS, SUBTRACT, OPEN_BRACKET -> window.changeSpeed(-1);
       case V -> player.goTo(player.run().violation() == null ? player.micros() : player.seen());
-      case K -> diagram(false);
-      case D -> diagram(true);
+      case K -> showDiagram();
+      case D -> showCode();
       case M -> window.say(commands.selectNextMessage());
       case O -> window.runs().resume();
       case F5, P -> window.toggleFullScreen();

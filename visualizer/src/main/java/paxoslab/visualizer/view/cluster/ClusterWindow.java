@@ -20,8 +20,6 @@ public interface ClusterWindow {
 
   /** Saves and restarts the run that is shown. */
   interface Runs {
-    /** True for a saved live run that the user is only watching. */
-    boolean canResume(ClusterPlayer player);
 
     /** Lets the user give commands in a saved live run. */
     void resume();
@@ -39,15 +37,14 @@ public interface ClusterWindow {
   /** Opens the first of them. */
   void showLecture();
 
-  void showStart();
+  /** The speed that the player's bar shows. */
+  double speed();
 
-  void showKeys();
+  void changeSpeed(int by);
 
   boolean showsKeys();
 
   void toggleFullScreen();
-
-  void otherTheme();
 
   /** Shows a notice, or removes it if the text is empty. */
   void say(String text);

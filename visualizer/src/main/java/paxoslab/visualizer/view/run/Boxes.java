@@ -48,6 +48,15 @@ public final class Boxes extends VBox {
   public void list(List<Node> boxes) {
     show(boxes, 1);
     getStyleClass().add("lines");
+    // The verdict adds the source line, which must not push later evidence down.
+    boxes.forEach(
+        box ->
+            getChildren()
+                .addAll(
+                    List.copyOf(
+                        textPane((HBox) box)
+                            .getChildren()
+                            .filtered(row -> row.getStyleClass().contains("source")))));
   }
 
   private void show(List<Node> boxes, int wide) {

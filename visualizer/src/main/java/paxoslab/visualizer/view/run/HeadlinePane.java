@@ -5,10 +5,12 @@ import java.util.Locale;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
 import javafx.scene.layout.HBox;
+import javafx.scene.layout.Region;
 import javafx.scene.layout.VBox;
 import javafx.scene.text.Text;
 import javafx.scene.text.TextFlow;
 import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.widgets.Icon;
 import paxoslab.visualizer.view.widgets.Styles;
 
@@ -29,12 +31,16 @@ public final class HeadlinePane extends VBox {
   private final Node sign = Icon.WRONG.node();
   private final Label detail = Styles.text("", "rule", "second");
   public final Boxes boxes = new Boxes();
+  private final HBox sentenceRow;
+
+  /** The steps and the screen's size for which the sentence's height is reserved. */
+  private List<Object> reserved = List.of();
 
   public HeadlinePane() {
     sentence.setMinHeight(USE_PREF_SIZE);
-    HBox first = Styles.styled(new HBox(sign, Styles.growing(sentence)), "broken");
+    sentenceRow = Styles.styled(new HBox(sign, Styles.growing(sentence)), "broken");
     // Keep the boxes next to the diagram, so that a shorter headline doesn't move them.
-    getChildren().addAll(first, detail, Styles.growing(boxes));
+    getChildren().addAll(sentenceRow, detail, Styles.growing(boxes));
     setMinHeight(USE_PREF_SIZE);
     forClass(0);
     say(Slide.of(""), "");
@@ -90,6 +96,28 @@ public final class HeadlinePane extends VBox {
     sentence.getParent().toBack();
     detail.setText(more);
     Styles.shown(detail, !more.isEmpty());
+  }
+
+  /**
+   * Gives all sentences of a replay the same height, so that nothing below moves. Call {@link #say}
+   * next.
+   */
+  public void reserveSentence(Steps steps, Region screen) {
+    List<Object> inputs = List.of(steps, screen.getWidth(), screen.getHeight());
+    if (inputs.equals(reserved) || getScene() == null || screen.getWidth() == 0) {
+      return;
+    }
+    reserved = inputs;
+    double most = 0;
+    for (Slide slide : steps.isLecture() ? List.<Slide>of() : steps.tallestTexts()) {
+      say(slide, "");
+      applyCss();
+      most =
+          Math.max(
+              most,
+              sentenceRow.prefHeight(screen.getWidth() - snappedLeftInset() - snappedRightInset()));
+    }
+    sentenceRow.setMinHeight(most);
   }
 
   private void showSpans(List<Slide.Span> spans) {

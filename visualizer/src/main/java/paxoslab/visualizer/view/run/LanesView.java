@@ -33,7 +33,6 @@ import paxoslab.visualizer.playback.selection.Selection;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
-import paxoslab.visualizer.view.widgets.Appearance;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -49,7 +48,12 @@ public final class LanesView extends CanvasView {
   private static final double HALF = 260;
   private static final double LANE = 64;
 
-  /** The maximum scale at a desk, which is lower because the user sits close. */
+  /** The heights that steps need at the smallest font: for a lane, and around the lanes. */
+  private static final double STEP_LANE = 48;
+
+  private static final double STEP_MARGINS = 100;
+
+  /** The maximum scale of a whole run, which is lower so that more events fit. */
   private static final double DESK = 1.35;
 
   /** The width that a desk's diagram and its table need at the smallest font. */
@@ -215,15 +219,21 @@ public final class LanesView extends CanvasView {
     return run.diagram().drawLegend(frame.scaled(Math.max(1, frame.height() / BUTTON)), content);
   }
 
-  /** The drawing options. Text is larger for a class if there is room. */
+  /** The drawing options. Text is larger if there is room. */
   @Override
   public DrawingOptions frame() {
-    Appearance window = window();
-    boolean presents = window != null && window.presents();
-    double most = presents || isBranch() ? DrawingOptions.PRESENT : DESK;
+    boolean whole = content.equals(Content.Run.WHOLE);
+    double most = whole ? DESK : DrawingOptions.PRESENT;
     boolean two = content instanceof Content.WhatIf whatIf && whatIf.layout().isOneOfTwoClusters();
     double lanes = two ? HALF : Math.max(STRIP, LANE * run.timeline().peerLanes().size());
-    double needs = isBranch() ? lanes : HIGH;
+    double needs = HIGH;
+    if (isBranch()) {
+      needs = lanes;
+    } else if (!whole) {
+      // The object that clients use takes the room of a lane.
+      int rows = run.timeline().laneNames().size() + (run.timeline().hasClients() ? 1 : 0);
+      needs = STEP_MARGINS + STEP_LANE * rows;
+    }
     double room = ROOM;
     if (two) {
       room = ROOM - TABLE;
@@ -266,7 +276,7 @@ public final class LanesView extends CanvasView {
 
   /** What is drawn. A page of steps can't be zoomed or unfolded, but the run can. */
   public Content content() {
-    boolean paged = content instanceof Content.Stepwise || content instanceof Content.Lecture;
+    boolean paged = !(content instanceof Content.Run) && !isBranch();
     return paged && (zoom != 1 || opened != null) ? Content.Run.WHOLE : content;
   }
 

@@ -6,7 +6,6 @@ import paxoslab.diagnose.Hints;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.drawing.Diagram;
-import paxoslab.visualizer.drawing.panes.Overview;
 import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
@@ -18,17 +17,12 @@ import paxoslab.visualizer.view.widgets.CanvasPainter;
 /**
  * An open run, with everything that the views need to draw it.
  *
- * @param overview draws the whole run as a strip
  * @param code the sources of the run
  * @param namesLine false if the course leaves it to the student to find the buggy line
  */
 public record RunScreen(
-    Timeline timeline,
-    Playhead playhead,
-    Diagram diagram,
-    Overview overview,
-    RunSources code,
-    boolean namesLine) {
+    Timeline timeline, Playhead playhead, Diagram diagram, RunSources code, boolean namesLine) {
+
   private static final Header NO_HEADER = new Header("", "", 0, Map.of(), List.of(), null, null, 0);
 
   /** An empty run, for a window that has opened none yet. */
@@ -51,8 +45,7 @@ public record RunScreen(
 
   private static RunScreen of(Timeline timeline, RunSources code, boolean namesLine) {
     Diagram diagram = new Diagram(timeline, CanvasPainter.measure());
-    return new RunScreen(
-        timeline, new Playhead(timeline), diagram, new Overview(timeline), code, namesLine);
+    return new RunScreen(timeline, new Playhead(timeline), diagram, code, namesLine);
   }
 
   /**

@@ -34,6 +34,8 @@ import paxoslab.visualizer.branch.RecordedWhatIfs;
 import paxoslab.visualizer.branch.TwoClusters;
 import paxoslab.visualizer.branch.WhatIf;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.steps.Steps;
+import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.SaveDialog;
@@ -150,6 +152,24 @@ public final class Branches {
     } else if (window.watches() && runner.work.isDone()) {
       open();
     }
+  }
+
+  /** Returns to the diagram, if a what-if or a manual run is on screen. */
+  public void leave() {
+    if (isOn()) {
+      toggle();
+    }
+  }
+
+  /** The player of a what-if, given the recorded run's steps and player. */
+  public Playback playback(Steps recorded, Playback diagram) {
+    return new WhatIfPlayback(this, recorded, diagram);
+  }
+
+  /** Takes all choices back, and asks about a message near an event of the recorded run. */
+  void askNear(int index) {
+    WhatIfSession original = now().showing(now().tree().original());
+    show(original, original.shown(), original.lastChoice(index, false));
   }
 
   private void open() {

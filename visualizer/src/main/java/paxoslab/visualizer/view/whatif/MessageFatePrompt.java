@@ -321,7 +321,7 @@ final class MessageFatePrompt {
   }
 
   /** Goes to an earlier or later in-flight message. From an outcome, it first undoes the choice. */
-  private void move(int by) {
+  void move(int by) {
     if (outcomeOf != null) {
       branches.undo();
     }

@@ -31,8 +31,7 @@ public interface WhatIfHost {
   /** Returns to the desk, or to the slides. */
   void back();
 
-  /** Opens the student's code at the desk. */
-  void showCode();
+  boolean presents();
 
   /** Returns the focus to the screen. */
   void focus();

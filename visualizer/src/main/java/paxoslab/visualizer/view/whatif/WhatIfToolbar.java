@@ -27,7 +27,6 @@ import paxoslab.visualizer.branch.InFlight;
 import paxoslab.visualizer.branch.Moment;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.view.run.RunScreen;
 import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.KeyEvents;
 import paxoslab.visualizer.view.widgets.Styles;
@@ -42,7 +41,7 @@ final class WhatIfToolbar extends VBox {
   private final Branches branches;
   private final Button back;
   private final Button undo;
-  private final Button code;
+
   private final MenuButton another = Styles.styled(new MenuButton(), "framed");
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
@@ -61,7 +60,7 @@ final class WhatIfToolbar extends VBox {
     this.branches = branches;
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
-    code = Styles.button(null, "Show my code", "The code that is wrong", this::showCode, "framed");
+
     fillWhenOpened(another, this::inFlightItems);
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
@@ -85,7 +84,7 @@ final class WhatIfToolbar extends VBox {
     row.getChildren().add(button("Do it", "Enter", this::step));
     KeyEvents.on(row, KeyCode.ESCAPE, this::close);
     Styles.shown(row, false);
-    HBox tools = new HBox(back, undo, code, another, rules, more, legend);
+    HBox tools = new HBox(back, undo, another, rules, more, legend);
     getChildren().addAll(row, tools);
     getStyleClass().addAll("tools", "above");
   }
@@ -100,11 +99,6 @@ final class WhatIfToolbar extends VBox {
           ContextMenu menu = button.getItems().get(0).getParentPopup();
           menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
         });
-  }
-
-  private void showCode() {
-    branches.toggle();
-    branches.window.showCode();
   }
 
   private List<MenuItem> otherRules() {
@@ -128,14 +122,12 @@ final class WhatIfToolbar extends VBox {
   void show(Branch run, Moment moment, @Nullable InFlight asked) {
     boolean prepared = asked == null && !branches.now().upcoming().isEmpty();
     boolean continues = run.isManual() && run.trace().failure().isEmpty();
-    Styles.shown(back, !run.isManual());
+    // At a desk, the top bar leads back.
+    Styles.shown(back, !run.isManual() && branches.window.presents());
     Styles.shown(rules, run.isManual() && branches.now().two() != null && !continues);
     undo.setText(run.isManual() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent() || (asked == null && !run.isManual()));
-    RunScreen recorded = branches.window.recorded();
-    boolean wrong = recorded.timeline().trace().failure().isPresent() && !run.isManual();
-    boolean own = !recorded.code().isReference() && !recorded.code().files().isEmpty();
-    Styles.shown(code, wrong && own && undo.isVisible());
+
     boolean more =
         moment.waiting().stream().anyMatch(m -> !m.equals(asked) && !m.isIrrelevantReply());
     Styles.shown(another, more);

@@ -5,7 +5,4 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 /** The display settings that a scene's root gives every {@link CanvasView} in it. */
 public interface Appearance {
   Theme theme();
-
-  /** True while presenting to a class. */
-  boolean presents();
 }

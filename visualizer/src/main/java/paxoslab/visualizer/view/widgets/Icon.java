@@ -14,6 +14,8 @@ public enum Icon {
   CLUSTER(
       "M12 3a3 3 0 1 0 .01 0zM5 15a3 3 0 1 0 .01 0zM19 15a3 3 0 1 0 .01 0z"
           + "M10.500 9l-4 6M13.500 9l4 6M8.500 18h7"),
+  DIAGRAM("M3 6h18M3 18h18M6 6l6 12 6-12"),
+  CODE("M8 7l-5 5 5 5M16 7l5 5-5 5"),
   THEME("M19 14A8 8 0 0 1 10 5a8 8 0 1 0 9 9z"),
   MORE("M5 12h.01M12 12h.01M19 12h.01"),
   FIRST("M6 6v12M18 6 10 12l8 6z"),

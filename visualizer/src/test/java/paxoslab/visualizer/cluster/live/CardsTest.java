@@ -40,7 +40,7 @@ class CardsTest {
     DrawingOptions frame = new DrawingOptions(1280, 720, Theme.DARK, 1);
     return new ClusterDrawing(room.timeline(), room.player.now(), frame, ImagePainter.measure())
             .inspect(fields, cards.cards(), null)
-            .draw(new ClusterDrawing.Overlay(-1, message, "", room.player.run().violation()))
+            .draw(new ClusterDrawing.Overlay(-1, message, room.player.run().violation()))
             .marks(Mark.Words.class)
             .stream()
             .map(Mark.Words::text)

@@ -4,14 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import javafx.scene.layout.Region;
 import javafx.scene.layout.StackPane;
 import javafx.scene.layout.VBox;
 import org.junit.jupiter.api.Test;
+import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.view.Toolkit;
-import paxoslab.visualizer.view.run.RunScreen;
 
 /** A drawing in the window. */
 class CanvasViewTest {
@@ -26,7 +25,8 @@ class CanvasViewTest {
           view.paint(
               frame -> {
                 drawn.add(frame);
-                return RunScreen.NONE.overview().draw(frame, 0, Set.of());
+                return new Drawing(
+                    frame.width(), frame.height(), frame.theme().ground(), List.of());
               });
           Region choices = new Region();
           VBox headline = new VBox(new Region(), choices);
@@ -57,7 +57,8 @@ class CanvasViewTest {
           view.paint(
               frame -> {
                 drawn.add(frame);
-                return RunScreen.NONE.overview().draw(frame, 0, Set.of());
+                return new Drawing(
+                    frame.width(), frame.height(), frame.theme().ground(), List.of());
               });
           view.repaint();
           view.layout();
