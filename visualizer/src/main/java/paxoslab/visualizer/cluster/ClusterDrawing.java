@@ -257,9 +257,10 @@ public final class ClusterDrawing {
   }
 
   private static void violation(Pen pen, ViolationText text, Box area) {
-    Font body = new Font(16, false);
+
     double y = area.y() + LEADING / 2;
     for (ViolationText.Section section : text.sections()) {
+      Font body = section.isCode() ? Font.code(15) : new Font(16, false);
       y = paragraph(pen, section.heading(), Pen.LABEL, pen.theme.text(), area, y);
       y = paragraph(pen, section.text(), body, pen.theme.second(), area, y) + LEADING / 3;
     }

@@ -49,7 +49,7 @@ final class Pen {
 
   /** Rounds to a whole size, because the toolkit caches glyphs by size. */
   private Font scaled(Font font) {
-    return new Font(Math.max(1, Math.round(font.size() * scale)), font.bold());
+    return new Font(Math.max(1, Math.round(font.size() * scale)), font.bold(), font.monospaced());
   }
 
   void line(Point from, Point to, double width, double dash, int ink) {

@@ -17,7 +17,11 @@ import paxoslab.visualizer.playback.state.FindingText;
  */
 public record ViolationText(String headline, List<Section> sections) {
   /** A heading with a paragraph, which may be empty. */
-  public record Section(String heading, String text) {}
+  public record Section(String heading, String text, boolean isCode) {
+    Section(String heading, String text) {
+      this(heading, text, false);
+    }
+  }
 
   /** Empty for a run without a violation. Only a student's own code is ever quoted. */
   public static Optional<ViolationText> of(Timeline run, RunSources code, Hints hints) {
@@ -61,6 +65,6 @@ public record ViolationText(String headline, List<Section> sections) {
   private static Section line(Blame blame, RunSources code) {
     // A student's servers may run on the reference's consensus, whose lines a trace may record.
     boolean own = code.isStudents() && code.files().containsKey(blame.first().file());
-    return new Section(blame.tag() + " " + blame.place(), own ? blame.text() : "");
+    return new Section(blame.tag() + " " + blame.place(), own ? blame.text() : "", true);
   }
 }

@@ -59,7 +59,8 @@ public record ImagePainter(Graphics2D graphics) {
       return own;
     }
     int style = font.bold() ? java.awt.Font.BOLD : java.awt.Font.PLAIN;
-    return new java.awt.Font(java.awt.Font.SANS_SERIF, style, 1).deriveFont((float) font.size());
+    String family = font.monospaced() ? java.awt.Font.MONOSPACED : java.awt.Font.SANS_SERIF;
+    return new java.awt.Font(family, style, 1).deriveFont((float) font.size());
   }
 
   private static java.awt.Font read(Typeface face) {

@@ -26,6 +26,9 @@ public final class SvgPainter {
 
   private static final double BOLD = 1.14;
 
+  /** The width of a character at size 1 in the usual monospaced fonts, rounded up. */
+  private static final double MONOSPACED = 0.61;
+
   /** Character widths at size 1 in Verdana and DejaVu Sans, rounded up. */
   private static final Map<String, Double> GROUPS =
       Map.of(
@@ -61,6 +64,9 @@ public final class SvgPainter {
    */
   public static TextMeasure measure() {
     return (text, font) -> {
+      if (font.monospaced()) {
+        return text.length() * font.size() * MONOSPACED;
+      }
       double width = 0;
       for (int at = 0; at < text.length(); at = text.offsetByCodePoints(at, 1)) {
         int character = text.codePointAt(at);
@@ -112,8 +118,9 @@ public final class SvgPainter {
       String place = sized("x", w.left().x()) + sized("y", w.left().y());
       String font = sized("font-size", w.font().size());
       String weight = w.font().bold() ? " font-weight=\"bold\"" : "";
+      String face = w.font().monospaced() ? " font-family=\"monospace\"" : "";
       String ink = inks.apply(FILL, w.ink());
-      return "<text" + place + font + weight + ink + ">" + escaped(w.text()) + "</text>";
+      return "<text" + place + font + face + weight + ink + ">" + escaped(w.text()) + "</text>";
     } else if (mark instanceof Mark.Disc d) {
       return circle(d.centre(), d.radius()) + inks.apply(FILL, d.ink()) + "/>";
     } else if (mark instanceof Mark.Ring r) {

@@ -34,6 +34,15 @@ public sealed interface Mark {
   /** A line of text; {@code left} is the start of its baseline. */
   record Words(Point left, String text, Font font, int ink) implements Mark {}
 
-  /** A size in pixels and a weight of the platform's sans-serif face. */
-  record Font(double size, boolean bold) {}
+  /** A size in pixels, a weight and a face. */
+  record Font(double size, boolean bold, boolean monospaced) {
+    /** The sans-serif face. */
+    public Font(double size, boolean bold) {
+      this(size, bold, false);
+    }
+
+    public static Font code(double size) {
+      return new Font(size, false, true);
+    }
+  }
 }

@@ -23,6 +23,9 @@ public enum Typeface {
 
   /** The face for a text of a drawing. */
   public static Typeface of(Mark.Font font) {
+    if (font.monospaced()) {
+      return CODE;
+    }
     return font.bold() ? STRONG : TEXT;
   }
 

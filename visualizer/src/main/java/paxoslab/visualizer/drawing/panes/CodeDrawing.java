@@ -28,16 +28,20 @@ public final class CodeDrawing {
     Theme theme = sketch.theme();
     double left = sketch.px(MARGIN);
     double width = sketch.frame().width() - 2 * left;
-    int rows = code.rows().size();
+    long rows = code.rows().size() + code.rows().stream().filter(Snippet.Row::gap).count();
     double size = Math.min(sketch.px(SIZE), (sketch.frame().height() - top) / (rows + 1) / LEADING);
     for (Snippet.Row row : code.rows()) {
-      double ems = indent(row) + sketch.width(row.text(), new Mark.Font(SIZE, true)) / SIZE;
+      double ems = indent(row) + sketch.width(row.text(), Mark.Font.code(SIZE)) / SIZE;
       size = Math.min(size, width / ems);
     }
-    double baseline = top;
+    double baseline = top + size / 2;
     for (Snippet.Row row : code.rows()) {
-      Mark.Font font = new Mark.Font(size, row.marked());
+      Mark.Font font = Mark.Font.code(size);
       baseline += size * LEADING;
+      if (row.gap()) {
+        sketch.words(left, baseline, "…", font, theme.muted());
+        baseline += size * LEADING;
+      }
 
       if (row.marked()) {
         sketch.box(
