@@ -81,7 +81,11 @@ final class ReplaySteps implements Steps {
             (file, lines) -> {
               Slide text =
                   new Slide(
-                      "The seeded bug in " + file, Slide.Kind.STATEMENT, violation, List.of(), 0);
+                      "Lines that the seeded bug adds or changes in " + file,
+                      Slide.Kind.STATEMENT,
+                      violation,
+                      List.of(),
+                      0);
               ending.add(
                   new Step(
                       verdict.index(),
