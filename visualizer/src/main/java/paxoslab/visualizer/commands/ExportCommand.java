@@ -14,7 +14,6 @@ import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
 import paxoslab.diagnose.Hints;
-import paxoslab.report.Shell;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceFormatException;
@@ -230,7 +229,7 @@ final class ExportCommand implements Callable<Integer> {
           if (!story) {
             return run.write(code, kind, to, percent);
           }
-          WholeFile.write(to, ViolationPage.text(run.timeline(), code, Shell.POSIX.path(trace)));
+          WholeFile.write(to, ViolationPage.text(run.timeline(), code));
           return Optional.empty();
         });
   }

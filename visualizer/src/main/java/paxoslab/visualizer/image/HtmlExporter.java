@@ -22,7 +22,6 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.SavedPage;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.source.RunSources;
@@ -65,6 +64,7 @@ record HtmlExporter(
   private static final double LANES = 6;
 
   private static final double MOST = 1.2;
+  private static final double LARGE_LABELS = 1.25;
 
   static HtmlExporter of(Timeline run, RunSources sources, SnapshotOptions options) {
     RunSources code = sources.withoutReference();
@@ -87,12 +87,16 @@ record HtmlExporter(
     // The size of the diagram beside the text. A narrow page uses a separate diagram.
     boolean grouped = lecture && ShardHistory.of(timeline).isPresent();
     double more = grouped ? 1 : Math.max(1, Math.min(MOST, timeline.laneNames().size() / LANES));
-    double width = (lecture ? LECTURE : WIDE) * more;
+    // Only a student's lines need a column beside the diagram.
+    boolean fullWidth = lecture || !code.isStudents();
+    double width = (fullWidth ? LECTURE : WIDE) * more;
     double height =
-        Math.max(lecture ? LECTURE_HEIGHT : LEAST, WIDE * options.height() / options.width())
+        Math.max(fullWidth ? LECTURE_HEIGHT : LEAST, WIDE * options.height() / options.width())
             * more;
+    double scale = fullWidth && !lecture && timeline.laneNames().size() < LANES ? LARGE_LABELS : 1;
+    String runKind = fullWidth ? "run" : "run with-code";
 
-    DrawingOptions wide = new DrawingOptions(width, height, Theme.DARK, 1);
+    DrawingOptions wide = new DrawingOptions(width, height, Theme.DARK, scale);
     DrawingOptions narrow = new DrawingOptions(NARROW, lecture ? SLIDE : TALL, Theme.DARK, 1);
     PageParts parts = new PageParts(wide, narrow);
     PageFrames frames = new PageFrames(timeline, steps.steps(), code, parts);
@@ -102,7 +106,7 @@ record HtmlExporter(
     // The id and the seed let a student repeat a test, and mean nothing to a class.
     boolean titled = lecture && !header.title().isBlank();
     String title = titled ? header.title() : timeline.title() + ", seed " + header.seed();
-    var part = leftOut().map(Wording::asHeadline).map(SvgPainter::escaped);
+
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escaped(title)),
@@ -113,10 +117,10 @@ record HtmlExporter(
             Map.entry("@CONTENTS@", links.contents()),
             Map.entry("@STYLE@", resource("replay.css")),
             Map.entry("@SCRIPT@", resource("replay.js")),
-            Map.entry("@KIND@", lecture ? "lecture" : "run"),
+            Map.entry("@KIND@", lecture ? "lecture" : runKind),
             Map.entry("@FACES@", SvgPainter.FACES),
             Map.entry("@INKS@", parts.inks.style(".dark{%s}.light{%s}\n")),
-            Map.entry("@PART@", part.map("<p class=\"part\">%s</p>"::formatted).orElse("")),
+
             // No student's text may close the script element.
             Map.entry(
                 "@PAGE@", GSON.toJson(data(parts, frames, whatIfs, links)).replace("<", "\\u003c")),
@@ -134,7 +138,7 @@ record HtmlExporter(
     page.put("steps", frames.all);
     page.put("whatIfs", whatIfs);
     page.put("slides", frames.slides);
-    page.put("proof", frames.slides.isEmpty() ? proof(indexes) : Map.of());
+    page.put("proof", frames.slides.isEmpty() ? proof(frames) : Map.of());
     page.put(
         "findings",
         timeline.findingIndexes().stream()
@@ -143,6 +147,7 @@ record HtmlExporter(
             .toList());
     page.put("first", first(frames, indexes));
     page.put("stops", frames.stops.values());
+    page.put("stepCount", steps.steps().size());
     page.put("previous", links.previous());
     page.put("next", links.next());
     page.put("nextLabel", links.nextLabel());
@@ -170,12 +175,18 @@ record HtmlExporter(
     return Optional.ofNullable(frames.stops.get(steps.steps().landing(index).orElse(-1)));
   }
 
-  /** The last step of each numbered point in the proof of the run's main violation. */
-  private Map<Integer, Integer> proof(List<Integer> indexes) {
+  /** The frame of the step that shows each numbered point of the run's main violation. */
+  private Map<Integer, Integer> proof(PageFrames frames) {
     Map<Integer, Integer> proof = new TreeMap<>();
-    Map<Integer, Integer> numbers = Evidence.of(timeline).numbers();
-    numbers.forEach((index, number) -> proof.merge(number, indexes.indexOf(index), Math::max));
-    proof.entrySet().removeIf(point -> point.getKey() == 0 || point.getValue() < 0);
+    Evidence.of(timeline)
+        .steps()
+        .forEach(
+            (number, index) -> {
+              Integer frame = frames.stops.get(steps.steps().following(index));
+              if (frame != null) {
+                proof.put(number, frame);
+              }
+            });
     return proof;
   }
 

@@ -2,27 +2,23 @@ package paxoslab.visualizer.image;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.cluster.MessageTarget;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
-import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.narration.Slide;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.steps.Step;
@@ -48,7 +44,7 @@ final class PageFrames {
    * @param slide the number of the lecture's slide, from 1; 0 between two slides
    * @param number the number of the step, or of the next one for a single event
    * @param instance the Paxos instance that the step follows, or -1
-   * @param tick the phase of the message that arrives, or ""
+   * @param code the source lines that replace the picture, or ""
    * @param question the question that the slide answers, or ""
    * @param description the picture's text alternative
    * @param messages the buttons that cover the messages; empty in a diagram
@@ -60,7 +56,7 @@ final class PageFrames {
       int number,
       int instance,
       Slide.Kind kind,
-      String tick,
+      int code,
       int question,
       int head,
       int side,
@@ -143,6 +139,7 @@ final class PageFrames {
     RingSlide ring = new RingSlide(timeline, notes, index, step.asks());
     boolean onRing = lecture && notes.view(index) == Note.View.CLUSTER;
     String description = isStop ? text.sentence() : new Captions(timeline).at(index);
+    Snippet lines = step.code();
     Film film = null;
     if (slide) {
       description =
@@ -164,9 +161,15 @@ final class PageFrames {
             number,
             steps.instance(number),
             text.kind(),
-            tick(index),
+            parts.word(lines == null ? "" : PageText.code(lines, "ran")),
             parts.word(text.question()),
-            parts.word(PageText.sentence(text) + (lecture ? "" : PageText.boxes(text, timeline))),
+            parts.word(
+                lecture
+                    ? PageText.sentence(text)
+                    : "<div>"
+                        + PageText.sentence(text)
+                        + "</div>"
+                        + PageText.boxes(text, timeline)),
             parts.word(side(step, slide)),
             parts.word(description),
             onRing ? parts.drawBoth(frame -> ring.draw(frame, measure)) : diagrams(step, isStop),
@@ -183,16 +186,15 @@ final class PageFrames {
     if (!slide) {
       side += PageText.rule(timeline, step.index());
     }
-    if (step.text().kind() == Slide.Kind.STATEMENT) {
+    if (step.text().kind() == Slide.Kind.STATEMENT && step.code() == null) {
       side += PageText.line(timeline, code, step.index());
     }
     return side + step.text().link().map(PageText::link).orElse("");
   }
 
   private List<List<Integer>> diagrams(Step step, boolean isStop) {
-    Snippet lines = step.code();
-    if (lines != null) {
-      return parts.drawBoth(frame -> CodeDrawing.of(lines, frame, measure));
+    if (step.code() != null) {
+      return List.of(List.of(), List.of());
     }
     boolean between = !all.isEmpty() && !isStop && !notes.notes().containsKey(step.index() - 1);
     if (between && diagram.isUnchanged(parts.wide, step.index(), step.diagram())) {
@@ -227,17 +229,5 @@ final class PageFrames {
       buttons.append(PageText.button(message, parts.word(PageText.fields(message))));
     }
     return parts.word(buttons.toString());
-  }
-
-  private String tick(int index) {
-    if (!(timeline.event(index) instanceof TraceEvent.Deliver)) {
-      return "";
-    }
-    return timeline
-        .arrows()
-        .leaving(timeline.sent(index))
-        .findFirst()
-        .map(arrow -> Protocol.of(timeline).phase(arrow).name().toLowerCase(Locale.ROOT))
-        .orElse("");
   }
 }

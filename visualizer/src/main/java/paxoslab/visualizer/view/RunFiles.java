@@ -13,7 +13,6 @@ import javafx.application.Platform;
 import javafx.scene.input.TransferMode;
 import javafx.stage.FileChooser;
 import paxoslab.cli.common.FileErrors;
-import paxoslab.report.Shell;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.files.WholeFile;
 import paxoslab.visualizer.image.ExportKind;
@@ -97,7 +96,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
       window.say("can't write " + file + ": use a name that ends in " + ends);
       return;
     }
-    String name = window.file == null ? null : Shell.POSIX.path(window.file);
+
     int at = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
     SnapshotOptions usual = SnapshotOptions.DEFAULT;
     SnapshotOptions options =
@@ -111,7 +110,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
             // A timeline isn't thread-safe.
             Timeline own = new Timeline(run.timeline().trace(), run.timeline().notes());
             if (story) {
-              WholeFile.write(file, ViolationPage.text(own, run.quotable(), name));
+              WholeFile.write(file, ViolationPage.text(own, run.quotable()));
               return "wrote " + file;
             }
             Optional<String> leftOut =

@@ -9,7 +9,7 @@ const instances = stops.filter(stop => steps[stop].instance >= 0
   && stop === stops.find(first => steps[first].instance === steps[stop].instance));
 const pictures = [element("diagram"), element("columns")];
 const side = element("side"), fates = element("fates"), slider = element("slider");
-const USUAL_PAUSE = 900;
+const USUAL_PAUSE = 900, MAX_TICKS = 60, MEASURED_STEPS = 60;
 // The reader's choice on each slide. The browser's history keeps it through a reload.
 const chosen = history.state ?? {};
 let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE;
@@ -19,7 +19,7 @@ let offer;
 
 const nextStop = () => stops.find(stop => steps[stop].number >= steps[step].number && stop !== step);
 const previousStop = () => stops.findLast(stop => steps[stop].number < steps[step].number);
-const position = i => `${100 * i / Math.max(1, last)}%`;
+const position = stop => `${100 * stop / Math.max(1, stops.length - 1)}%`;
 
 function address(i) {
   const {slide, kind, id} = steps[i];
@@ -66,7 +66,8 @@ function playFilm({rate, frames}) {
   animation = requestAnimationFrame(next);
 }
 
-function showTexts({head, side: beside, description, question}) {
+function showTexts({head, side: beside, description, question, code}) {
+  element("source").innerHTML = page.words[code] ?? "";
   element("asked").textContent = page.words[question] ?? "";
   element("head").innerHTML = page.words[head];
   side.innerHTML = page.words[beside];
@@ -131,10 +132,10 @@ function showControls() {
   whatIf.textContent = offer ? "Another message" : "What if?";
   whatIf.classList.toggle("named", !offer && kind !== "QUESTION" && page.whatIfs.some(({note}) => note === id));
   element("new-run").hidden = slide !== 1 || !page.previous || offer !== undefined;
-  cursor.style.left = position(step);
-  slider.value = step;
+  slider.value = Math.max(0, stops.indexOf(stops.includes(step) ? step : previousStop()));
+  cursor.style.left = position(slider.value);
   element("place").textContent = !isLecture && stops.includes(step)
-    ? `step ${stops.indexOf(step) + 1} of ${stops.length} · event ${id}`
+    ? `step ${steps[step].number + 1} of ${page.stepCount} · event ${id}`
     : `event ${id} of ${steps[last].id}`;
   element("instance").value = instances.find(first => steps[first].instance === instance) ?? "";
   slider.setAttribute("aria-valuetext", element("place").textContent);
@@ -227,6 +228,22 @@ function showFields(message) {
   element("message").showModal();
 }
 
+// Gives the texts of all steps the same room, so that the picture stays in place.
+function reserveRoom() {
+  const reserve = (name, selector) => {
+    document.body.style.removeProperty(name);
+    const heights = stops.slice(-MEASURED_STEPS).map(stop => {
+      showTexts(steps[stop]);
+      return document.querySelector(selector).getBoundingClientRect().height;
+    });
+    document.body.style.setProperty(name, `${Math.ceil(Math.max(0, ...heights))}px`);
+  };
+  reserve("--sentence", "#head > div");
+  reserve("--head", "#head");
+  reserve("--side", "#side");
+  showTexts(steps[step]);
+}
+
 function addTick(kind, at, text) {
   const tick = Object.assign(document.createElement("i"), {className: kind, textContent: text});
   tick.style.left = position(at);
@@ -267,7 +284,7 @@ function actionOf({key, shiftKey}) {
   } else if (focused.matches(".code, select")) {
     return null;
   }
-  return (shiftKey || focused === slider ? eventKeys : keys)[key];
+  return (shiftKey ? eventKeys : keys)[key];
 }
 
 document.onkeydown = event => {
@@ -291,26 +308,28 @@ element("message").addEventListener("click", ({target}) => target === element("m
 element("show-events").onclick = ({target}) => target.setAttribute("aria-expanded", !element("events").toggleAttribute("hidden"));
 element("picture").onclick = ({target}) => target.dataset.fields ? showFields(target) : offer || forward();
 side.addEventListener("click", ({target}) => target.tagName === "BUTTON" && choose(target));
-slider.oninput = () => show(Number(slider.value));
+slider.oninput = () => show(stops[slider.value] ?? step);
 window.onhashchange = showAddress;
 
-// The track shows each message that arrives, the proof of the violation, and the current event.
-steps.forEach(({tick}, at) => {
-  if (tick) addTick("tick", at, "").style.background = `var(--${tick}, var(--muted))`;
-});
+// The track shows the steps, the current one, and the proof of the violation.
+if (stops.length <= MAX_TICKS) stops.forEach((_, stop) => addTick("tick", stop, ""));
 const cursor = addTick("now", 0, "");
-Object.entries(page.proof).forEach(([number, at]) => addTick("disc", at, number));
+Object.entries(page.proof).forEach(([number, at]) => addTick("disc", stops.indexOf(at), number));
 page.slides.forEach((sentence, i) => {
   const link = Object.assign(document.createElement("a"), {href: `#slide-${i + 1}`, textContent: sentence});
   element("outline").appendChild(document.createElement("li")).append(link);
 });
 instances.forEach(first => element("instance").add(new Option(`instance ${steps[first].instance}`, first)));
 element("instance").hidden = instances.length === 0;
-slider.max = last;
+slider.max = Math.max(0, stops.length - 1);
 element("events").hidden = isLecture;
 element("shortcuts").checked = setting("shortcuts") !== "false";
 document.documentElement.className = setting("theme") ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
 showAddress();
+if (!isLecture) {
+  reserveRoom();
+  window.onresize = reserveRoom;
+}
 // A lecture that is embedded in another page must not take its focus.
 if (isLecture && window === top) {
   element("forward").focus({preventScroll: true});

@@ -50,8 +50,7 @@ class AbbreviatedExportTest {
 
     assertThat(run.header().omitted().notice()).isPresent();
     assertThat(export(run, ExportKind.SVG, "run.svg")).content().contains("</svg>");
-    assertThat(ViolationPage.text(new Timeline(run), RunSources.NONE, "small.jsonl"))
-        .contains("</html>");
+    assertThat(ViolationPage.text(new Timeline(run), RunSources.NONE)).contains("</html>");
   }
 
   @Test

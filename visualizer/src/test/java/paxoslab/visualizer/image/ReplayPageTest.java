@@ -109,7 +109,8 @@ class ReplayPageTest {
               "",
               press("Home ArrowRight ArrowRight ArrowRight ArrowLeft"),
               press("End"),
-              press("Home v"));
+              press("Home v"),
+              "slider.value = 1; slider.oninput();");
     }
     return seen.get(step);
   }
@@ -145,6 +146,20 @@ class ReplayPageTest {
             "2</i> p1 then accepted ballot 3",
             question);
     assertThat(seen(1)).doesNotContain(question);
+  }
+
+  @Test
+  void theSliderCountsSteps() throws Exception {
+    Steps steps = Steps.of(timeline, LectureStops.NONE, RunSources.NONE);
+    assertThat(seen(4)).contains("max=\"" + (steps.size() - 1) + "\"");
+    assertThat(caption(seen(4))).isEqualTo(steps.get(1).text().sentence());
+  }
+
+  @Test
+  void theVerdictDoesNotMoveThePicture() throws Exception {
+    Matcher top = Pattern.compile("data-top=\"\\d+\"").matcher(seen(4));
+    assertThat(top.find()).isTrue();
+    assertThat(seen(0)).contains(top.group());
   }
 
   @Test
@@ -225,8 +240,8 @@ class ReplayPageTest {
   @Test
   void aRunWithManyLanesHasALargerPicture() throws IOException {
     Path many = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
-    assertThat(page()).contains("viewBox=\"0 0 840 540\"");
-    assertThat(page(TraceFile.open(many).trace())).contains("viewBox=\"0 0 980 630\"");
+    assertThat(page()).contains("viewBox=\"0 0 1200 473\"");
+    assertThat(page(TraceFile.open(many).trace())).contains("viewBox=\"0 0 1400 551\"");
   }
 
   @Test
@@ -275,6 +290,7 @@ class ReplayPageTest {
     for (String action : actions) {
       script.append("{").append(action).append("}");
       script.append("document.body.dataset.overflows = bar.scrollWidth > bar.clientWidth;");
+      script.append("document.body.dataset.top = element('picture').offsetTop;");
       script.append("doms.push(document.documentElement.outerHTML);");
     }
     script.append("const bytes = new TextEncoder().encode(JSON.stringify(doms));");

@@ -253,7 +253,7 @@ class RunExporterTest {
 
   @Tag("ci")
   @Test
-  void aLongRunMakesAPageThatSaysWhichPartItIs() throws IOException {
+  void onlyTheAuthorIsAdvisedOnThePartOfALongRun() throws IOException {
     Path file = directory.resolve("long.html");
     SnapshotOptions small = new SnapshotOptions(TraceEvent.NONE, 640, 360, Theme.DARK);
     Optional<String> said =
@@ -262,7 +262,7 @@ class RunExporterTest {
     assertThat(said.orElseThrow()).startsWith("events 5496 to 6495 of 10,000 are shown");
     assertThat(file)
         .content()
-        .contains("<p class=\"part\">Events 5496 to 6495 of 10,000 are shown, around the violation")
+        .doesNotContain("--from")
         .contains("What is the highest ballot that p1 had already promised")
         .contains("\"id\":5496,", "\"id\":6495,")
         .doesNotContain("\"id\":6496,");

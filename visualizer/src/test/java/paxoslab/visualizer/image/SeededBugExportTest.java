@@ -94,7 +94,7 @@ class SeededBugExportTest {
     RunSources code = RunSources.find(run.trace().header());
     String replay =
         HtmlExporter.of(run, code, SnapshotOptions.DEFAULT).page(LectureLinks.NONE, percent -> {});
-    String story = ViolationPage.text(run, code, null);
+    String story = ViolationPage.text(run, code);
     String ring = ViolationText.of(run, code, Hints.FULL).orElseThrow().toString();
     List<String> secrets =
         reference

@@ -74,7 +74,7 @@ class ViolationPageTest {
   /** The text of a page without its elements. */
   private static String lead(String file) throws IOException {
     Notes notes = Notes.of(ProjectRoot.ofProcess().resolve(file));
-    return ViolationPage.text(new Timeline(run(file), notes), RunSources.NONE, null)
+    return ViolationPage.text(new Timeline(run(file), notes), RunSources.NONE)
         .replaceAll("<[^>]*>", "")
         .replaceAll(" +", " ");
   }
@@ -101,14 +101,13 @@ class ViolationPageTest {
   @Test
   void theLineThatRanIsShownWithWhatLedToIt() throws Exception {
     RunSources code = new RunSources(Map.of("PaxosPeer.java", PEER), false, false);
-    String page = ViolationPage.text(new Timeline(atLineEight()), code, "bug.jsonl");
+    String page = ViolationPage.text(new Timeline(atLineEight()), code);
     assertThat(page)
         .contains(
             "What is the highest ballot that p1 had already promised or accepted?",
-            "./lab view bug.jsonl <span class=\"one\">--at ",
             "class=\"ran\"",
             "accepted = &quot;&lt;b&gt;&quot; + n;")
-        .doesNotContain("Below the promise", "@FRAMES@", "<script", "class=\"bad\"");
+        .doesNotContain("./lab", "Below the promise", "@FRAMES@", "<script", "class=\"bad\"");
   }
 
   @Test
@@ -118,17 +117,16 @@ class ViolationPageTest {
     Timeline timeline = new Timeline(new Trace(run.header(), run.choices(), run.events(), proved));
     Map<String, List<String>> files = Map.of("PaxosPeer.java", PEER);
 
-    assertThat(ViolationPage.text(timeline, new RunSources(files, false, false), null))
+    assertThat(ViolationPage.text(timeline, new RunSources(files, false, false)))
         .contains("class=\"bad\"");
-    assertThat(ViolationPage.text(timeline, new RunSources(files, true, false), null))
+    assertThat(ViolationPage.text(timeline, new RunSources(files, true, false)))
         .doesNotContain("class=\"bad\"");
   }
 
   @Test
   void theStaffsCodeIsInNoPage() throws Exception {
     RunSources code = new RunSources(Map.of("PaxosPeer.java", PEER), false, true);
-    assertThat(ViolationPage.text(new Timeline(atLineEight()), code, null))
-        .doesNotContain("AcceptReply");
+    assertThat(ViolationPage.text(new Timeline(atLineEight()), code)).doesNotContain("AcceptReply");
     Path replay = directory.resolve("replay.html");
     new RunExporter(new Timeline(atLineEight()), SnapshotOptions.DEFAULT)
         .write(code, ExportKind.HTML, replay, p -> {});
@@ -147,7 +145,7 @@ class ViolationPageTest {
         .write(own, ExportKind.HTML, replay, p -> {});
     assertThat(TraceFile.open(replay).trace()).isEqualTo(atLineEight());
     Path story = directory.resolve("story.html");
-    Files.writeString(story, ViolationPage.text(new Timeline(atLineEight()), own, null));
+    Files.writeString(story, ViolationPage.text(new Timeline(atLineEight()), own));
     assertThat(TraceFile.header(story)).isEqualTo(atLineEight().header());
     Path saved = directory.resolve("SAVED.HTM");
     String wrapped = Files.readString(story).replace("id=\"trace\">", "id=\"trace\">\n") + "\u00e9";
@@ -167,8 +165,7 @@ class ViolationPageTest {
         new Header(h.scenario(), h.title(), 1, h.params(), h.nodes(), "reference", null, 500_000);
     Trace staffs = new Trace(named, run.choices(), run.events(), run.findings());
     RunSources reference = new RunSources(Map.of("PaxosPeer.java", PEER), false, true);
-    assertThat(ViolationPage.text(new Timeline(staffs), reference, null))
-        .doesNotContain("id=\"trace\"");
+    assertThat(ViolationPage.text(new Timeline(staffs), reference)).doesNotContain("id=\"trace\"");
   }
 
   @Test
@@ -179,15 +176,14 @@ class ViolationPageTest {
         new Header(
             h.scenario(), "<img src=x> @FRAMES@", 1, h.params(), h.nodes(), null, null, 500_000);
     Trace odd = new Trace(named, trace.choices(), trace.events(), trace.findings());
-    assertThat(ViolationPage.text(new Timeline(odd), RunSources.NONE, "\"><script>"))
+    assertThat(ViolationPage.text(new Timeline(odd), RunSources.NONE))
         .contains("&lt;img src=x&gt; @FRAMES@")
         .doesNotContain("<img", "<script");
   }
 
   @Test
   void aRunWithoutAMistakeHasNoStory() {
-    assertThatThrownBy(
-            () -> ViolationPage.text(new Timeline(Samples.healthy()), RunSources.NONE, null))
+    assertThatThrownBy(() -> ViolationPage.text(new Timeline(Samples.healthy()), RunSources.NONE))
         .hasMessageContaining("no rule is violated");
   }
 
@@ -196,7 +192,7 @@ class ViolationPageTest {
     TraceBuilder b = new TraceBuilder("A", "test", 2);
     String text = "p0 has \"a\"," + "b".repeat(99);
     b.finding("x", b.start(0, 0, "a"), 0, text, List.of());
-    assertThat(ViolationPage.text(new Timeline(b.build()), RunSources.NONE, null))
+    assertThat(ViolationPage.text(new Timeline(b.build()), RunSources.NONE))
         .contains("<span class=\"one\">&quot;a&quot;,</span>b");
   }
 }
