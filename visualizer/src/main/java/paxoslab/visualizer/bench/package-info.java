@@ -6,9 +6,8 @@
  * <p>Imports {@code bench}, {@code cli.run}, {@code config}, {@code debug}, {@code explore}, {@code
  * solution}, {@code store}, {@code trace}, {@code visualizer.cluster}, {@code
  * visualizer.cluster.live}, {@code visualizer.drawing}, {@code visualizer.drawing.canvas}, {@code
- * visualizer.drawing.layout}, {@code visualizer.drawing.panes}, {@code visualizer.image}, {@code
- * visualizer.playback}, {@code visualizer.playback.file}, {@code visualizer.playback.source},
- * {@code visualizer.steps}.
+ * visualizer.drawing.layout}, {@code visualizer.image}, {@code visualizer.playback}, {@code
+ * visualizer.playback.file}, {@code visualizer.playback.source}, {@code visualizer.steps}.
  *
  * <pre>{@code
  * List<Figure> figures = new WindowBench().measure(true);

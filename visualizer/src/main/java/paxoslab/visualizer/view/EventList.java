@@ -295,7 +295,8 @@ final class EventList extends BorderPane {
       double hidden = list.getItems().size() - visible;
       if (hidden > 0) {
         double top =
-            Math.max(current + 1 - visible, Math.min(current, flow.getPosition() * hidden));
+            Math.max(
+                current + 1 - visible, Math.min(current, Math.rint(flow.getPosition() * hidden)));
         flow.setPosition(Math.min(1, top / hidden));
       }
     }

@@ -34,7 +34,7 @@ final class HelpPane extends StackPane {
 
       Look closer
       K                 the cluster view, live from a slide, and back
-      D                 the debugger: lines, variables, tasks, output
+      D                 the code: lines, variables, tasks, output
       Tab  Enter        the next control; press it, or a row of the debugger
       ↑ ↓  → ←          in the debugger, after Tab: a row; open or close it
       E  A  R           more events; the servers' messages; the violated rule
@@ -75,7 +75,8 @@ final class HelpPane extends StackPane {
       Home End          the start; the latest moment
       [  ]  V           slower or faster; to the violation
       K                 the diagram or the slide, and back
-      D                 the debugger: lines and variables
+      D                 the code and its variables
+      W                 what if…, in a recorded run
 
       In the picture
       filled server     it believes that it leads

@@ -20,7 +20,7 @@ import paxoslab.visualizer.view.widgets.Styles;
 final class PlayerBar extends HBox {
   private static final List<String> SPEEDS =
       List.of("0.25×", "0.5×", "1×", "2×", "4×", "8×", "16×");
-  private static final double NARROW = 700;
+  private static final double NARROW = 900;
 
   private final Button play;
   private final CanvasView track = Styles.growing(new CanvasView("The steps of the run"));
@@ -45,7 +45,7 @@ final class PlayerBar extends HBox {
     track.setOnMousePressed(e -> playback.seek(Track.shareAt(e.getX(), track.getWidth())));
     track.setOnMouseDragged(track.getOnMousePressed());
     // The track must keep its length while it is dragged.
-    place.setStyle("-fx-min-width: 15em; -fx-alignment: center-right;");
+    place.setStyle("-fx-min-width: 13em; -fx-alignment: center-right;");
     speed.getItems().addAll(SPEEDS);
     speed.setValue("1×");
     speed.setAccessibleText("Speed");

@@ -72,6 +72,24 @@ class BranchesTest {
   }
 
   @Test
+  void thePlayerStaysAtTheChoiceAndItsSliderAsksAgain() throws Exception {
+    LabPane pane = opened(17);
+    double chosenAt = pane.playback().track().position();
+    press(pane, KeyCode.DIGIT2);
+    assertThat(pane.bar.isVisible()).isTrue();
+    assertThat(pane.playback().track().position()).isEqualTo(chosenAt);
+
+    Toolkit.onScreen(() -> pane.playback().seek(0));
+    whatIf(pane).await();
+    assertThat(pane.branches.hasChosen()).isFalse();
+    assertThat(pane.index()).isLessThan(17);
+
+    press(pane, KeyCode.SPACE);
+    assertThat(pane.screen()).isSameAs(pane.screens.desk);
+    Toolkit.onScreen(pane.player::pause);
+  }
+
+  @Test
   void anArrowKeyLeadsToAnotherMessageAtOnce() throws Exception {
     LabPane pane = opened(17);
     String asked = whatIf(pane).heading();

@@ -159,7 +159,7 @@ class ClusterScreenTest {
           ClusterDrawing drawing =
               new ClusterDrawing(
                   player.run().timeline(), player.now(), ring.frame(), CanvasPainter.measure());
-          drawing.draw(ClusterDrawing.Overlay.of(null));
+          drawing.drawWithoutCaption(ClusterDrawing.Overlay.of(null));
           Point link = drawing.targets().place(1).toward(drawing.targets().place(2), 0.5);
           Toolkit.mouse(ring, MouseEvent.MOUSE_PRESSED, link.x(), link.y());
           Toolkit.mouse(ring, MouseEvent.MOUSE_RELEASED, link.x(), link.y());

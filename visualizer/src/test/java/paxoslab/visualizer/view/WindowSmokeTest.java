@@ -86,13 +86,15 @@ class WindowSmokeTest {
   void draggingAlongTheStripScrubs() {
     Node strip =
         robot
-            .lookup(n -> n instanceof CanvasView && "The whole run".equals(n.getAccessibleText()))
+            .lookup(
+                n ->
+                    n instanceof CanvasView && "The steps of the run".equals(n.getAccessibleText()))
             .query();
     Bounds place = onScreen(() -> strip.localToScreen(strip.getBoundsInLocal()));
     double y = place.getCenterY();
     robot.moveTo(place.getMinX() + 14, y).press(MouseButton.PRIMARY);
     robot.moveTo(place.getMaxX() - 14, y).release(MouseButton.PRIMARY);
-    assertThat(index()).isEqualTo(28);
+    assertThat(onScreen(() -> pane.player.isAtEnd())).isTrue();
   }
 
   @Test

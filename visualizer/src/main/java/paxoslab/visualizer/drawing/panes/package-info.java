@@ -1,8 +1,7 @@
 /**
  * Draws source lines in place of a run's lanes.
  *
- * <p>Imports {@code trace}, {@code visualizer.drawing.canvas}, {@code visualizer.playback}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.source}.
+ * <p>Imports {@code visualizer.drawing.canvas}, {@code visualizer.playback.source}.
  *
  * <pre>{@code
  * Drawing lines = CodeDrawing.of(snippet, frame, measure);

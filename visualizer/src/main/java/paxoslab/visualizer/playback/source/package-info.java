@@ -2,9 +2,9 @@
  * Connects a run to the student's code: the line of each event, the line that a violation points
  * to, and the statements around it.
  *
- * <p>Imports {@code cli.common}, {@code config}, {@code diagnose}, {@code lab}, {@code rules},
- * {@code runner}, {@code solution}, {@code store}, {@code trace}, {@code visualizer.playback},
- * {@code visualizer.playback.file}, {@code wire}.
+ * <p>Imports {@code cli.common}, {@code cli.run}, {@code config}, {@code diagnose}, {@code faults},
+ * {@code lab}, {@code rules}, {@code runner}, {@code solution}, {@code store}, {@code trace},
+ * {@code visualizer.playback}, {@code visualizer.playback.file}, {@code wire}.
  *
  * <pre>{@code
  * Code code = Code.find(run.trace().header());

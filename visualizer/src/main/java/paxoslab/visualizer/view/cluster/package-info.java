@@ -3,7 +3,9 @@
  *
  * <p>Imports {@code debug}, {@code explore}, {@code store}, {@code trace}, {@code
  * visualizer.cluster}, {@code visualizer.cluster.live}, {@code visualizer.drawing.canvas}, {@code
- * visualizer.playback}, {@code visualizer.view.run}, {@code visualizer.view.widgets}.
+ * visualizer.drawing.panes}, {@code visualizer.playback}, {@code visualizer.playback.narration},
+ * {@code visualizer.playback.source}, {@code visualizer.steps}, {@code visualizer.view.run}, {@code
+ * visualizer.view.widgets}.
  *
  * <pre>{@code
  * ClusterView view = new ClusterView(player, window);

@@ -31,14 +31,14 @@ public final class HeadlinePane extends VBox {
   private final Node sign = Icon.WRONG.node();
   private final Label detail = Styles.text("", "rule", "second");
   public final Boxes boxes = new Boxes();
-  private final HBox sentenceRow;
+  private final VBox sentenceRow;
 
   /** The steps and the screen's size for which the sentence's height is reserved. */
   private List<Object> reserved = List.of();
 
   public HeadlinePane() {
     sentence.setMinHeight(USE_PREF_SIZE);
-    sentenceRow = Styles.styled(new HBox(sign, Styles.growing(sentence)), "broken");
+    sentenceRow = new VBox(Styles.styled(new HBox(sign, Styles.growing(sentence)), "broken"));
     // Keep the boxes next to the diagram, so that a shorter headline doesn't move them.
     getChildren().addAll(sentenceRow, detail, Styles.growing(boxes));
     setMinHeight(USE_PREF_SIZE);
@@ -74,7 +74,7 @@ public final class HeadlinePane extends VBox {
     condition.setText(words.getText().substring(0, first.length()));
     words.setText(words.getText().substring(first.length()));
     Styles.toggle(sentence, "well", good);
-    sentence.getParent().toBack();
+    sentenceRow.toBack();
   }
 
   /** Shows a slide's sentence, in red for a violation, and a detail line. */
@@ -93,7 +93,7 @@ public final class HeadlinePane extends VBox {
     Styles.shown(sign, slide.violation() != null);
     condition.setText("");
     getStyleClass().removeAll("hides", "good", "turn");
-    sentence.getParent().toBack();
+    sentenceRow.toBack();
     detail.setText(more);
     Styles.shown(detail, !more.isEmpty());
   }
@@ -117,7 +117,7 @@ public final class HeadlinePane extends VBox {
               most,
               sentenceRow.prefHeight(screen.getWidth() - snappedLeftInset() - snappedRightInset()));
     }
-    sentenceRow.setMinHeight(most);
+    sentenceRow.setMinHeight(steps.isLecture() ? USE_COMPUTED_SIZE : most);
   }
 
   private void showSpans(List<Slide.Span> spans) {

@@ -230,8 +230,8 @@ public final class LanesView extends CanvasView {
     if (isBranch()) {
       needs = lanes;
     } else if (!whole) {
-      // The object that clients use takes the room of a lane.
-      int rows = run.timeline().laneNames().size() + (run.timeline().hasClients() ? 1 : 0);
+      // Idle clients are hidden, which usually leaves two and the object that they use.
+      int rows = run.timeline().peerLanes().size() + (run.timeline().hasClients() ? 3 : 0);
       needs = STEP_MARGINS + STEP_LANE * rows;
     }
     double room = ROOM;

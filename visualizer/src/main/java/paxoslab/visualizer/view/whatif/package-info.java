@@ -6,8 +6,8 @@
  * {@code rules}, {@code solution}, {@code trace}, {@code visualizer.branch}, {@code
  * visualizer.drawing.canvas}, {@code visualizer.drawing.layout}, {@code visualizer.playback},
  * {@code visualizer.playback.narration}, {@code visualizer.playback.selection}, {@code
- * visualizer.playback.source}, {@code visualizer.playback.state}, {@code visualizer.view.run},
- * {@code visualizer.view.widgets}.
+ * visualizer.playback.source}, {@code visualizer.playback.state}, {@code visualizer.steps}, {@code
+ * visualizer.view.run}, {@code visualizer.view.widgets}.
  *
  * <pre>{@code
  * new Branches(solutions, window).toggle();
