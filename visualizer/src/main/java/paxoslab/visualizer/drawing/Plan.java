@@ -236,7 +236,7 @@ record Plan(
 
   /** The place of what begins at an event and lasts: what began before the picture starts there. */
   double left(int index) {
-    boolean begun = index >= (shown == null ? 0 : Math.max(0, shown.nextSetBit(0)));
+    boolean begun = isReplay() || index >= (shown == null ? 0 : Math.max(0, shown.nextSetBit(0)));
     // In a proof, what begins unseen during a pause begins at its sign.
     var pause = view.axis().pauses().stream().filter(p -> p.before() < index && index < p.after());
     var sign = pause.mapToDouble(view::x).findFirst();

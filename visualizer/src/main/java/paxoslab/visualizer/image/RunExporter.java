@@ -8,6 +8,7 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
@@ -21,6 +22,7 @@ import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
@@ -112,7 +114,11 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
   private void frames(ExportedSteps shown, OutputStream out, IntConsumer percent)
       throws IOException {
     List<Step> steps = shown.numbers().stream().map(shown.steps()::get).toList();
-    if (steps.isEmpty()) {
+    if (steps.size() > 1 && steps.get(0).diagram() instanceof Content.Reveal start) {
+      // Previews show only the first frame, so the violation replaces the empty lanes of the start.
+      steps = new ArrayList<>(steps);
+      steps.set(0, shown.steps().atEvent(start.verdict()));
+    } else if (steps.isEmpty()) {
       steps =
           List.of(
               shown
@@ -128,7 +134,8 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     }
     try (GifWriter gif = new GifWriter(out, samples)) {
       for (int i = 0; i < steps.size(); i++) {
-        boolean lingers = i == steps.size() - 1 || steps.get(i).text().violation() != null;
+        boolean lingers =
+            i == steps.size() - 1 || (i > 0 && steps.get(i).text().violation() != null);
         gif.frame(image(steps.get(i), diagram, texts), options.frameMillis() * (lingers ? 3 : 1));
         percent.accept(100 * (i + 1) / steps.size());
       }

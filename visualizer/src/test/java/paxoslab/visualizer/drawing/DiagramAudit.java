@@ -335,6 +335,8 @@ final class DiagramAudit {
         name(begins));
     indexes()
         .filter(i -> run.event(i) instanceof TraceEvent.Kill kill && kill.peer() == node)
+        // All events before the diagram share one place.
+        .filter(i -> view.x(i) > view.x(0))
         .forEach(
             i ->
                 require(

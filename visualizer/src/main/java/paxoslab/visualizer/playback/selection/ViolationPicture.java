@@ -33,6 +33,9 @@ final class ViolationPicture {
   /** A randomized test may cut the network dozens of times. The last ones explain the most. */
   private static final int MAX_PARTITIONS = 3;
 
+  /** Enough for a round of calls and their outcomes. */
+  private static final int MAX_STALL_EVENTS = 10;
+
   private final Timeline run;
   private final Finding violation;
   private final Set<Integer> evidence;
@@ -63,6 +66,9 @@ final class ViolationPicture {
     BitSet events = candidate.get(0, end + 1);
     removeOtherInstances(events);
     addMajorities(events);
+    if (!violation.facts().tasks().isEmpty()) {
+      addAwaitedCalls(events);
+    }
     if (isAboutForgetting()) {
       addLastDone(events);
     }
@@ -126,6 +132,23 @@ final class ViolationPicture {
           && run.event(cause) instanceof TraceEvent.Call) {
         events.set(cause);
       }
+    }
+  }
+
+  /** The last evidence of a stall: the calls for which its tasks wait, and their outcomes. */
+  private void addAwaitedCalls(BitSet events) {
+    List<Integer> cited =
+        violation.evidence().stream()
+            .map(run::indexOf)
+            .filter(index -> index >= 0 && index <= end)
+            .sorted()
+            .toList();
+    for (int index : cited.subList(Math.max(0, cited.size() - MAX_STALL_EVENTS), cited.size())) {
+      events.set(index);
+      run.arrows()
+          .leaving(run.sent(index) < 0 ? index : run.sent(index))
+          .filter(arrow -> !arrow.copy() && arrow.end() <= end)
+          .forEach(arrow -> arrow.addTo(events));
     }
   }
 

@@ -348,11 +348,6 @@ public final class ServerTable {
     return entries.isFromDisk(lane);
   }
 
-  /** True if the log of one of the solution's servers is only inferred from its messages. */
-  public boolean isLogInferred(int lane) {
-    return entries.isInferred(lane);
-  }
-
   /** A server's cell in a column, right after an event. */
   public String at(int index, int lane, int place) {
 
