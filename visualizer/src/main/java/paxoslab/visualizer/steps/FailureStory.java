@@ -149,11 +149,17 @@ final class FailureStory {
         || (event instanceof TraceEvent.Result result
             && (result.isStores() || result.isChosen() || ForgettingTracker.isRise(result)))) {
       actions.add(Action.at(Action.Kind.CHANGE, index, run));
-    } else if (event instanceof TraceEvent.Timeout || ShardHistory.of(run).isPresent()) {
+    } else if (isTimeoutOfDrawnCall(index) || ShardHistory.of(run).isPresent()) {
       actions.add(Action.at(Action.Kind.EVENT, index, run));
     } else if (run.lane(index) >= 0 && NodeActions.beginsToLead(index, run)) {
       actions.add(Action.at(Action.Kind.CHANGE, index, run));
     }
+  }
+
+  /** Any other timeout would be taken for that of an earlier request. */
+  private boolean isTimeoutOfDrawnCall(int index) {
+    return run.event(index) instanceof TraceEvent.Timeout
+        && arrows.stream().anyMatch(request -> request.start() == run.sent(index));
   }
 
   /** Numbers the step in which evidence happens, and adds that step if it is missing. */

@@ -26,11 +26,7 @@ record FoldCaption(Action fold, Timeline run) {
         "call of done",
         "calls of done",
         index -> run.event(index) instanceof TraceEvent.Call call && call.op().equals("done"));
-    count(
-        counts,
-        "change of leader",
-        "changes of leader",
-        index -> run.lane(index) >= 0 && NodeActions.beginsToLead(index, run));
+    count(counts, "change of leader", "changes of leader", this::isNewLeader);
     count(counts, "crash", "crashes", index -> run.event(index) instanceof TraceEvent.Kill);
     count(counts, "restart", "restarts", index -> run.event(index) instanceof TraceEvent.Restart);
     count(
@@ -54,7 +50,7 @@ record FoldCaption(Action fold, Timeline run) {
                   ? counted(attempts, "attempt", "attempts") + " to win a majority"
                   : counted(fold.folded().size(), "step", "steps")));
     }
-    if (events().mapToObj(run::event).anyMatch(NodeActions::isFault)) {
+    if (events().anyMatch(index -> NodeActions.isFault(run.event(index)) || isNewLeader(index))) {
       sentences.add("Now " + new StepCaptions(run).state(fold.index(), -1));
     }
     return String.join(". ", sentences);
@@ -65,6 +61,10 @@ record FoldCaption(Action fold, Timeline run) {
     return fold.folded().stream()
         .filter(action -> action.layer().arrows().isEmpty())
         .mapToInt(Action::index);
+  }
+
+  private boolean isNewLeader(int index) {
+    return run.lane(index) >= 0 && NodeActions.beginsToLead(index, run);
   }
 
   private void count(List<String> counts, String singular, String plural, IntPredicate matches) {

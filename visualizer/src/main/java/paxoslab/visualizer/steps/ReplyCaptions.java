@@ -68,9 +68,10 @@ record ReplyCaptions(Timeline run) {
   /** A remark on a message that arrives late; nothing for others. */
   String delay(Arrow arrow) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
+    String message = arrow.kind() == Arrow.Kind.REPLY ? "reply" : "request";
     return micros < MessageActions.LATE
         ? ""
-        : " (sent " + VirtualTime.precise(micros / 1_000 * 1_000) + " ago)";
+        : " (the %s took %s)".formatted(message, VirtualTime.precise(micros / 1_000 * 1_000));
   }
 
   /** What a node does when it sends a reply, without its name. */

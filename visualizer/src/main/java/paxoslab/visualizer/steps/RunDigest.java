@@ -27,7 +27,7 @@ final class RunDigest {
   private static final int MAX_FOLLOWED_FAULTS = 6;
 
   /** A fold draws only its last few events. */
-  private static final int MAX_FOLD_SYMBOLS = 3;
+  private static final int MAX_FOLD_SYMBOLS = 5;
 
   private final Timeline run;
   private final List<Action> actions;
@@ -96,28 +96,31 @@ final class RunDigest {
   private List<Action> fold(BitSet shown) {
     List<Action> digest = new ArrayList<>();
     List<Action> skipped = new ArrayList<>();
-    boolean skipsFault = false;
+    boolean skipsCause = false;
     boolean skipsProgress = false;
     int lastShown = 0;
     for (int position = 0; position < actions.size(); position++) {
       Action action = actions.get(position);
       if (!shown.get(position)) {
         skipped.add(action);
-        skipsFault |= isFault(action);
+        skipsCause |=
+            isFault(action)
+                || (action.kind() == Action.Kind.CHANGE
+                    && NodeActions.beginsToLead(action.index(), run));
         skipsProgress |=
             traits.get(position).stream().anyMatch(trait -> trait.kind() == Trait.Kind.PROGRESS);
         continue;
       }
-      // A skipped fault may explain the very next action. Other folds wait for a new episode.
+      // A fault or a new leader may explain the next action. Other folds wait for a new episode.
       boolean beginsEpisode =
           action.kind() == Action.Kind.FAULT
               || run.event(action.index()) instanceof TraceEvent.Call;
-      if (skipsFault
+      if (skipsCause
           || (skipsProgress && beginsEpisode)
           || followsSkippedAttempts(action, skipped, lastShown)) {
         digest.add(foldOf(skipped, lastShown));
         skipped.clear();
-        skipsFault = false;
+        skipsCause = false;
         skipsProgress = false;
       }
       digest.add(action);

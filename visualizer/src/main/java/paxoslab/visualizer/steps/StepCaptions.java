@@ -140,8 +140,15 @@ record StepCaptions(Timeline run) {
     int begins = step.actions().get(0).index();
     ClientOperation operation = Operations.of(run).at(first.start()).orElse(null);
     if (operation != null && operation.client() == first.from()) {
-      if (Operations.of(run).messages(operation).get(0).start() < first.start()) {
-        return "retries %s at %s".formatted(operation.text(Wording.LABEL_VALUE), whom);
+      long earlier =
+          Operations.of(run).messages(operation).stream()
+              .filter(
+                  sent ->
+                      sent.from() == first.from() && !sent.copy() && sent.start() < first.start())
+              .count();
+      if (earlier > 0) {
+        return "retries %s at %s (request %d)"
+            .formatted(operation.text(Wording.LABEL_VALUE), whom, earlier + 1);
       }
       return "sends %s to %s"
           .formatted(operation.call() == begins ? "it" : operation.text(Wording.LABEL_VALUE), whom);
@@ -241,14 +248,18 @@ record StepCaptions(Timeline run) {
     return switch (update.action()) {
       case SNAPSHOTS -> new Clause(who, "has a " + update.label());
       case REPLACES -> new Clause("", "at %s, %s".formatted(who, update.label()));
-      case COMMITS ->
-          new Clause(
-              who,
-              ServerTable.of(run).log().hasSlots()
-                  ? "learns that %s is chosen".formatted(entry)
-                  : update.label());
+      case COMMITS -> new Clause(who, commit(index, entry));
       default -> new Clause(who, update.label());
     };
+  }
+
+  /**
+   * A trace may show a commit only in the next request, after its client already has the result.
+   */
+  private String commit(int index, String entry) {
+    String verb = run.event(index) instanceof TraceEvent.Send ? "announces" : "learns";
+    return "%s that %s is %s"
+        .formatted(verb, entry, ServerTable.of(run).log().hasSlots() ? "chosen" : "committed");
   }
 
   private Clause operation(String client, ClientOperation operation, TraceEvent event) {
@@ -271,7 +282,7 @@ record StepCaptions(Timeline run) {
         .filter(cut -> cut.start() == index)
         .map(cut -> cut.words(run, any -> true))
         .findFirst()
-        .orElse("The network heals");
+        .orElse(Cut.after(index - 1, run).isEmpty() ? "All links work" : "The network heals");
   }
 
   /** The state right after an event, from which the steps start. */
