@@ -109,25 +109,28 @@ record Plan(
 
   /** The same plan for what stands upright on a page whose time runs down. */
   Plan upright() {
-    return copy(sketch.upright(), present, reveal);
+    return copy(sketch.upright(), view, present, reveal);
   }
 
   /** The same diagram, visible up to a step. */
   Plan revealing(Content.Reveal step) {
-    return copy(sketch, present, step);
+    // A phone may have room only for the end of a long diagram, and then follows the steps.
+    double x = view.x(Math.max(0, step.last()));
+    double pan = x < view.area().x() ? x - view.area().x() - view.area().width() / 2 : 0;
+    return copy(sketch, view.panned(pan), present, step);
   }
 
   /**
    * The plan for the nodes' state and the time, which are those of the step and not the verdict.
    */
   Plan atStep() {
-    return reveal == null ? this : copy(sketch, Math.max(0, reveal.last()), reveal);
+    return reveal == null ? this : copy(sketch, view, Math.max(0, reveal.last()), reveal);
   }
 
-  private Plan copy(Sketch target, int now, Content.@Nullable Reveal step) {
+  private Plan copy(Sketch target, Viewport viewport, int now, Content.@Nullable Reveal step) {
     return new Plan(
         target,
-        view,
+        viewport,
         labels,
         timeline,
         now,
