@@ -32,7 +32,7 @@ class SvgDiagramsTest {
         diagrams.story(Samples.brokenPromise(), Map.of("PaxosPeer.java", peer)).orElseThrow();
 
     assertThat(story)
-        .contains("p1 promises ballot 5", "PaxosPeer.java", "void &lt;b&gt;prepare&lt;/b&gt; () {")
+        .contains("p1 promised ballot 5", "PaxosPeer.java", "void &lt;b&gt;prepare&lt;/b&gt; () {")
         .doesNotContain("<script", "src=", "href", "<html", "\u202E", "\u0007");
   }
 
