@@ -56,7 +56,6 @@ public final class WindowBench implements Workload {
       Stopwatch opening = new Stopwatch();
       Timeline run = new Timeline(TraceFile.open(trace).trace());
       Diagram diagram = new Diagram(run, ImagePainter.measure());
-
       Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
       String what = String.format("opening %,d events", events);
       return List.of(

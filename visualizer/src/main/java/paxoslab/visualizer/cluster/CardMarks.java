@@ -108,7 +108,7 @@ final class CardMarks {
   private Map<String, String> summary(int lane, int event, int instance) {
     return event < 0 || run.isClient(lane)
         ? Map.of()
-        : Protocol.of(run).summary(event, event, lane, instance);
+        : Protocol.of(run).summary(event, lane, instance);
   }
 
   private void title(Card card, NodeState node, Box line) {

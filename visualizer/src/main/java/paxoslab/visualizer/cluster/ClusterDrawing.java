@@ -257,7 +257,6 @@ public final class ClusterDrawing {
   }
 
   private static void violation(Pen pen, ViolationText text, Box area) {
-
     double y = area.y() + LEADING / 2;
     for (ViolationText.Section section : text.sections()) {
       Font body = section.isCode() ? Font.code(15) : new Font(16, false);

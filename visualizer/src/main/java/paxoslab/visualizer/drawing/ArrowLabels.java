@@ -152,9 +152,7 @@ final class ArrowLabels extends Marks {
     boolean ballot =
         arrow.kind() == Kind.REQUEST
             && (arrow.phase() == Phase.PREPARE || arrow.phase() == Phase.ACCEPT);
-    return ballot && sketch.isDown() && plan.hasPresent()
-        ? timeline.laneName(arrow.from()) + ": "
-        : "";
+    return ballot && sketch.isDown() ? timeline.laneName(arrow.from()) + ": " : "";
   }
 
   /** Shorter labels for a message whose text has no room, the longest first. */
@@ -245,7 +243,7 @@ final class ArrowLabels extends Marks {
    */
   boolean explains(Arrow arrow) {
     boolean missed = isMissed(arrow) && (timeline.hasClients() || plan.isSlide());
-    return missed || timeline.bringsValue(arrow.start()) || plan.isBranch();
+    return missed || timeline.bringsValue(arrow.start());
   }
 
   /** True for a lost message that needs a label. A cross is enough for a peer's request. */

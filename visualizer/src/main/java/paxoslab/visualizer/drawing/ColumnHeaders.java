@@ -90,7 +90,7 @@ final class ColumnHeaders extends Marks {
     return "";
   }
 
-  void drawNames(double top) {
+  private void drawNames(double top) {
     Font font = page.font(view.laneHeight() < page.px(100) ? 16 : 20, true);
     for (int lane : view.lanes()) {
       Point head = new Point(view.y(lane), top + page.px(20));

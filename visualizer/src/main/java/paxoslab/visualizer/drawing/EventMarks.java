@@ -95,7 +95,7 @@ final class EventMarks extends Marks {
       sketch.head(at.plus(sketch.px(8), 0), 0, sketch.px(16), Arrow.Kind.REQUEST, text);
     } else if (e instanceof TraceEvent.Timeout
         || e instanceof TraceEvent.Deaf
-        || (plan.isBranch() && ServerTable.of(timeline).beginsElection(i))) {
+        || (plan.isWhatIf() && ServerTable.of(timeline).beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
     } else if ((e instanceof TraceEvent.Reply reply && reply.from() != reply.to())
         || (e instanceof TraceEvent.Disk && !plan.inShort(i).isEmpty())
@@ -246,7 +246,7 @@ final class EventMarks extends Marks {
       labels.near(List.of(above), fits, font, plan.inkAt(i, theme.muted()), rank);
     } else {
       boolean disc = evidence.contains(i) || plan.cited().contains(i);
-      boolean large = disc || e instanceof TraceEvent.Kill || (begins && plan.isBranch());
+      boolean large = disc || e instanceof TraceEvent.Kill || (begins && plan.isWhatIf());
       double sign = large ? Sizes.DISC : SIGN;
       sign = plan.hasBars() && timeline.isClient(lane) ? Sizes.BESIDE_BAR : sign;
       Side side = starts ? Side.LEFT : e instanceof TraceEvent.Restart ? Side.RIGHT : Side.MIDDLE;

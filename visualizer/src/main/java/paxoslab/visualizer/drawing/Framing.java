@@ -75,7 +75,8 @@ final class Framing {
       return Viewport.of(step.axis(), lanes, frame.scale(), 0, 0).without(others);
     }
     Viewport view = viewOfLanes(frame, lanes, present, content);
-    ShardHistory parts = !Plan.isBranch(content) ? ShardHistory.of(timeline).orElse(null) : null;
+    ShardHistory parts =
+        content instanceof Content.WhatIf ? null : ShardHistory.of(timeline).orElse(null);
     if (parts == null) {
       return view;
     }
@@ -123,7 +124,6 @@ final class Framing {
     if (timeline.size() > 0 && (ends || !view.shows(present))) {
       view = view.endingAt(present);
     }
-
     view = withoutIdleClients(view.panned(frame.pan()), placed);
     if (few != null) {
       view = view.without(Selection.of(timeline).idle(few));

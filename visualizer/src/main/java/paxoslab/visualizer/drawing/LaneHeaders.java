@@ -286,7 +286,7 @@ final class LaneHeaders extends Marks {
     double low = view.y(lane) + view.laneHeight() / 2 + sketch.px(BELOW_LANE);
     // The last lane ends with the diagram.
     double beyond = BELOW_LANE;
-    if (!plan.isBranch()) {
+    if (!plan.isWhatIf()) {
       beyond = plan.hasRuler() ? 0 : -4;
     }
     bottom = Math.min(low, view.area().bottom() + sketch.px(beyond));

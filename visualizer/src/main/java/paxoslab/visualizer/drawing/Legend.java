@@ -35,7 +35,7 @@ final class Legend extends Marks {
   private static final int NAMES = 4;
 
   private final List<Entry> entries = new ArrayList<>();
-  private final boolean inMargin = !plan.isBranch();
+  private final boolean inMargin = !plan.isWhatIf();
   private double unit;
 
   /**
@@ -83,7 +83,7 @@ final class Legend extends Marks {
         line(timeline.hasBallots() ? "phase 2, accept" : "accept", theme.phase(Phase.ACCEPT), 0);
       }
       if (decided) {
-        line(plan.isBranch() ? "decision" : "decided", theme.decided(), 0);
+        line(plan.isWhatIf() ? "decision" : "decided", theme.decided(), 0);
       }
     }
     if (seen.contains(Phase.FORGET)) {
@@ -106,7 +106,7 @@ final class Legend extends Marks {
     if (view.axis().pauses().stream().anyMatch(p -> !exact || PauseMarks.isDrawn(p, plan))) {
       sign("time passes", at -> PauseMarks.sign(sketch, at));
     }
-    if (plan.isBranch()) {
+    if (plan.isWhatIf()) {
       IntStream rings = IntStream.range(0, plan.present()).filter(plan::isKept);
       if (rings.anyMatch(ServerTable.of(timeline)::beginsElection)) {
         sign("timeout", at -> sketch.add(new Mark.Ring(at, 6 * unit, 2 * unit, theme.text())));

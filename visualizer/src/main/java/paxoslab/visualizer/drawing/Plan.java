@@ -271,7 +271,7 @@ record Plan(
 
   /** True where the picture shows the values of an object below the lanes. */
   boolean hasObject() {
-    return shown != null && !isBranch() && !isReplay() && hasBars() && hasObject(timeline);
+    return shown != null && !isWhatIf() && !isReplay() && hasBars() && hasObject(timeline);
   }
 
   /** True if a lecture stops at the step of an event. */
@@ -323,7 +323,7 @@ record Plan(
   boolean hasRuler() {
     double needed = Sizes.RULER + (hasObject() ? Sizes.OBJECT : 0);
     double room = sketch.frame().height() - view.area().bottom();
-    return !isBranch() && room >= sketch.px(needed) - 1;
+    return !isWhatIf() && room >= sketch.px(needed) - 1;
   }
 
   /**
@@ -355,17 +355,16 @@ record Plan(
     return hidesFuture() && index > present;
   }
 
-  /** False for a part of a story, and where somebody chooses how a run goes on. */
+  /** False for a page of steps, and where somebody chooses how a run goes on. */
   boolean hasPresent() {
-    boolean alike = content.marks() != null && content.marks().isEmpty() && !isSlide();
-    return !alike && !isWhatIf() && !isReplay();
+    return !isWhatIf() && !isReplay();
   }
 
   /** A message's label: with its instance, where a run has several. */
   String label(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     // Beside a value that "is chosen", the message that says so needs a name of its own.
-    boolean decides = isBranch() && label.kind() == MessageLabel.Kind.DECISION;
+    boolean decides = isWhatIf() && label.kind() == MessageLabel.Kind.DECISION;
     return instance(arrow) + (decides ? "decision " + label.value() : label.text());
   }
 
@@ -389,7 +388,7 @@ record Plan(
       return Acceptors.of(timeline).instance(about);
     }
     int recent = timeline.size() == 0 ? -1 : Acceptors.of(timeline).lastInstance(present);
-    return isBranch() ? Math.max(recent, Protocol.of(timeline).firstInstance()) : recent;
+    return isWhatIf() ? Math.max(recent, Protocol.of(timeline).firstInstance()) : recent;
   }
 
   /** The table beside the lanes. */
@@ -458,15 +457,7 @@ record Plan(
     return worded && content instanceof Content.Excerpt;
   }
 
-  /** True for a what-if or a comparison, where any message may matter, and margins have no room. */
-  boolean isBranch() {
-    return isBranch(content);
-  }
-
-  static boolean isBranch(Content content) {
-    return content instanceof Content.WhatIf;
-  }
-
+  /** True for a what-if, where any message may matter, and margins have no room. */
   boolean isWhatIf() {
     return content instanceof Content.WhatIf;
   }

@@ -25,7 +25,7 @@ record TableMoment(int index, String legendNote) {
     Timeline run = plan.timeline();
     int now = plan.present();
     TableMoment present = new TableMoment(now, "");
-    if (!plan.curtain().isOpen() || plan.isBranch()) {
+    if (!plan.curtain().isOpen() || plan.isWhatIf()) {
       return present;
     }
     BitSet kept = plan.content().events();

@@ -106,7 +106,6 @@ record HtmlExporter(
     // The id and the seed let a student repeat a test, and mean nothing to a class.
     boolean titled = lecture && !header.title().isBlank();
     String title = titled ? header.title() : timeline.title() + ", seed " + header.seed();
-
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escaped(title)),
@@ -120,7 +119,6 @@ record HtmlExporter(
             Map.entry("@KIND@", lecture ? "lecture" : runKind),
             Map.entry("@FACES@", SvgPainter.FACES),
             Map.entry("@INKS@", parts.inks.style(".dark{%s}.light{%s}\n")),
-
             // No student's text may close the script element.
             Map.entry(
                 "@PAGE@", GSON.toJson(data(parts, frames, whatIfs, links)).replace("<", "\\u003c")),

@@ -148,7 +148,6 @@ record Controls(LabPane window, RunFiles files) {
     }
     if (window.watches()) {
       window.player.pause();
-
       window.branches.toggle();
     }
   }

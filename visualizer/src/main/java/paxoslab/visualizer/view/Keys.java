@@ -104,10 +104,8 @@ final class Keys {
       case K -> window.cluster.slides::showCluster;
       case O -> controls::jump;
       case M -> window.notes::write;
-
       case P, PERIOD -> screens::togglePresent;
       case Q -> screens::toggleQuiz;
-
       default -> anywhere(key, window);
     };
   }

@@ -379,7 +379,6 @@ final class LabPane extends BorderPane implements Appearance, Opener.Target, Wha
       screens.togglePresent();
     } else if (branches.isOn()) {
       branches.toggle();
-
     } else if (screens.spotlight.lit() != null && !cluster.isShown()) {
       screens.spotlight.off();
     } else if (stage().filter(Stage::isFullScreen).isPresent()) {

@@ -63,7 +63,6 @@ final class Opener {
    *     lecture, or else for its violation
    */
   void open(Path path, int at) {
-
     stop();
     // A missing file isn't checked here, because reading it gives a better error.
     Reading started = new Reading(path, path.toFile().length(), at);
@@ -151,7 +150,6 @@ final class Opener {
 
   private void whole(Reading reading, TraceFile file, RunScreen screen) {
     wanted = null;
-
     int at = reading.at;
     boolean anywhere = at == TraceEvent.NONE;
     Timeline run = screen.timeline();

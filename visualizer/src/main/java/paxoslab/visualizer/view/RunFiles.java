@@ -96,7 +96,6 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
       window.say("can't write " + file + ": use a name that ends in " + ends);
       return;
     }
-
     int at = run.playhead().event().map(TraceEvent::id).orElse(TraceEvent.NONE);
     SnapshotOptions usual = SnapshotOptions.DEFAULT;
     SnapshotOptions options =

@@ -33,14 +33,19 @@ class DiagramLayoutTest {
 
   @Test
   void panningMovesAllEventsAndStopsAtTheEndsOfTheRun() {
-    DrawingOptions zoomed = FRAME.zoomed(4);
-    DiagramLayout still = diagram.layOut(zoomed, 0, Content.Run.PROOF);
-    DiagramLayout moved = diagram.layOut(zoomed.panned(200), 0, Content.Run.PROOF);
-    DiagramLayout end = diagram.layOut(zoomed.panned(1e6), 0, Content.Run.PROOF);
+    DiagramLayout still = panned(0);
+    DiagramLayout moved = panned(200);
+    DiagramLayout end = panned(1e6);
 
     assertThat(moved.x(5)).isCloseTo(still.x(5) - 200, within(0.01));
     assertThat(end.x(run.size() - 1)).isBetween(end.left(), end.right());
     assertThat(end.pan()).isCloseTo(still.x(5) - end.x(5), within(0.01));
-    assertThat(diagram.layOut(zoomed.panned(-200), 0, Content.Run.PROOF).pan()).isZero();
+    assertThat(panned(-200).pan()).isZero();
+  }
+
+  private DiagramLayout panned(double pixels) {
+    DrawingOptions zoomed =
+        new DrawingOptions(FRAME.width(), FRAME.height(), FRAME.theme(), FRAME.scale(), 4, pixels);
+    return diagram.layOut(zoomed, 0, Content.Run.PROOF);
   }
 }

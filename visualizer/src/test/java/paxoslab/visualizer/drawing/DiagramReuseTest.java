@@ -43,7 +43,7 @@ class DiagramReuseTest {
     measured.set(0);
 
     for (int x = 0; x < FRAME.width(); x += 40) {
-      diagram.eventAt(FRAME, 5, Content.Run.PROOF, x, 200);
+      diagram.layOut(FRAME, 5, Content.Run.PROOF).eventAt(x, 200);
     }
 
     assertThat(measured).hasValue(0);

@@ -226,8 +226,9 @@ class DiagramTest {
             .orElseThrow();
     double x = playhead.centre().x();
     double y = playhead.centre().y();
-    assertThat(diagram.eventAt(frame, FINDING, Content.Run.PROOF, x + 3, y - 4)).hasValue(FINDING);
-    assertThat(diagram.eventAt(frame, FINDING, Content.Run.PROOF, 5, 5)).isEmpty();
+    assertThat(diagram.layOut(frame, FINDING, Content.Run.PROOF).eventAt(x + 3, y - 4))
+        .hasValue(FINDING);
+    assertThat(diagram.layOut(frame, FINDING, Content.Run.PROOF).eventAt(5, 5)).isEmpty();
   }
 
   @Test

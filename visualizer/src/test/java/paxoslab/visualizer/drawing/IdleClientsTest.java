@@ -100,7 +100,8 @@ class IdleClientsTest {
               .orElseThrow();
       int found =
           diagram
-              .eventAt(FRAME, i, Content.Run.PROOF, here.centre().x(), here.centre().y())
+              .layOut(FRAME, i, Content.Run.PROOF)
+              .eventAt(here.centre().x(), here.centre().y())
               .orElseThrow();
       assertThat(run.lane(found)).as("at %d", i).isEqualTo(run.lane(i));
     }

@@ -129,9 +129,9 @@ class LongRunDrawingTest {
   void aPlaceOnTheBarsIsAnEventThere() {
     Diagram diagram = new Diagram(longer, MEASURE);
     DrawingOptions whole = FRAME.zoomed(diagram.zoom(FRAME, 0));
-    assertThat(diagram.eventAt(whole, 0, Content.Run.PROOF, 770, 300).getAsInt())
+    assertThat(diagram.layOut(whole, 0, Content.Run.PROOF).eventAt(770, 300).getAsInt())
         .isBetween(45_000, 55_000);
-    assertThat(diagram.eventAt(whole, 0, Content.Run.PROOF, 20, 300)).isEmpty();
+    assertThat(diagram.layOut(whole, 0, Content.Run.PROOF).eventAt(20, 300)).isEmpty();
   }
 
   /** The picture of a run in which a rule breaks at an event, as some others prove. */

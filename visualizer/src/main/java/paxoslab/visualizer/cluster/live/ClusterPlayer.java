@@ -44,7 +44,6 @@ public final class ClusterPlayer {
   private PreparedRun run;
   private Moment now;
   private double seen;
-
   private boolean playing;
   private double pauseAt = Double.POSITIVE_INFINITY;
 

@@ -41,10 +41,6 @@ public record DrawingOptions(
     return new DrawingOptions(width, height, theme, scale, other, pan);
   }
 
-  public DrawingOptions panned(double pixels) {
-    return new DrawingOptions(width, height, theme, scale, zoom, pixels);
-  }
-
   public DrawingOptions scaled(double by) {
     return new DrawingOptions(width, height, theme, scale * by, zoom, pan);
   }

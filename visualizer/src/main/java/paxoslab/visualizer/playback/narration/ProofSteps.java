@@ -152,7 +152,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
             () -> new FindingText(finding, timeline).forDiagram(new Captions(timeline).at(index)));
   }
 
-  boolean isMarked(List<Integer> step) {
+  private boolean isMarked(List<Integer> step) {
     return !(timeline.event(step.get(0)) instanceof TraceEvent.DeliverReply)
         && step.stream().anyMatch(i -> finding.marks().contains(timeline.event(i).id()));
   }

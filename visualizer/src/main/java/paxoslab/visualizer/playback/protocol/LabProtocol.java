@@ -189,7 +189,7 @@ final class LabProtocol extends Protocol {
   }
 
   @Override
-  public Map<String, String> summary(int index, int now, int lane, int instance) {
+  public Map<String, String> summary(int index, int lane, int instance) {
     Map<String, String> held = new LinkedHashMap<>();
     Roles.Role role = Roles.of(run).at(index, lane);
     if (role.number() >= 0) {

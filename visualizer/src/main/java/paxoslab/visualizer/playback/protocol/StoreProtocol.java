@@ -56,7 +56,7 @@ final class StoreProtocol extends PaxosProtocol {
   }
 
   @Override
-  public Map<String, String> summary(int index, int now, int lane, int instance) {
+  public Map<String, String> summary(int index, int lane, int instance) {
     Map<String, String> held = new LinkedHashMap<>();
     ServerStores stores = ServerStores.of(run);
     stores

@@ -267,7 +267,7 @@ public final class Selection {
     operations.all().forEach(one -> ServerStores.of(timeline).repeated(one).forEach(events::set));
     ObjectHistory.of(timeline).repeated().ifPresent(again -> events.set(again.from()));
     operations.at(focusEvents).stream().flatMapToInt(relevance::requests).forEach(events::set);
-    for (ClientOperation one : operations(timeline, focusEvents)) {
+    for (ClientOperation one : operations(focusEvents)) {
       IntStream.of(one.call(), one.result(), operations.chosenAt(one))
           .filter(index -> index >= one.call())
           .forEach(events::set);
@@ -279,8 +279,7 @@ public final class Selection {
    * The operations of the given events, plus those that wrote and overwrote the values which they
    * returned.
    */
-  public static List<ClientOperation> operations(
-      Timeline timeline, Collection<Integer> focusEvents) {
+  private List<ClientOperation> operations(Collection<Integer> focusEvents) {
     Set<ClientOperation> all = new LinkedHashSet<>();
     for (ClientOperation one : Operations.of(timeline).at(focusEvents)) {
       all.add(one);

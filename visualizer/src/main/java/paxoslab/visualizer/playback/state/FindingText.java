@@ -22,10 +22,6 @@ public record FindingText(Finding finding, Timeline timeline) {
     return forDiagram(Verdict.of(finding, timeline.trace()));
   }
 
-  public String sentence() {
-    return forDiagram(finding.text());
-  }
-
   /** The detail that the violation's text adds to the headline; "" if none. */
   public String reason() {
     return forDiagram(Verdict.detail(finding, timeline.trace()));

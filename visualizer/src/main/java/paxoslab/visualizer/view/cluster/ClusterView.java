@@ -55,9 +55,7 @@ public final class ClusterView extends BorderPane {
   private final CanvasView ring = new CanvasView("The servers and their messages");
   private final HeadlinePane headline = new HeadlinePane();
   private final KeyButtons keys = new KeyButtons(this::requestFocus);
-
   private final Label caveat = Styles.text("", "caveat");
-
   private final @Nullable CommandBar commandBar;
 
   private final AnimationTimer frames =
@@ -94,7 +92,6 @@ public final class ClusterView extends BorderPane {
     this.cards = new OpenCards(player, commands);
     this.fields = new FieldReader(player, run -> window.debugger(run, player));
     this.pointer = new RingPointer(player, commands, cards, this::update);
-
     this.commandBar =
         player.session().isEmpty() ? null : new CommandBar(player, commands, cards, keys, window);
     getStyleClass().add("cluster");

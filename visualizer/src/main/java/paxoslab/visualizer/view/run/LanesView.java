@@ -205,7 +205,7 @@ public final class LanesView extends CanvasView {
     return opened == null ? run.diagram() : opened;
   }
 
-  /** Draws a compared run or a what-if run, up to an event. */
+  /** Draws a what-if or a manual run, up to an event. */
   public void strip(RunScreen strip, int last, Content newContent) {
     run = strip;
     present = () -> last;
@@ -227,7 +227,7 @@ public final class LanesView extends CanvasView {
     boolean two = content instanceof Content.WhatIf whatIf && whatIf.layout().isOneOfTwoClusters();
     double lanes = two ? HALF : Math.max(STRIP, LANE * run.timeline().peerLanes().size());
     double needs = HIGH;
-    if (isBranch()) {
+    if (isWhatIf()) {
       needs = lanes;
     } else if (!whole) {
       // Idle clients are hidden, which usually leaves two and the object that they use.
@@ -241,7 +241,6 @@ public final class LanesView extends CanvasView {
       room = HAND;
     }
     double scale = Math.max(1, Math.min(most, Math.min(getHeight() / needs, getWidth() / room)));
-
     return new DrawingOptions(
         getWidth(),
         getHeight(),
@@ -276,11 +275,11 @@ public final class LanesView extends CanvasView {
 
   /** What is drawn. A page of steps can't be zoomed or unfolded, but the run can. */
   public Content content() {
-    boolean paged = !(content instanceof Content.Run) && !isBranch();
+    boolean paged = !(content instanceof Content.Run) && !isWhatIf();
     return paged && (zoom != 1 || opened != null) ? Content.Run.WHOLE : content;
   }
 
-  private boolean isBranch() {
+  private boolean isWhatIf() {
     return content instanceof Content.WhatIf;
   }
 
@@ -351,7 +350,7 @@ public final class LanesView extends CanvasView {
   private void point(double x, double y) {
     String words = words(x, y);
     hint(words);
-    setCursor(words == null || isBranch() ? null : Cursor.HAND);
+    setCursor(words == null || isWhatIf() ? null : Cursor.HAND);
     highlight(arrowAt(x, y).orElse(null));
   }
 

@@ -10,7 +10,6 @@ import paxoslab.visualizer.playback.Playhead;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
 import paxoslab.visualizer.playback.source.CourseHints;
-import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 
@@ -73,10 +72,5 @@ public record RunScreen(
 
   public String caption() {
     return captions().at(index());
-  }
-
-  /** The mapping from events to source lines. */
-  public EventLines places() {
-    return new EventLines(timeline);
   }
 }

@@ -59,7 +59,8 @@ final class CompareView extends BorderPane {
 
   private @Nullable RunScreen other;
 
-  private FirstDifference divergence = new FirstDifference(0, "", "");
+  /** The index of the first event at which they differ. */
+  private int divergence;
 
   /** The headline, and a summary of each run. The upper run is hidden if it has no summary. */
   record Texts(String heading, String detail, RunSummary upper, RunSummary lower) {
@@ -114,10 +115,10 @@ final class CompareView extends BorderPane {
   /** Shows the run that is open, and above it the run to compare it with, if that differs. */
   void show(RunScreen open, @Nullable RunScreen compared) {
     run = open;
-
-    divergence =
+    FirstDifference difference =
         FirstDifference.of((compared == null ? open : compared).timeline(), open.timeline());
-    other = divergence.same() ? null : compared;
+    divergence = difference.index();
+    other = difference.same() ? null : compared;
   }
 
   /** Shows the headline and summaries, with boxes for the choices or the proof steps. */
@@ -170,12 +171,7 @@ final class CompareView extends BorderPane {
             WhatIfDiagram.manualRunEvents(of.timeline()),
             summary.events(),
             new WhatIfLayout(
-                axis,
-                0,
-                -1,
-                choice,
-                WhatIfDiagram.fork(run.timeline(), divergence.index()),
-                steps)));
+                axis, 0, -1, choice, WhatIfDiagram.fork(run.timeline(), divergence), steps)));
   }
 
   /** Draws the run that a what-if choice leads to, or the run without it, with its steps. */
@@ -192,7 +188,7 @@ final class CompareView extends BorderPane {
    */
   private Axis axis(Timeline of, RunSummary summary, RunSummary other, WhatIfLayout.Choice choice) {
     Set<Integer> marked = new HashSet<>(summary.events());
-    other.events().stream().filter(index -> index < divergence.index()).forEach(marked::add);
+    other.events().stream().filter(index -> index < divergence).forEach(marked::add);
     return new Columns(of, WhatIfDiagram.manualRunEvents(of), marked, choice).axis();
   }
 

@@ -16,7 +16,6 @@ final class RunSummaryView extends VBox {
 
   void show(RunSummary summary) {
     getStyleClass().setAll("tale", "above", summary.hasViolation() ? "wrong" : "kept");
-
     getChildren().setAll(Styles.text(summary.title(), "heading"));
     if (!summary.verdict().isEmpty()) {
       getChildren().add(Boxes.verdict(summary, summary.verdict()));

@@ -41,7 +41,6 @@ final class WhatIfToolbar extends VBox {
   private final Branches branches;
   private final Button back;
   private final Button undo;
-
   private final MenuButton another = Styles.styled(new MenuButton(), "framed");
   private final MenuButton rules = Styles.styled(new MenuButton("Another rule…"), "framed");
 
@@ -60,7 +59,6 @@ final class WhatIfToolbar extends VBox {
     this.branches = branches;
     back = button("Back to the run", "Esc", branches::toggle);
     undo = button("Undo", "Ctrl+Z", branches::undo);
-
     fillWhenOpened(another, this::inFlightItems);
     fillWhenOpened(rules, this::otherRules);
     MenuButton more = Styles.styled(new MenuButton("More"), "framed");
@@ -127,7 +125,6 @@ final class WhatIfToolbar extends VBox {
     Styles.shown(rules, run.isManual() && branches.now().two() != null && !continues);
     undo.setText(run.isManual() ? "Undo" : "Choose again");
     Styles.shown(undo, run.parent().isPresent() || (asked == null && !run.isManual()));
-
     boolean more =
         moment.waiting().stream().anyMatch(m -> !m.equals(asked) && !m.isIrrelevantReply());
     Styles.shown(another, more);

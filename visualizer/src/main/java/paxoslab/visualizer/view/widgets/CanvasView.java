@@ -51,18 +51,17 @@ public class CanvasView extends StackPane {
 
   /** The current size and theme. */
   public DrawingOptions frame() {
-    Appearance window = window();
-    return new DrawingOptions(
-        getWidth(), getHeight(), window == null ? Theme.DARK : window.theme(), 1);
+    return new DrawingOptions(getWidth(), getHeight(), theme(), 1);
   }
 
-  /** The settings of the enclosing window; null if there is none. */
-  public final @Nullable Appearance window() {
-    Node node = this;
-    while (node != null && !(node instanceof Appearance)) {
-      node = node.getParent();
+  /** The theme of the enclosing window; dark if there is none. */
+  private Theme theme() {
+    for (Node node = this; node != null; node = node.getParent()) {
+      if (node instanceof Appearance window) {
+        return window.theme();
+      }
     }
-    return (Appearance) node;
+    return Theme.DARK;
   }
 
   @Override

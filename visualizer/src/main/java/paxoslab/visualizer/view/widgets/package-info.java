@@ -4,7 +4,7 @@
  * <p>Imports {@code solution}, {@code visualizer.branch}, {@code visualizer.drawing.canvas}.
  *
  * <pre>{@code
- * Label caption = Styles.label("", "caption");
+ * Label caption = Styles.label("", "quiet");
  * }</pre>
  */
 package paxoslab.visualizer.view.widgets;

@@ -124,7 +124,8 @@ class EvidenceTest {
     Timeline run = new Timeline(TraceFile.open(file).trace());
     String text = "get(\"b\") returned \"1\".";
     Finding finding = run.trace().findings().get(0).saying(text);
-    assertThat(new FindingText(finding, run).sentence()).endsWith("get(b) returned \"1\"");
+    assertThat(new FindingText(finding, run).forDiagram(finding.text()))
+        .endsWith("get(b) returned \"1\"");
   }
 
   @Test
