@@ -13,7 +13,7 @@ import paxoslab.trace.TraceEvent;
 /** Tracks each client's pending operation, and records its call and result in the trace. */
 final class Clients {
   private final Journal journal;
-  private final Map<Integer, Stimulus.Invoke> open = new HashMap<>();
+  private final Map<Integer, Stimulus.Invoke> pendingByClient = new HashMap<>();
   private Consumer<Completion> listener = completion -> {};
 
   Clients(Journal journal) {
@@ -21,29 +21,38 @@ final class Clients {
   }
 
   /** Sets the listener that receives each completed operation while the world runs. */
-  void listen(Consumer<Completion> next) {
-    listener = next;
+  void listen(Consumer<Completion> newListener) {
+    listener = newListener;
   }
 
   /** Records that a client begins an operation; returns the event's id. */
-  int asked(int client, Stimulus.Invoke what) {
-    Stimulus.Invoke before = open.put(client, what);
-    if (before != null) {
+  int asked(int client, Stimulus.Invoke operation) {
+    Stimulus.Invoke previous = pendingByClient.put(client, operation);
+    if (previous != null) {
       throw new IllegalStateException("a client does one thing at a time");
     }
     TraceEvent call =
         journal.write(
             (id, t) ->
                 new TraceEvent.Call(
-                    id, t, client, what.op(), what.call(), what.value(), what.key(), NONE));
+                    id,
+                    t,
+                    client,
+                    operation.op(),
+                    operation.call(),
+                    operation.value(),
+                    operation.key(),
+                    NONE));
     return call.id();
   }
 
-  void completed(int client, Effect.Completed done, int cause) {
-    Stimulus.Invoke what = Objects.requireNonNull(open.remove(client), "one thing at a time");
+  void completed(int client, Effect.Completed completion, int cause) {
+    Stimulus.Invoke operation =
+        Objects.requireNonNull(pendingByClient.remove(client), "one thing at a time");
     journal.write(
         (id, t) ->
-            TraceEvent.Result.ofStore(id, t, client, what.op(), what.call(), done.value(), cause));
-    listener.accept(new Completion(client, done.call(), done.value()));
+            TraceEvent.Result.ofStore(
+                id, t, client, operation.op(), operation.call(), completion.value(), cause));
+    listener.accept(new Completion(client, completion.call(), completion.value()));
   }
 }

@@ -3,35 +3,39 @@ package paxoslab.sim;
 import java.util.List;
 
 /**
- * The nodes' clocks, which show virtual time until the user makes a node time out early. Firing a
- * timer isn't enough for that, because most code then compares its deadline with the clock.
+ * Keeps each node's clock. A clock shows virtual time until the user forces its node to time out
+ * early, and is ahead from then on. Firing a timer early wouldn't be enough, because most code then
+ * compares its deadline with the clock.
  */
 final class Clocks {
   /** A node that only polls never acts, so its clock jumps by at most this much. */
-  private static final long LONGEST_JUMP_MICROS = 5_000_000;
+  private static final long MAX_JUMP_MICROS = 5_000_000;
 
   private final World world;
 
   /** By node: how far its clock is ahead of virtual time. */
-  private final long[] ahead;
+  private final long[] aheadMicros;
 
-  private int lastActive = -1;
+  /** The node that most recently {@linkplain #acted acted}, or -1. */
+  private int lastActiveNode = -1;
 
   Clocks(World world) {
     this.world = world;
-    this.ahead = new long[world.nodes()];
+    this.aheadMicros = new long[world.nodes()];
   }
 
   long now(int node) {
-    return world.now() + ahead[node];
+    return world.now() + aheadMicros[node];
   }
 
-  /** The node has sent a request, or has begun the disk write that precedes one. */
+  /** Records that the node has sent a request, or has begun the disk write that precedes one. */
   void acted(int node) {
-    lastActive = node;
+    lastActiveNode = node;
   }
 
-  /** See {@link World#timeOut}. */
+  /**
+   * Moves a node's clock forward from timer to timer until the node acts. No virtual time passes.
+   */
   void timeOut(int node) {
     if (world.dead[node]) {
       return;
@@ -41,15 +45,15 @@ final class Clocks {
       return;
     }
     world.noteTimingFault(node, "is made to time out");
-    long limit = ahead[node] + LONGEST_JUMP_MICROS;
-    lastActive = -1;
-    while (lastActive != node) {
+    long limit = aheadMicros[node] + MAX_JUMP_MICROS;
+    lastActiveNode = -1;
+    while (lastActiveNode != node) {
       List<Agenda.Due> timers = world.agenda.timersOf(node);
       long jump = timers.isEmpty() ? 0 : timers.get(0).time() - world.now();
-      if (jump <= 0 || ahead[node] + jump > limit) {
+      if (jump <= 0 || aheadMicros[node] + jump > limit) {
         return;
       }
-      ahead[node] += jump;
+      aheadMicros[node] += jump;
       world.agenda.advance(timers, jump);
       world.run(0);
     }

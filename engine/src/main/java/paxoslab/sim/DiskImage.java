@@ -9,26 +9,26 @@ import paxoslab.wire.Value;
 
 /** Models one peer's disk: the durable content, and the unsynced writes that a crash may lose. */
 public final class DiskImage {
-  /** A write, or with a null value a deletion; {@code event} is its id. */
+  /** A write, or a deletion if the value is null. {@code event} is the id of its trace event. */
   public record Write(int event, String name, @Nullable Value value) {}
 
   private final TreeMap<String, Value> durable = new TreeMap<>();
   private final List<Write> unsynced = new ArrayList<>();
-  private long written;
+  private long writeCount;
 
   public void write(Write write) {
     unsynced.add(write);
-    written++;
+    writeCount++;
   }
 
   /** The number of writes so far, which a sync that begins now will cover. */
   public long written() {
-    return written;
+    return writeCount;
   }
 
   /** The number of writes that are durable, or that a crash has lost. */
   long settled() {
-    return written - unsynced.size();
+    return writeCount - unsynced.size();
   }
 
   int atRisk() {
@@ -37,10 +37,10 @@ public final class DiskImage {
 
   /** Makes the run's first {@code upTo} writes durable. */
   public void synced(long upTo) {
-    keep((int) Math.max(0, upTo - settled()));
+    makeDurable((int) Math.max(0, upTo - settled()));
   }
 
-  private void keep(int count) {
+  private void makeDurable(int count) {
     List<Write> kept = unsynced.subList(0, count);
     for (Write write : kept) {
       if (write.value() == null) {
@@ -54,7 +54,7 @@ public final class DiskImage {
 
   /** Simulates a crash: keeps the first {@code kept} unsynced writes, and returns the lost ones. */
   List<Write> crash(int kept) {
-    keep(kept);
+    makeDurable(kept);
     List<Write> lost = List.copyOf(unsynced);
     unsynced.clear();
     return lost;

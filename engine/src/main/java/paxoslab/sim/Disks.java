@@ -14,33 +14,44 @@ import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
-/** Simulates the nodes' disks for any protocol: writes, syncs, and data loss in crashes. */
+/**
+ * Simulates the nodes' disks. A write becomes durable when a later sync ends, and a crash may lose
+ * the writes that aren't durable yet. A test can also inject slow syncs, random crashes after
+ * writes, and a crash at a chosen write. In the random choices, {@code u} is uniform in [0, 1).
+ */
 final class Disks {
-  /** Similar to a message's latency on a fast link, so that either can finish first. */
+  /** A sync takes about as long as a message on a fast link, so that either can finish first. */
   private static final long SYNC_MICROS = 2_000;
 
-  /** Several round trips, and far less than any timeout. */
+  /**
+   * How long a disk stalls before a planned crash: several round trips, but less than a timeout.
+   */
   private static final long STALL_MICROS = 10_000;
 
   private final World world;
   private final List<DiskImage> disks;
-  private final int[] crashes;
-  private final int[] writes;
-  private final int[] slowSyncs;
+
+  // By node: counters that give each random choice a unique key.
+  private final int[] crashCounts;
+  private final int[] writeCounts;
+  private final int[] syncCounts;
 
   /** By node: the time at which its latest sync ends. */
   private final long[] busyUntil;
 
-  /** Zero while all syncs are fast. */
-  private long longestSyncMicros;
+  /** The longest time that a slow sync takes; zero while all syncs are fast. */
+  private long maxSyncMicros;
 
-  /** The nodes that may crash soon after a write, how often, and for how long at most. */
-  private IntPredicate crashing = nobody -> false;
+  /** Selects the nodes that may crash soon after a write. */
+  private IntPredicate mayCrashAfterWrite = node -> false;
 
+  /** The probability that such a node crashes after any one write. */
   private double crashProbability;
-  private long mostDownMicros;
 
-  /** The crash point that the run is heading for, if any. */
+  /** The longest time until a node restarts after such a crash. */
+  private long maxDownMicros;
+
+  /** The stall that precedes the crash during {@link #crashAtWrite}; null at other times. */
   private @Nullable Stall stall;
 
   /** A disk that finishes no sync beyond its first {@code writes} writes. */
@@ -59,63 +70,71 @@ final class Disks {
     this.world = world;
     int nodes = world.dead.length;
     this.disks = Stream.generate(DiskImage::new).limit(nodes).toList();
-    this.crashes = new int[nodes];
-    this.writes = new int[nodes];
-    this.slowSyncs = new int[nodes];
+    this.crashCounts = new int[nodes];
+    this.writeCounts = new int[nodes];
+    this.syncCounts = new int[nodes];
     this.busyUntil = new long[nodes];
   }
 
-  void write(int node, Effect.DiskWrite w, int cause) {
+  void write(int node, Effect.DiskWrite write, int cause) {
     int event = world.journal.next();
-    world.journal.write(node, w, cause);
-    disks.get(node).write(new DiskImage.Write(event, w.name(), w.value()));
-    if (crashing.test(node)) {
-      mayCrash(node);
+    world.journal.write(node, write, cause);
+    disks.get(node).write(new DiskImage.Write(event, write.name(), write.value()));
+    if (mayCrashAfterWrite.test(node)) {
+      maybeScheduleCrash(node);
     }
   }
 
   /** See {@link World#crashAfterWrites}. */
-  void crashAfterWrites(IntPredicate who, double probability, long withinMicros) {
-    crashing = who;
+  void crashAfterWrites(IntPredicate nodes, double probability, long withinMicros) {
+    mayCrashAfterWrite = nodes;
     crashProbability = probability;
-    mostDownMicros = withinMicros;
+    maxDownMicros = withinMicros;
   }
 
   /** Randomly schedules a crash before, during or after the sync that makes a write durable. */
-  private void mayCrash(int node) {
-    String write = "-write/" + node + '/' + writes[node]++;
-    double share = crashProbability;
-    long after =
+  private void maybeScheduleCrash(int node) {
+    String keySuffix = "-write/" + node + '/' + writeCounts[node]++;
+    double probability = crashProbability;
+    // A choice of 0 means no crash, so the delay is stored plus one.
+    long crashAfterMicros =
         world.choices.drawn(
-            "crash" + write, u -> u < share ? 1 + (long) (u / share * 2 * SYNC_MICROS) : 0);
-    if (after > 0) {
-      long down = world.choices.drawn("down" + write, u -> 1 + (long) (u * mostDownMicros));
-      world.traffic.schedule(after - 1, new Agenda.Act(() -> world.lifetimes.crashFor(node, down)));
+            "crash" + keySuffix,
+            u -> u < probability ? 1 + (long) (u / probability * 2 * SYNC_MICROS) : 0);
+    if (crashAfterMicros > 0) {
+      long downMicros =
+          world.choices.drawn("down" + keySuffix, u -> 1 + (long) (u * maxDownMicros));
+      world.traffic.schedule(
+          crashAfterMicros - 1, new Agenda.Act(() -> world.lifetimes.crashFor(node, downMicros)));
     }
   }
 
-  void sync(int node, Effect.DiskSync s, int cause) {
+  void sync(int node, Effect.DiskSync sync, int cause) {
     int event = world.journal.next();
-    world.journal.write(node, s, cause);
+    world.journal.write(node, sync, cause);
     long upTo = disks.get(node).written();
-    long own = SYNC_MICROS + delay(node);
-    busyUntil[node] = Math.max(busyUntil[node], world.now() + own);
-    long micros = busyUntil[node] - world.now();
-    if (own > SYNC_MICROS) {
-      world.noteTimingFault(node, "has a slow disk: its sync takes " + VirtualTime.of(micros));
+    long syncMicros = SYNC_MICROS + drawExtraSyncMicros(node);
+    busyUntil[node] = Math.max(busyUntil[node], world.now() + syncMicros);
+    long microsUntilDone = busyUntil[node] - world.now();
+    if (syncMicros > SYNC_MICROS) {
+      world.noteTimingFault(
+          node, "has a slow disk: its sync takes " + VirtualTime.of(microsUntilDone));
     }
-    world.traffic.schedule(micros, new Agenda.DiskSynced(node, s.timer(), upTo, event));
+    world.traffic.schedule(microsUntilDone, new Agenda.DiskSynced(node, sync.timer(), upTo, event));
   }
 
   long written(int node) {
     return disks.get(node).written();
   }
 
-  /** See {@link World#crashAtWrite}. */
-  void crashAtWrite(int node, long writes, BooleanSupplier done, long atMostMicros) {
+  /**
+   * Crashes a node so that its disk keeps only its first {@code writes} writes. Before that, runs
+   * until a sync would save more than these, {@code done} holds, or the time is up.
+   */
+  void crashAtWrite(int node, long writes, BooleanSupplier done, long maxMicros) {
     Stall planned = new Stall(node, writes);
     stall = planned;
-    world.runUntil(() -> planned.began || done.getAsBoolean(), atMostMicros);
+    world.runUntil(() -> planned.began || done.getAsBoolean(), maxMicros);
     world.run(STALL_MICROS);
     stall = null;
     if (!world.loop.isStopped()) {
@@ -124,19 +143,19 @@ final class Disks {
   }
 
   /** See {@link World#slowSyncs}. */
-  void slowSyncs(long longestMicros) {
-    longestSyncMicros = longestMicros;
+  void slowSyncs(long maxMicros) {
+    maxSyncMicros = maxMicros;
   }
 
   /** Half of the syncs are slow, and most of these take much less than the longest time. */
-  private long delay(int node) {
-    if (longestSyncMicros <= SYNC_MICROS) {
+  private long drawExtraSyncMicros(int node) {
+    if (maxSyncMicros <= SYNC_MICROS) {
       return 0;
     }
-    long most = longestSyncMicros - SYNC_MICROS;
+    long maxExtraMicros = maxSyncMicros - SYNC_MICROS;
     return world.choices.drawn(
-        "slow-sync/" + node + '/' + slowSyncs[node]++,
-        u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (2 * u - 1) * most));
+        "slow-sync/" + node + '/' + syncCounts[node]++,
+        u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (2 * u - 1) * maxExtraMicros));
   }
 
   boolean hasUnsyncedWrites(int node) {
@@ -144,27 +163,28 @@ final class Disks {
   }
 
   /** Completes a sync and returns its stimulus; null if the peer has crashed meanwhile. */
-  @Nullable PendingStimulus synced(Agenda.DiskSynced s) {
-    if (world.dead[s.peer()] || world.lifetimes.isOfEarlierLife(s.peer(), s.sync())) {
+  @Nullable PendingStimulus synced(Agenda.DiskSynced sync) {
+    if (world.dead[sync.peer()] || world.lifetimes.isOfEarlierLife(sync.peer(), sync.sync())) {
       return null;
-    } else if (stall != null && stall.node == s.peer() && s.upTo() > stall.writes) {
+    } else if (stall != null && stall.node == sync.peer() && sync.upTo() > stall.writes) {
       stall.began = true;
       return null;
     }
-    disks.get(s.peer()).synced(s.upTo());
-    TraceEvent event = event(s.peer(), DiskOp.SYNCED, null, null, s.sync());
-    return new PendingStimulus(s.peer(), new Stimulus.TimerFired(s.timer()), event.id());
+    disks.get(sync.peer()).synced(sync.upTo());
+    TraceEvent event =
+        recordEvent(sync.peer(), DiskOp.SYNCED, /* name= */ null, /* value= */ null, sync.sync());
+    return new PendingStimulus(sync.peer(), new Stimulus.TimerFired(sync.timer()), event.id());
   }
 
   /** Randomly chooses how many unsynced writes survive a crash now; by default none. */
   int survivingWrites(int node) {
-    int atRisk = disks.get(node).atRisk();
-    String key = "disk/" + node + '/' + crashes[node]++;
-    if (atRisk == 0) {
+    int unsynced = disks.get(node).atRisk();
+    String key = "disk/" + node + '/' + crashCounts[node]++;
+    if (unsynced == 0) {
       return 0;
     }
     // Half of the crashes lose all unsynced writes, because that exposes most bugs.
-    return (int) world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (atRisk + 1)));
+    return (int) world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (unsynced + 1)));
   }
 
   /** Drops the unsynced writes, except for the first {@code kept}. */
@@ -172,7 +192,7 @@ final class Disks {
     DiskImage disk = disks.get(node);
     busyUntil[node] = 0;
     for (DiskImage.Write lost : disk.crash(Math.min(kept, disk.atRisk()))) {
-      event(node, DiskOp.LOST, lost.name(), lost.value(), lost.event());
+      recordEvent(node, DiskOp.LOST, lost.name(), lost.value(), lost.event());
     }
   }
 
@@ -181,7 +201,7 @@ final class Disks {
     return disks.get(node).content();
   }
 
-  private TraceEvent event(
+  private TraceEvent recordEvent(
       int node, DiskOp op, @Nullable String name, @Nullable Value value, int cause) {
     return world.journal.write(
         (id, t) -> new TraceEvent.Disk(id, t, node, op, name, value, cause, null));

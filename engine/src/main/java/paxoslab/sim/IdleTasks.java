@@ -20,9 +20,10 @@ import paxoslab.host.Stimulus;
  * notice. So this applies only to runs that take {@link Shortcut#LONG_SLEEPS}, and a failure must
  * be confirmed by a run without it.
  *
- * <p>With {@link Shortcut#LATE_TICKS}, a polling loop makes up for its missed ticks at the end of a
- * lengthened sleep, so it acts late by at most that sleep. Once a task has acted late, only such
- * loops sleep longer, and for at most half of the time that their peer has been idle.
+ * <p>A <em>tick</em> is one sleep of a polling loop, of at least {@link Limits#MIN_TICK_MICROS}.
+ * With {@link Shortcut#LATE_TICKS}, the loop runs all the ticks that it missed when a lengthened
+ * sleep ends, so it acts late by at most that sleep. Once any task has acted late, only ticks are
+ * lengthened, to at most half of the time that their peer has been idle.
  */
 final class IdleTasks {
   /** Idle wake-ups in a run before sleeps are lengthened; fewer cost too little to matter. */
@@ -35,64 +36,70 @@ final class IdleTasks {
    * The shortest sleep that may be lengthened. Faster polling is a bug, which the run's event limit
    * reports.
    */
-  private static final long SHORTEST_MICROS = 1_000;
+  private static final long MIN_SLEEP_MICROS = 1_000;
 
   /**
    * The longest lengthened sleep. It is short enough that a task that counts its wake-ups still
    * finishes in tests that wait minutes.
    */
-  private static final long LONGEST_MICROS = 500_000;
+  private static final long MAX_SLEEP_MICROS = 500_000;
 
-  /** The idle ticks that don't count against the limits on events: five loops of 10 ms. */
+  /** How many idle ticks are exempt from the limits on events: enough for five loops of 10 ms. */
   private static final int MAX_FREE_TICKS_PER_NODE_SECOND = 500;
 
-  /** The same for a whole run, whose events must fit into memory. */
+  /** The most exempt ticks in a whole run, whose events must fit into memory. */
   private static final int MAX_FREE_TICKS = 4_000_000;
 
   /** A sleep that lasts longer than its task asked for. */
-  private record LongSleep(Agenda.TimerRings ring, long since, long asked, long length) {}
+  private record LongSleep(
+      Agenda.TimerRings ring, long startMicros, long requestedMicros, long actualMicros) {}
 
   private final World world;
 
   /** By peer and timer: the number of consecutive idle wake-ups of its task. */
-  private final List<Map<Integer, Integer>> wakes = new ArrayList<>();
+  private final List<Map<Integer, Integer>> idleWakeCounts = new ArrayList<>();
 
   /** The lengthened sleeps, by peer and timer. */
-  private final List<Map<Integer, LongSleep>> sleeps = new ArrayList<>();
+  private final List<Map<Integer, LongSleep>> longSleeps = new ArrayList<>();
 
   /** By peer: the time of its latest turn that wasn't idle. */
   private final long[] idleSince;
 
-  private int wakesOfRun;
+  private int totalIdleWakes;
   private int freeTicks;
+
+  /** True once the run has taken {@link Shortcut#LATE_TICKS}. */
   private boolean makesUpTicks;
-  private boolean allowed;
-  private boolean noticed;
+
+  /** True once the run has taken {@link Shortcut#LONG_SLEEPS}. */
+  private boolean mayLengthenSleeps;
+
+  private boolean taskActedLate;
 
   IdleTasks(World world) {
     this.world = world;
     this.idleSince = new long[world.nodes()];
     for (int node = 0; node < world.nodes(); node++) {
-      wakes.add(new HashMap<>());
-      sleeps.add(new LinkedHashMap<>());
+      idleWakeCounts.add(new HashMap<>());
+      longSleeps.add(new LinkedHashMap<>());
     }
   }
 
   /** True if a task acted after a lengthened sleep, so the delay may have changed the run. */
   boolean wasNoticed() {
-    return noticed;
+    return taskActedLate;
   }
 
-  /** See {@link World#freeTicks}. */
+  /** The number of idle ticks so far that are exempt from the limits on events. */
   int freeTicks() {
     return freeTicks;
   }
 
   /** The stimulus for a timer that runs out now. */
   Stimulus stimulusFor(Agenda.TimerRings ring) {
-    LongSleep sleep = makesUpTicks ? sleeps.get(ring.peer()).get(ring.timer()) : null;
-    if (sleep != null && isTick(sleep.asked)) {
-      return new Stimulus.LateTick(ring.timer(), sleep.length - sleep.asked);
+    LongSleep sleep = makesUpTicks ? longSleeps.get(ring.peer()).get(ring.timer()) : null;
+    if (sleep != null && isTick(sleep.requestedMicros)) {
+      return new Stimulus.LateTick(ring.timer(), sleep.actualMicros - sleep.requestedMicros);
     }
     return new Stimulus.TimerFired(ring.timer());
   }
@@ -119,17 +126,17 @@ final class IdleTasks {
   }
 
   private boolean onWakeUp(int peer, int timer, List<Effect> effects, int cause) {
-    Integer before = wakes.get(peer).remove(timer);
-    boolean late = sleeps.get(peer).remove(timer) != null;
+    Integer earlierWakes = idleWakeCounts.get(peer).remove(timer);
+    boolean wokeLate = longSleeps.get(peer).remove(timer) != null;
     if (effects.size() == 1
         && effects.get(0) instanceof Effect.SetTimer next
-        && next.micros() >= SHORTEST_MICROS) {
+        && next.micros() >= MIN_SLEEP_MICROS) {
       if (isTick(next.micros()) && freeTicks < allowedFreeTicks()) {
         freeTicks++;
       }
-      return sleepsLonger(peer, next, before == null ? 1 : before + 1, cause);
+      return tryLengthenSleep(peer, next, earlierWakes == null ? 1 : earlierWakes + 1, cause);
     }
-    noticed |= late;
+    taskActedLate |= wokeLate;
     wakeOnTime(peer);
     return false;
   }
@@ -139,52 +146,57 @@ final class IdleTasks {
     return Math.min(MAX_FREE_TICKS, seconds * world.nodes() * MAX_FREE_TICKS_PER_NODE_SECOND);
   }
 
-  private boolean sleepsLonger(int peer, Effect.SetTimer timer, int inARow, int cause) {
-    wakes.get(peer).put(timer.timer(), inARow);
-    if (++wakesOfRun == MIN_IDLE_WAKES_PER_RUN) {
-      allowed = world.choices.take(Shortcut.LONG_SLEEPS);
+  private boolean tryLengthenSleep(
+      int peer, Effect.SetTimer timer, int consecutiveWakes, int cause) {
+    idleWakeCounts.get(peer).put(timer.timer(), consecutiveWakes);
+    if (++totalIdleWakes == MIN_IDLE_WAKES_PER_RUN) {
+      mayLengthenSleeps = world.choices.take(Shortcut.LONG_SLEEPS);
     }
-    long asked = timer.micros();
-    if (!allowed || inARow < MIN_IDLE_WAKES_PER_TASK) {
+    long requestedMicros = timer.micros();
+    if (!mayLengthenSleeps || consecutiveWakes < MIN_IDLE_WAKES_PER_TASK) {
       return false;
     }
-    if (!makesUpTicks && isTick(asked)) {
+    if (!makesUpTicks && isTick(requestedMicros)) {
       makesUpTicks = world.choices.take(Shortcut.LATE_TICKS);
     }
-    long length = maxLength(peer, asked) / asked * asked;
-    if (length <= asked) {
+    long actualMicros = maxSleepMicros(peer, requestedMicros) / requestedMicros * requestedMicros;
+    if (actualMicros <= requestedMicros) {
       return false;
     }
     var ring = new Agenda.TimerRings(peer, timer.timer(), cause, world.lifetimes.born(peer));
-    sleeps.get(peer).put(timer.timer(), new LongSleep(ring, world.now(), asked, length));
-    world.traffic.schedule(length, ring);
+    longSleeps
+        .get(peer)
+        .put(timer.timer(), new LongSleep(ring, world.now(), requestedMicros, actualMicros));
+    world.traffic.schedule(actualMicros, ring);
     return true;
   }
 
-  private long maxLength(int peer, long asked) {
-    if (!noticed) {
-      return LONGEST_MICROS;
-    } else if (makesUpTicks && isTick(asked)) {
-      return Math.min(LONGEST_MICROS, (world.now() - idleSince[peer]) / 2);
+  private long maxSleepMicros(int peer, long requestedMicros) {
+    if (!taskActedLate) {
+      return MAX_SLEEP_MICROS;
+    } else if (makesUpTicks && isTick(requestedMicros)) {
+      return Math.min(MAX_SLEEP_MICROS, (world.now() - idleSince[peer]) / 2);
     }
-    return asked;
+    return requestedMicros;
   }
 
   /** Reschedules the peer's lengthened sleeps to each task's next regular wake-up. */
   private void wakeOnTime(int peer) {
     idleSince[peer] = world.now();
-    Map<Integer, LongSleep> its = sleeps.get(peer);
-    if (its.isEmpty()) {
+    Map<Integer, LongSleep> peerSleeps = longSleeps.get(peer);
+    if (peerSleeps.isEmpty()) {
       return;
     }
     world.agenda.removeIf(
         item ->
             item instanceof Agenda.TimerRings ring
-                && its.containsKey(ring.timer())
-                && its.get(ring.timer()).ring == ring);
-    for (LongSleep sleep : its.values()) {
-      world.traffic.schedule(sleep.asked - (world.now() - sleep.since) % sleep.asked, sleep.ring);
+                && peerSleeps.containsKey(ring.timer())
+                && peerSleeps.get(ring.timer()).ring == ring);
+    for (LongSleep sleep : peerSleeps.values()) {
+      world.traffic.schedule(
+          sleep.requestedMicros - (world.now() - sleep.startMicros) % sleep.requestedMicros,
+          sleep.ring);
     }
-    its.clear();
+    peerSleeps.clear();
   }
 }

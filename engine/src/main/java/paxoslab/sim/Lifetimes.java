@@ -9,19 +9,19 @@ final class Lifetimes {
   private final World world;
 
   /** By node: the event of its latest restart, or NONE. */
-  private final int[] born;
+  private final int[] latestRestart;
 
   /** By node: the crash event after which it will restart automatically, or NONE. */
   private final int[] latestCrash;
 
   Lifetimes(World world) {
     this.world = world;
-    this.born = new int[world.nodes()];
-    Arrays.fill(born, TraceEvent.NONE);
-    this.latestCrash = born.clone();
+    this.latestRestart = new int[world.nodes()];
+    Arrays.fill(latestRestart, TraceEvent.NONE);
+    this.latestCrash = latestRestart.clone();
   }
 
-  /** See {@link World#kill}. */
+  /** Stops a peer, and cancels its automatic restart. */
   void kill(int peer) {
     cancelRestart(peer);
     if (!world.dead[peer]) {
@@ -32,29 +32,33 @@ final class Lifetimes {
     }
   }
 
-  /** See {@link World#crash}. */
-  void crash(int peer, int kept) {
+  /**
+   * Stops a peer without warning. Of its unsynced writes, only the first {@code keptWrites}
+   * survive.
+   */
+  void crash(int peer, int keptWrites) {
     cancelRestart(peer);
     if (!world.dead[peer]) {
       TraceEvent crash = world.journal.write((id, t) -> new TraceEvent.Kill(id, t, peer));
       world.loop.tell(peer, new Stimulus.Crash(), crash.id());
       world.dead[peer] = true;
       world.pauses.crashed(peer);
-      world.disks.crash(peer, kept);
+      world.disks.crash(peer, keptWrites);
       world.knowledge.lost(peer);
     }
   }
 
-  /** See {@link World#restart}. */
+  /** Constructs a dead peer again, with the durable content of its disk. */
   void restart(int peer) {
     if (world.dead[peer]) {
       world.disks.crash(peer, 0); // A killed peer also loses unsynced writes.
-      TraceEvent birth = world.journal.write((id, t) -> new TraceEvent.Restart(id, t, peer, false));
+      TraceEvent restart =
+          world.journal.write((id, t) -> new TraceEvent.Restart(id, t, peer, false));
       world.dead[peer] = false;
-      born[peer] = birth.id();
+      latestRestart[peer] = restart.id();
       cancelRestart(peer);
       world.loop.tell(
-          peer, new Stimulus.Restart(world.disk(peer), world.knowledge.watched()), birth.id());
+          peer, new Stimulus.Restart(world.disk(peer), world.knowledge.watched()), restart.id());
     }
   }
 
@@ -64,12 +68,12 @@ final class Lifetimes {
       int crash = world.journal.next();
       crash(peer, world.disks.survivingWrites(peer));
       latestCrash[peer] = crash;
-      // Unless the scenario has restarted it already, and it is down for another reason.
-      world.at(world.now() + downMicros, () -> restartAfter(peer, crash));
+      // The restart is cancelled if the test restarts, kills or crashes the peer in the meantime.
+      world.at(world.now() + downMicros, () -> restartUnlessCancelled(peer, crash));
     }
   }
 
-  private void restartAfter(int peer, int crash) {
+  private void restartUnlessCancelled(int peer, int crash) {
     if (latestCrash[peer] == crash) {
       restart(peer);
     }
@@ -82,11 +86,11 @@ final class Lifetimes {
 
   /** The event of the node's latest restart, or NONE. */
   int born(int node) {
-    return born[node];
+    return latestRestart[node];
   }
 
   /** True if the event precedes the node's latest restart. */
   boolean isOfEarlierLife(int node, int event) {
-    return event < born[node];
+    return event < latestRestart[node];
   }
 }

@@ -8,14 +8,19 @@ import paxoslab.trace.Choice;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
-/** Lists, for each message of a run, the {@linkplain Choices choice} that would drop it. */
+/**
+ * Lists, for each message of a recorded run, the key of the {@linkplain Choices choice} that would
+ * drop it in a replay. The shrinker and the visualizer use these keys to vary the run.
+ */
 public final class Losses {
   private Losses() {}
 
   /**
    * A message that a replay could drop.
    *
-   * @param key the choice that drops it
+   * @param event the id of the event that sent it
+   * @param key the key of the choice that drops it
+   * @param from the sender
    */
   public record Loss(int event, String key, int from) {
     /** The key of the choice that sets this message's latency. */
@@ -35,15 +40,18 @@ public final class Losses {
     RunIndex run = new RunIndex(events);
     List<Loss> losses = new ArrayList<>();
     for (TraceEvent event : events) {
-      Message m = null;
-      if (event instanceof TraceEvent.Send s) {
-        m = Message.of(false, s.from(), s.to(), s.msg());
-      } else if (event instanceof TraceEvent.Reply r) {
-        m = run.request(r).map(s -> Message.of(true, r.from(), r.to(), s.msg())).orElse(null);
+      Message message = null;
+      if (event instanceof TraceEvent.Send send) {
+        message = Message.of(false, send.from(), send.to(), send.msg());
+      } else if (event instanceof TraceEvent.Reply reply) {
+        message =
+            run.request(reply)
+                .map(send -> Message.of(true, reply.from(), reply.to(), send.msg()))
+                .orElse(null);
       }
-      if (m != null && m.from() != m.to()) {
-        String key = Choices.key(Choices.LOST, occurrences.number(m));
-        losses.add(new Loss(event.id(), key, m.from()));
+      if (message != null && message.from() != message.to()) {
+        String key = Choices.key(Choices.LOST, occurrences.number(message));
+        losses.add(new Loss(event.id(), key, message.from()));
       }
     }
     return losses;

@@ -9,23 +9,24 @@ import paxoslab.trace.VirtualTime;
  */
 final class Pauses {
   /** A resumed process reads its connections in any order, within this time. */
-  private static final long LONGEST_LAG_MICROS = 5_000;
+  private static final long MAX_LAG_MICROS = 5_000;
 
   private final World world;
 
   /** By node: the time at which it resumes. */
-  private final long[] until;
+  private final long[] resumeTimes;
 
   /** By node and sender: how long after resuming it reads that sender's messages. */
   private final long[][] lag;
 
-  private final int[] pauses;
+  /** By node: the number of its pauses, which gives each random choice a unique key. */
+  private final int[] pauseCounts;
 
   Pauses(World world) {
     this.world = world;
-    this.until = new long[world.nodes()];
+    this.resumeTimes = new long[world.nodes()];
     this.lag = new long[world.nodes()][world.nodes()];
-    this.pauses = new int[world.nodes()];
+    this.pauseCounts = new int[world.nodes()];
   }
 
   /** See {@link World#pause}. */
@@ -34,40 +35,41 @@ final class Pauses {
       return;
     }
     long end = world.now() + micros;
-    until[node] = end;
-    String key = "resume/" + node + '/' + pauses[node]++ + '/';
+    resumeTimes[node] = end;
+    String key = "resume/" + node + '/' + pauseCounts[node]++ + '/';
     Arrays.setAll(lag[node], from -> from == node ? 0 : drawLag(key + from));
     world.noteTimingFault(node, "is paused for " + VirtualTime.of(micros));
     world.at(
         end,
         () -> {
-          if (until[node] == end) {
+          if (resumeTimes[node] == end) {
             world.noteTimingFault(node, "resumes");
           }
         });
   }
 
   private long drawLag(String key) {
-    return world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * LONGEST_LAG_MICROS));
+    return world.choices.drawn(key, u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * MAX_LAG_MICROS));
   }
 
   boolean isPaused(int node) {
-    return world.now() < until[node];
+    return world.now() < resumeTimes[node];
   }
 
   /** A crash ends the pause, so the node isn't paused when it restarts. */
   void crashed(int node) {
-    until[node] = 0;
+    resumeTimes[node] = 0;
   }
 
-  /** True if the item is for a paused node; it is then due again when the node resumes. */
+  /** If the item's node is paused, reschedules the item for when it resumes and returns true. */
   boolean postpones(Agenda.Item item) {
     int node = item.peer();
     if (!isPaused(node) || item instanceof Agenda.Act) {
       return false;
     }
-    long later = item instanceof Agenda.Arrival a ? lag[node][a.message().from()] : 0;
-    world.traffic.schedule(until[node] - world.now() + later, item);
+    long lagMicros =
+        item instanceof Agenda.Arrival arrival ? lag[node][arrival.message().from()] : 0;
+    world.traffic.schedule(resumeTimes[node] - world.now() + lagMicros, item);
     return true;
   }
 }

@@ -13,12 +13,14 @@ import paxoslab.trace.TraceEvent;
  */
 public record PeerFault(int peer, Effect.Fault fault, int at) {
   /**
-   * An exception belongs to the event that began its {@linkplain paxoslab.host.Host turn}, because
-   * whatever the peer sent or wrote since then has succeeded.
+   * Creates the error for a {@linkplain paxoslab.host.Host turn}. An exception is attributed to the
+   * event that began the turn, because everything that the peer sent or wrote since then succeeded.
+   * Any other error is attributed to the latest event.
    */
-  static PeerFault inTurn(int peer, Effect.Fault fault, int began, int latest) {
+  static PeerFault inTurn(int peer, Effect.Fault fault, int turnCause, int latestEvent) {
     boolean thrown = fault.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
-    return new PeerFault(peer, fault, thrown && began != TraceEvent.NONE ? began : latest);
+    return new PeerFault(
+        peer, fault, thrown && turnCause != TraceEvent.NONE ? turnCause : latestEvent);
   }
 
   /** The error for a peer that keeps running while no virtual time passes. */

@@ -6,11 +6,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds messages in flight until a {@link Picker} selects them for delivery. */
 final class PendingMessages {
-  private record Waiting(long since, Agenda.Arrival arrival) {}
+  private record Waiting(long sentAt, Agenda.Arrival arrival) {}
 
   private final Picker picker;
   private final Choices choices;
   private final List<Waiting> waiting = new ArrayList<>();
+
+  /** The messages of {@link #waiting} as the picker sees them, in the same order. */
   private final List<Picker.MessageInFlight> candidates = new ArrayList<>();
 
   PendingMessages(Picker picker, Choices choices) {
@@ -19,10 +21,11 @@ final class PendingMessages {
   }
 
   void add(long now, Agenda.Arrival arrival) {
-    Message m = arrival.message();
+    Message message = arrival.message();
     waiting.add(new Waiting(now, arrival));
     candidates.add(
-        new Picker.MessageInFlight(m.reply(), m.from(), m.to(), m.request(), arrival.sent().id()));
+        new Picker.MessageInFlight(
+            message.reply(), message.from(), message.to(), message.request(), arrival.sent().id()));
   }
 
   boolean isEmpty() {
@@ -43,18 +46,18 @@ final class PendingMessages {
     }
     candidates.remove(index);
     Waiting picked = waiting.remove(index);
-    record(picked, now + 1 - picked.since());
+    recordLatency(picked, now + 1 - picked.sentAt());
     return picked.arrival();
   }
 
   /** Records that the messages still waiting never arrive. */
   void giveUp() {
-    waiting.forEach(w -> record(w, Latency.NEVER_MICROS));
+    waiting.forEach(message -> recordLatency(message, Latency.NEVER_MICROS));
     waiting.clear();
     candidates.clear();
   }
 
-  private void record(Waiting message, long micros) {
+  private void recordLatency(Waiting message, long micros) {
     choices.recordLatency(message.arrival().message(), micros);
   }
 }

@@ -19,21 +19,22 @@ import paxoslab.trace.TraceEvent.Send;
  */
 public final class RequestLoops {
   /** Events before loop detection begins; shorter runs cost too little to matter. */
-  private static final int EVENTS_OF_A_RUN = 3_000;
+  private static final int MIN_RUN_EVENTS = 3_000;
 
   /** Consecutive repetitions before replies are delayed. */
-  private static final int REPEATS = 100;
+  private static final int MIN_REPEATS = 100;
 
   /** A caller that pauses for longer causes too few events to matter. */
-  private static final long LONGEST_PAUSE_MICROS = 10_000;
+  private static final long MAX_PAUSE_MICROS = 10_000;
 
   /** A call with a delayed reply takes at most this long, so it doesn't time out. */
-  private static final long LONGEST_CALL_MICROS = Header.RPC_TIMEOUT_MICROS / 2;
+  private static final long MAX_CALL_MICROS = Header.RPC_TIMEOUT_MICROS / 2;
 
+  /** A loop's age is divided by this to give the delay of its next reply. */
   private static final int AGE_PER_DELAY = 10;
 
   /** A request and its reply are each sent and delivered. */
-  private static final int EVENTS_OF_A_CALL = 4;
+  private static final int EVENTS_PER_CALL = 4;
 
   /** Bounds the memory of a run whose requests all differ. */
   private static final int MAX_LOOPS = 20_000;
@@ -44,11 +45,11 @@ public final class RequestLoops {
   private static final class Loop {
     private @Nullable Record reply;
     private int repeats;
-    private long began;
-    private Agenda.@Nullable Rpc last;
+    private long startTime;
+    private Agenda.@Nullable Rpc lastCall;
 
     /** When the latest reply left, after its delay. */
-    private long answered;
+    private long lastReplyTime;
 
     /** True if replies themselves cause the next request, so that calls may overlap. */
     private boolean chained;
@@ -56,21 +57,22 @@ public final class RequestLoops {
     /** The time from the previous request to this one, without the delay; 0 if it is no repeat. */
     long period(Agenda.Rpc call) {
       chained |= call.period > 0;
-      long pause = call.sent.t() - answered;
+      long pause = call.sent.t() - lastReplyTime;
       // A request that didn't wait for the last reply isn't slowed by delaying that reply.
-      return chained || last == null || pause <= 0 || pause > LONGEST_PAUSE_MICROS
+      return chained || lastCall == null || pause <= 0 || pause > MAX_PAUSE_MICROS
           ? call.period
-          : call.sent.t() - last.sent.t() - last.delay;
+          : call.sent.t() - lastCall.sent.t() - lastCall.delay;
     }
 
-    void count(boolean repeat, Reply now) {
-      boolean recent = now.t() - answered <= Header.RPC_TIMEOUT_MICROS;
-      if (now.msg().equals(reply) && (repeat || (chained && recent))) {
-        repeats += repeat ? 1 : 0;
+    /** Counts a repetition if the reply is the same as before; otherwise the loop starts over. */
+    void recordReply(boolean isRepeat, Reply newReply) {
+      boolean recent = newReply.t() - lastReplyTime <= Header.RPC_TIMEOUT_MICROS;
+      if (newReply.msg().equals(reply) && (isRepeat || (chained && recent))) {
+        repeats += isRepeat ? 1 : 0;
       } else {
-        reply = now.msg();
+        reply = newReply.msg();
         repeats = 0;
-        began = now.t();
+        startTime = newReply.t();
       }
     }
   }
@@ -79,13 +81,21 @@ public final class RequestLoops {
   private final Map<Call, Loop> loops = new HashMap<>();
 
   /** By node: the latest request of a loop. */
-  private final Map<Integer, Send> latest = new HashMap<>();
+  private final Map<Integer, Send> latestRequests = new HashMap<>();
 
-  private Agenda.@Nullable Rpc answered;
-  private int answeredAt;
+  /** The call whose reply arrived most recently. */
+  private Agenda.@Nullable Rpc lastAnsweredCall;
+
+  /** The id of the event at which that reply arrived. */
+  private int lastReplyEvent;
+
+  /** True once the run has taken {@link Shortcut#SLOW_LOOPS}. */
   private boolean slowed;
-  private long skipped;
-  private long skippedByPeers;
+
+  /** The calls that would have been made during the delays, including those of clients. */
+  private long skippedCalls;
+
+  private long skippedPeerCalls;
 
   RequestLoops(World world) {
     this.world = world;
@@ -93,42 +103,42 @@ public final class RequestLoops {
 
   /** The calls between peers that delays have saved so far. */
   long skippedCalls() {
-    return skippedByPeers;
+    return skippedPeerCalls;
   }
 
   /** The events that delays have saved so far, at least. */
   public long skippedEvents() {
-    return EVENTS_OF_A_CALL * skipped;
+    return EVENTS_PER_CALL * skippedCalls;
   }
 
   /** A request of a node's loop that is still running. */
   public Optional<Send> running(int node) {
-    return Optional.ofNullable(latest.get(node))
+    return Optional.ofNullable(latestRequests.get(node))
         .filter(send -> world.now() - send.t() < Header.RPC_TIMEOUT_MICROS);
   }
 
   /** Records that a call's reply reaches the caller in this event. */
   void answered(Agenda.Rpc call, int event) {
-    answered = call;
-    answeredAt = event;
+    lastAnsweredCall = call;
+    lastReplyEvent = event;
   }
 
-  /** Checks whether a new call repeats the one whose reply has just arrived. */
+  /** Sets a new call's period if it repeats the call whose reply has just arrived. */
   void sent(Agenda.Rpc call) {
     Send send = call.sent;
-    Agenda.Rpc before = answered;
-    if (before != null
-        && world.journal.withoutOutput(send.id()) >= EVENTS_OF_A_RUN
-        && send.cause() == answeredAt
-        && send.to() == before.sent.to()
-        && send.msg().equals(before.sent.msg())) {
-      call.period = send.t() - before.sent.t() - before.delay;
+    Agenda.Rpc previous = lastAnsweredCall;
+    if (previous != null
+        && world.journal.withoutOutput(send.id()) >= MIN_RUN_EVENTS
+        && send.cause() == lastReplyEvent
+        && send.to() == previous.sent.to()
+        && send.msg().equals(previous.sent.msg())) {
+      call.period = send.t() - previous.sent.t() - previous.delay;
     }
   }
 
   /** Records a reply to another node; returns its additional delay in microseconds. */
   long delay(Agenda.Rpc call, Reply reply) {
-    if (world.journal.withoutOutput(reply.id()) < EVENTS_OF_A_RUN) {
+    if (world.journal.withoutOutput(reply.id()) < MIN_RUN_EVENTS) {
       return 0;
     } else if (loops.size() == MAX_LOOPS) {
       loops.clear();
@@ -138,19 +148,20 @@ public final class RequestLoops {
         loops.computeIfAbsent(
             new Call(request.from(), request.to(), request.msg()), any -> new Loop());
     long period = loop.period(call);
-    loop.count(period > 0, reply);
-    long calls = 0;
-    if (period > 0 && loop.repeats >= REPEATS) {
-      latest.put(request.from(), request);
+    loop.recordReply(period > 0, reply);
+    long callsToSkip = 0;
+    if (period > 0 && loop.repeats >= MIN_REPEATS) {
+      latestRequests.put(request.from(), request);
       slowed = slowed || world.choices.take(Shortcut.SLOW_LOOPS);
-      long most = Math.max(0, LONGEST_CALL_MICROS - (reply.t() - request.t()));
-      calls = slowed ? Math.min(most, (reply.t() - loop.began) / AGE_PER_DELAY) / period : 0;
+      long maxDelay = Math.max(0, MAX_CALL_MICROS - (reply.t() - request.t()));
+      callsToSkip =
+          slowed ? Math.min(maxDelay, (reply.t() - loop.startTime) / AGE_PER_DELAY) / period : 0;
     }
-    skipped += calls;
-    skippedByPeers += world.traffic.isRemoteCall(request) ? calls : 0;
-    call.delay = calls * period;
-    loop.last = call;
-    loop.answered = reply.t() + call.delay;
+    skippedCalls += callsToSkip;
+    skippedPeerCalls += world.traffic.isRemoteCall(request) ? callsToSkip : 0;
+    call.delay = callsToSkip * period;
+    loop.lastCall = call;
+    loop.lastReplyTime = reply.t() + call.delay;
     return call.delay;
   }
 }

@@ -15,49 +15,91 @@ import paxoslab.sim.Traffic.PendingStimulus;
 import paxoslab.trace.TraceEvent;
 
 /**
- * The simulator's event loop: delivers each event to its host, and applies the resulting effects.
+ * The simulator's event loop, which decides what happens next and advances virtual time.
+ *
+ * <p>A <em>stimulus</em> is an input to a node, such as a message, a timer or a call by the test.
+ * The node's {@link Host} handles it in a <em>turn</em>, which takes no virtual time and returns
+ * <em>effects</em>, such as messages to send. The world's {@link paxoslab.host.Stage} runs the
+ * turns one at a time: it calls {@link #next} before each turn, and {@link #ended} after it.
+ *
+ * <p>A <em>step</em> is one call of {@link #runUntil}, with which a test lets time pass. During a
+ * step, the loop repeatedly does the first of these that applies:
+ *
+ * <ol>
+ *   <li>Deliver the oldest immediate stimulus, that is, one that bypasses the network and the
+ *       clock.
+ *   <li>Run the next planned action, which is a call that the test has deferred. If the previous
+ *       one has a follow-up, run that first.
+ *   <li>End the step, if its condition holds or nothing is due by its deadline. In the second case,
+ *       time advances to the deadline. Each live peer then gets one more turn, in which it reports
+ *       its state for the test to read.
+ *   <li>Take the earliest item from the {@link Agenda}, advance the time to it, and dispatch it.
+ * </ol>
+ *
+ * <p>Peers are the servers, which have the lowest node indexes. The remaining nodes are clients.
  */
 final class RunLoop implements Conductor {
-  /**
-   * The longest allowed causal chain of events at one virtual time; a longer one is a busy loop.
-   */
-  private static final int LONGEST_CHAIN = 100_000;
+  /** A longer chain of items that cause each other while no time passes counts as a busy loop. */
+  private static final int MAX_CHAIN_LENGTH = 100_000;
 
   private final World world;
 
-  private final ArrayDeque<PendingStimulus> immediate = new ArrayDeque<>();
+  /** The stimuli to deliver before anything else happens, oldest first. */
+  private final ArrayDeque<PendingStimulus> immediateStimuli = new ArrayDeque<>();
 
-  private @Nullable Runnable then;
+  /** The calls that the test has deferred, to save a thread switch for each of them. */
+  private final ArrayDeque<Runnable> plannedActions = new ArrayDeque<>();
 
-  /** The test's actions that have not run yet. */
-  private final ArrayDeque<Runnable> planned = new ArrayDeque<>();
+  /** The rest of the current planned action, which runs once its stimulus has been delivered. */
+  private @Nullable Runnable followUp;
 
-  private long limit;
-  private BooleanSupplier until = () -> false;
+  /** The virtual time, in microseconds, at which the current step ends at the latest. */
+  private long deadline;
 
-  private Stimulus.Scope scope = Stimulus.Scope.STEP;
-  private boolean asks; // query the peers when this step ends
-  private boolean reached; // the step ended because its condition held
+  /** The loop takes no more items from the agenda once this holds. */
+  private BooleanSupplier endCondition = () -> false;
 
+  /** How much of their state the peers report at the end of a step. */
+  private Stimulus.Scope queryScope = Stimulus.Scope.STEP;
+
+  /** True from the start of a step until the peers are asked to report their state. */
+  private boolean queryPending;
+
+  /** True if the latest step ended because its condition held, rather than at its deadline. */
+  private boolean conditionWasMet;
+
+  /** True inside {@link #next} and {@link #ended}, whose callbacks must not re-enter the loop. */
   private boolean busy;
-  private int peer;
-  private int cause = TraceEvent.NONE;
-  private Stimulus stimulus = new Stimulus.Created();
+
+  /** The node that has the current turn. */
+  private int turnNode;
+
+  /** The id of the event that caused the current turn, or NONE. */
+  private int turnCause = TraceEvent.NONE;
+
+  /** The stimulus that the current turn handles. */
+  private Stimulus turnStimulus = new Stimulus.Created();
+
+  /** True once the whole run has ended, after which no turn begins. */
   private boolean stopped;
+
+  /** The error in a node's code that ended the run, if there was one. */
   private @Nullable PeerFault fault;
-  private Consumer<RecordedStimulus> listener = heard -> {};
+
+  /** Receives each stimulus just before its node does. */
+  private Consumer<RecordedStimulus> listener = stimulus -> {};
 
   RunLoop(World world) {
     this.world = world;
   }
 
   /** Sets how much of the peers' state is queried at the end of each step from now on. */
-  void asks(Stimulus.Scope next) {
-    scope = next;
+  void asks(Stimulus.Scope scope) {
+    queryScope = scope;
   }
 
-  void listen(Consumer<RecordedStimulus> to) {
-    listener = to;
+  void listen(Consumer<RecordedStimulus> newListener) {
+    listener = newListener;
   }
 
   /** Ends the run: nothing more happens. */
@@ -71,10 +113,10 @@ final class RunLoop implements Conductor {
 
   /** True if no node is about to receive a stimulus. */
   boolean isEmpty() {
-    return immediate.isEmpty();
+    return immediateStimuli.isEmpty();
   }
 
-  /** True during a node's {@linkplain Host turn}, or while the loop searches for the next event. */
+  /** True while the loop chooses the next turn, or applies the effects of a turn. */
   boolean isBusy() {
     return busy;
   }
@@ -83,93 +125,95 @@ final class RunLoop implements Conductor {
     return fault;
   }
 
-  /** Gives a node a stimulus now, or, while other nodes have their turns, after them. */
+  /** Delivers a stimulus now. If the loop is busy, queues it as an immediate stimulus instead. */
   void tell(int node, Stimulus stimulus, int causedBy) {
-    immediate.add(new PendingStimulus(node, stimulus, causedBy));
+    immediateStimuli.add(new PendingStimulus(node, stimulus, causedBy));
     tellNow();
   }
 
   /** Queues an action to run once no immediate stimulus is pending. */
   void plan(Runnable action) {
-    planned.add(action);
+    plannedActions.add(action);
   }
 
   /** Queues a stimulus as part of a planned action, and runs {@code next} after its delivery. */
   void tellPlanned(int node, Stimulus stimulus, int causedBy, Runnable next) {
-    immediate.add(new PendingStimulus(node, stimulus, causedBy));
-    then = next;
+    immediateStimuli.add(new PendingStimulus(node, stimulus, causedBy));
+    followUp = next;
   }
 
   /** Gives every live peer a stimulus; {@code Created} goes to clients too. */
   void tellAll(Stimulus stimulus) {
-    addForAll(stimulus);
+    enqueueForAll(stimulus);
     tellNow();
   }
 
-  private void addForAll(Stimulus stimulus) {
-    int whom = stimulus instanceof Stimulus.Created ? world.hosts.size() : world.peers;
-    for (int node = 0; node < whom; node++) {
+  private void enqueueForAll(Stimulus stimulus) {
+    int recipients = stimulus instanceof Stimulus.Created ? world.hosts.size() : world.peers;
+    for (int node = 0; node < recipients; node++) {
       if (!world.dead[node]) {
-        immediate.add(new PendingStimulus(node, stimulus, TraceEvent.NONE));
+        immediateStimuli.add(new PendingStimulus(node, stimulus, TraceEvent.NONE));
       }
     }
   }
 
-  /** Delivers all immediate stimuli, unless the loop is already running. */
+  /** Delivers the immediate stimuli and runs the planned actions, unless the loop is busy. */
   void tellNow() {
     if (!busy) {
-      BooleanSupplier outer = until;
-      until = immediate::isEmpty;
+      BooleanSupplier outerCondition = endCondition;
+      endCondition = immediateStimuli::isEmpty;
       world.stage.run(this);
-      until = outer;
+      endCondition = outerCondition;
     }
   }
 
-  boolean runUntil(BooleanSupplier condition, long atMostMicros) {
-    limit = Math.addExact(world.journal.now(), atMostMicros);
-    until = condition;
-    asks = true;
-    reached = false;
+  /** Runs one step of at most {@code maxMicros}, and returns whether the condition was met. */
+  boolean runUntil(BooleanSupplier condition, long maxMicros) {
+    deadline = Math.addExact(world.journal.now(), maxMicros);
+    endCondition = condition;
+    queryPending = true;
+    conditionWasMet = false;
     world.stage.run(this);
-    asks = false;
-    return reached || condition.getAsBoolean();
+    queryPending = false;
+    return conditionWasMet || condition.getAsBoolean();
   }
 
+  /** Returns the next turn, or null to hand control back to the test. */
   @Override
   public @Nullable Cue next() {
     busy = true;
     try {
       while (!stopped) {
-        PendingStimulus first = immediate.poll();
+        PendingStimulus first = immediateStimuli.poll();
         if (first != null) {
-          return cue(first);
+          return beginTurn(first);
         }
-        Runnable action = then != null ? then : planned.poll();
+        Runnable action = followUp != null ? followUp : plannedActions.poll();
         if (action != null) {
-          then = null;
+          followUp = null;
           action.run();
           continue;
         }
-        boolean conditionHolds = until.getAsBoolean();
+        boolean conditionHolds = endCondition.getAsBoolean();
         Agenda.Due due = conditionHolds ? null : world.agenda.peek(world.journal.now());
-        if (due == null || due.time() > limit) {
-          if (!asks) {
+        if (due == null || due.time() > deadline) {
+          if (!queryPending) {
             return null;
           }
-          askAtEnd(conditionHolds);
+          endStep(conditionHolds);
           continue;
         }
         world.agenda.take(due);
         world.journal.now(due.time());
         world.traffic.chain(due.chain());
-        if (due.chain() > LONGEST_CHAIN) {
+        if (due.chain() > MAX_CHAIN_LENGTH) {
           fault = PeerFault.timeStandsStill(due.item().peer(), world.journal.latest());
           stopped = true;
           return null;
         }
-        PendingStimulus pending = happen(due.item());
+        PendingStimulus pending = dispatch(due.item());
         if (pending != null) {
-          return cue(pending);
+          return beginTurn(pending);
         }
       }
       return null;
@@ -178,39 +222,45 @@ final class RunLoop implements Conductor {
     }
   }
 
-  /** Ends the step by querying the peers' current state, in the same run of the stage. */
-  private void askAtEnd(boolean conditionHolds) {
-    asks = false;
-    reached = conditionHolds;
-    until = immediate::isEmpty;
+  /** Queues the queries of the peers' state, and makes the loop pause once they are answered. */
+  private void endStep(boolean conditionHolds) {
+    queryPending = false;
+    conditionWasMet = conditionHolds;
+    endCondition = immediateStimuli::isEmpty;
     if (!conditionHolds) {
-      world.journal.now(limit);
+      world.journal.now(deadline);
     }
-    addForAll(new Stimulus.Ask(scope));
+    enqueueForAll(new Stimulus.Ask(queryScope));
   }
 
-  private Cue cue(PendingStimulus pending) {
-    peer = pending.peer();
-    cause = pending.cause();
-    stimulus = pending.stimulus();
-    long clock = world.clocks.now(peer);
-    listener.accept(new RecordedStimulus(peer, clock, pending.stimulus(), cause));
+  /** Remembers whose turn begins, and notifies the listener and the debugger's breakpoint. */
+  private Cue beginTurn(PendingStimulus pending) {
+    turnNode = pending.peer();
+    turnCause = pending.cause();
+    turnStimulus = pending.stimulus();
+    long clock = world.clocks.now(turnNode);
+    listener.accept(new RecordedStimulus(turnNode, clock, pending.stimulus(), turnCause));
     TurnBreakpoint breakpoint = world.stage.breakpoint();
     if (breakpoint != null) {
-      int position = cause == TraceEvent.NONE ? cause : world.journal.withoutOutput(cause);
-      breakpoint.turnBegins(peer, position, world.journal.now());
+      int position =
+          turnCause == TraceEvent.NONE ? turnCause : world.journal.withoutOutput(turnCause);
+      breakpoint.turnBegins(turnNode, position, world.journal.now());
     }
-    return new Cue(world.hosts.get(peer), clock, pending.stimulus());
+    return new Cue(world.hosts.get(turnNode), clock, pending.stimulus());
   }
 
+  /** Applies the effects of the turn that has just ended, in their order. */
   @Override
   public void ended(Host host, List<Effect> effects) {
-    // A listener to an effect may send a node a stimulus; its turn comes later.
+    // Applying an effect may call back into the test, whose stimuli must wait until this is done.
     busy = true;
     try {
-      boolean idle = world.idle.setsTimer(peer, stimulus, Effect.withoutOutput(effects), cause);
+      // If a task only woke and slept again, IdleTasks may schedule a longer sleep. Then only the
+      // turn's output remains to be applied.
+      boolean sleepLengthened =
+          world.idle.setsTimer(turnNode, turnStimulus, Effect.withoutOutput(effects), turnCause);
       for (Effect effect : effects) {
-        if (!idle || effect instanceof Effect.LogLine) {
+        if (!sleepLengthened || effect instanceof Effect.LogLine) {
           apply(effect);
         }
       }
@@ -220,44 +270,47 @@ final class RunLoop implements Conductor {
   }
 
   private void apply(Effect effect) {
-    int who = peer;
-    int why = cause;
-    if (effect instanceof Effect.SendRequest s) {
-      world.clocks.acted(who);
-      world.traffic.send(who, s, why);
-    } else if (effect instanceof Effect.SendReply r) {
-      world.traffic.reply(who, r);
-    } else if (effect instanceof Effect.SetTimer t) {
+    int node = turnNode;
+    int cause = turnCause;
+    if (effect instanceof Effect.SendRequest request) {
+      world.clocks.acted(node);
+      world.traffic.send(node, request, cause);
+    } else if (effect instanceof Effect.SendReply reply) {
+      world.traffic.reply(node, reply);
+    } else if (effect instanceof Effect.SetTimer timer) {
       world.traffic.schedule(
-          t.micros(), new Agenda.TimerRings(who, t.timer(), why, world.lifetimes.born(who)));
-    } else if (effect instanceof Effect.DiskWrite w) {
-      world.clocks.acted(who);
-      world.disks.write(who, w, why);
-    } else if (effect instanceof Effect.DiskSync s) {
-      world.disks.sync(who, s, why);
-    } else if (effect instanceof Effect.Completed c) {
-      world.clients.completed(who, c, why);
-    } else if (effect instanceof Effect.Fault f && fault == null) {
-      fault = PeerFault.inTurn(who, f, why, world.journal.latest());
+          timer.micros(),
+          new Agenda.TimerRings(node, timer.timer(), cause, world.lifetimes.born(node)));
+    } else if (effect instanceof Effect.DiskWrite write) {
+      world.clocks.acted(node);
+      world.disks.write(node, write, cause);
+    } else if (effect instanceof Effect.DiskSync sync) {
+      world.disks.sync(node, sync, cause);
+    } else if (effect instanceof Effect.Completed completed) {
+      world.clients.completed(node, completed, cause);
+    } else if (effect instanceof Effect.Fault error && fault == null) {
+      fault = PeerFault.inTurn(node, error, cause, world.journal.latest());
       stopped = true;
     } else {
-      world.journal.write(who, effect, why);
-      world.knowledge.heard(who, effect);
+      world.journal.write(node, effect, cause);
+      world.knowledge.heard(node, effect);
     }
   }
 
-  private @Nullable PendingStimulus happen(Agenda.Item item) {
+  /**
+   * Processes an item that is due. Returns the stimulus that it causes, or null if there is none.
+   */
+  private @Nullable PendingStimulus dispatch(Agenda.Item item) {
     if (world.pauses.postpones(item)) {
       return null;
-    } else if (item instanceof Agenda.Arrival a) {
-      return world.traffic.arrive(a);
-    } else if (item instanceof Agenda.CallExpires c) {
-      return world.traffic.expire(c.rpc());
-    } else if (item instanceof Agenda.TimerRings t) {
-      return world.traffic.ring(t);
-    }
-    if (item instanceof Agenda.DiskSynced s) {
-      return world.disks.synced(s);
+    } else if (item instanceof Agenda.Arrival arrival) {
+      return world.traffic.arrive(arrival);
+    } else if (item instanceof Agenda.CallExpires expiry) {
+      return world.traffic.expire(expiry.rpc());
+    } else if (item instanceof Agenda.TimerRings timer) {
+      return world.traffic.ring(timer);
+    } else if (item instanceof Agenda.DiskSynced sync) {
+      return world.disks.synced(sync);
     }
     ((Agenda.Act) item).action().run();
     return null;

@@ -22,20 +22,22 @@ final class ScriptedHost implements Host {
   /** By call number: the listener for the reply. */
   private final Map<Integer, Consumer<Record>> listeners = new HashMap<>();
 
-  private Function<Request<?>, @Nullable Record> answers;
-  private int calls;
+  /** Returns the reply to a request, or null to send none. */
+  private Function<Request<?>, @Nullable Record> handler;
 
-  ScriptedHost(Function<Request<?>, @Nullable Record> answers) {
-    this.answers = answers;
+  private int nextCall;
+
+  ScriptedHost(Function<Request<?>, @Nullable Record> handler) {
+    this.handler = handler;
   }
 
-  void answerBy(Function<Request<?>, @Nullable Record> others) {
-    answers = others;
+  void answerBy(Function<Request<?>, @Nullable Record> newHandler) {
+    handler = newHandler;
   }
 
   /** Creates the effect that sends a request; the listener receives the reply, if one arrives. */
   Effect.SendRequest call(int to, Request<?> request, Consumer<Record> listener) {
-    int call = calls++;
+    int call = nextCall++;
     listeners.put(call, listener);
     return new Effect.SendRequest(call, to, request, TraceEvent.PLAYED);
   }
@@ -43,7 +45,7 @@ final class ScriptedHost implements Host {
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Deliver arrived) {
-      Record reply = answers.apply(arrived.request());
+      Record reply = handler.apply(arrived.request());
       if (reply != null) {
         effects.add(new Effect.SendReply(arrived.delivery(), reply, TraceEvent.PLAYED));
       }
@@ -52,8 +54,8 @@ final class ScriptedHost implements Host {
       if (listener != null) {
         listener.accept(arrived.reply());
       }
-    } else if (stimulus instanceof Stimulus.NoReply none) {
-      listeners.remove(none.call());
+    } else if (stimulus instanceof Stimulus.NoReply timeout) {
+      listeners.remove(timeout.call());
     }
   }
 
@@ -64,9 +66,9 @@ final class ScriptedHost implements Host {
 
   @Override
   public List<Effect> end() {
-    List<Effect> all = List.copyOf(effects);
+    List<Effect> turnEffects = List.copyOf(effects);
     effects.clear();
-    return all;
+    return turnEffects;
   }
 
   @Override

@@ -11,7 +11,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 
-/** A peer's disk, and what a crash leaves of it. */
+/** Tests which writes to a peer's disk survive a crash. */
 class DisksTest {
   private static final Duration SYNC = Duration.ofMillis(2);
 
@@ -81,7 +81,7 @@ class DisksTest {
   }
 
   @Test
-  void keepsWhatWasSynced() {
+  void crashKeepsSyncedWrites() {
     try (Rig rig = rig()) {
       rig.start(0, 0, "x").run(SYNC).start(0, 1, "y");
       crash(rig);
@@ -95,7 +95,7 @@ class DisksTest {
   }
 
   @Test
-  void losesAllIfTheSyncHasNotEnded() {
+  void crashDuringASyncLosesItsWrites() {
     try (Rig rig = rig()) {
       rig.start(0, 0, "x").run(SYNC.minusNanos(1_000));
       crash(rig);
@@ -126,7 +126,7 @@ class DisksTest {
   }
 
   @Test
-  void tasksAndTimersEndWithTheirLife() {
+  void crashEndsTasksAndTimers() {
     try (Rig rig = rig()) {
       rig.start(0, 0, "x").run(SYNC);
       crash(rig);
@@ -137,7 +137,7 @@ class DisksTest {
   }
 
   @Test
-  void repliesToAnEarlierLifeNeverArrive() {
+  void repliesToRequestsFromBeforeARestartAreDropped() {
     Solution asking =
         PeerSource.peer(
             """
@@ -153,7 +153,7 @@ class DisksTest {
       rig.start(0, 0, "x");
       crash(rig);
       rig.run(Duration.ofSeconds(5));
-      // The request was under way already.
+      // The request was already in flight.
       assertThat(rig.logs()).containsExactly("asked");
       assertThat(rig.events(TraceEvent.Drop.class))
           .extracting(TraceEvent.Drop::why)
@@ -162,7 +162,7 @@ class DisksTest {
   }
 
   @Test
-  void peerThatIsKilledWhileItIsDownForATimeStaysDown() {
+  void killingACrashedPeerCancelsItsRestart() {
     try (Rig rig = rig()) {
       rig.world().lifetimes.crashFor(0, 1_000);
       rig.world().lifetimes.crashFor(1, 1_000);
@@ -174,7 +174,7 @@ class DisksTest {
   }
 
   @Test
-  void randomCrashKeepsABeginningOfTheWritesAndRepeats() {
+  void randomCrashesKeepSomeUnsyncedWritesAndCanBeReplayed() {
     Solution steady =
         PeerSource.peer(
             """

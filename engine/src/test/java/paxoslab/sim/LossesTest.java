@@ -47,7 +47,7 @@ class LossesTest {
   }
 
   @Test
-  void aMessageCanBeLostOnItsWay() {
+  void choiceCanDropAMessageInFlight() {
     Rig first = play(new Rig(3, PEER, 4));
     TraceEvent.Deliver arrival = firstBetweenPeers(first);
     Rig again = with(first, new Choice(loss(first, arrival).key(), 501));
@@ -59,7 +59,7 @@ class LossesTest {
   }
 
   @Test
-  void aMessageCanTakeATimeOfItsOwn() {
+  void choiceCanSetTheLatencyOfOneMessage() {
     Rig first = play(new Rig(3, PEER, 4));
     TraceEvent.Deliver arrival = firstBetweenPeers(first);
     Rig again = with(first, new Choice(loss(first, arrival).timeKey(), 1_700_000));
@@ -70,7 +70,7 @@ class LossesTest {
   }
 
   @Test
-  void aMessageThatTheNetworkWouldLoseCanArriveAllTheSame() {
+  void choiceCanDeliverAMessageThatTheNetworkWouldDrop() {
     Rig first = play(new Rig(3, PEER, 4));
     TraceEvent.Drop lost =
         first.events(TraceEvent.Drop.class).stream()
@@ -87,7 +87,7 @@ class LossesTest {
   }
 
   @Test
-  void fromATimeOnMessagesWaitButThoseWithATimeOfTheirOwn() {
+  void heldMessagesArriveOnlyIfAChoiceSetsTheirLatency() {
     Rig first = play(new Rig(3, PEER, 4));
     TraceEvent.Send chosen =
         first.events(TraceEvent.Send.class).stream()
@@ -124,7 +124,7 @@ class LossesTest {
   }
 
   @Test
-  void aSilentPeerIsNotHeardFromThenOn() {
+  void messagesOfASilencedPeerAreDropped() {
     Rig first = play(new Rig(3, PEER, 4));
     Rig again = with(first, new Choice("silent/0", 1_000_001));
     List<TraceEvent.Send> spoken =
@@ -158,7 +158,7 @@ class LossesTest {
   }
 
   @Test
-  void aSeedLeavesNothingOut() {
+  void seededRunOmitsNothing() {
     Choices seeded = Choices.seeded(1);
     assertThat(seeded.isPartial()).isFalse();
     assertThat(seeded.omits("start/0/0/0")).isFalse();
