@@ -25,45 +25,62 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Value;
 
 /**
- * Checks that the results that clients saw in a run are linearizable with respect to the service's
- * {@link Model}. If one isn't, {@link Repeats} first tries to explain it as a repeated execution.
+ * The base class for checking that the results that clients got in a run are linearizable with
+ * respect to the service's {@link Model}.
+ *
+ * <p>A subclass passes each event to {@link #add}, and decides when to call {@link #checkResults}.
+ * If the history isn't linearizable, the first operation whose result no order explains is the
+ * <em>wrong operation</em>. If executing some operation more than once would explain that result,
+ * the check reports a violation of the exactly-once rule. Otherwise it reports a violation of
+ * linearizability, to which the subclass may add a cause.
+ *
+ * <p>A violation is a {@link Finding}. Its <em>evidence</em> lists the events that a report shows,
+ * and its <em>marks</em> are the few of these that the report highlights. A {@link ClientOperation}
+ * holds an operation's events in the trace, and an {@link Operation} is its entry in the history.
  */
 public abstract class AnswerChecks {
-  /** A lower search limit for guessing the cause than for reaching the verdict. */
-  private static final int MAX_GUESSES = 20_000;
+  /** The search limit for testing one possible cause, which is lower than that for the verdict. */
+  private static final int MAX_DIAGNOSIS_CONFIGURATIONS = 20_000;
 
-  /** How many of the latest operations that determine the correct result are shown. */
-  private static final int MAX_BASIS = 3;
+  /** That limit grows by this much for each operation in the history. */
+  private static final int EXTRA_CONFIGURATIONS_PER_OPERATION = 10;
+
+  /** The most operations that a report shows to justify the correct result. */
+  private static final int MAX_BASIS_OPERATIONS = 3;
 
   private final ClientLog log;
   protected final Header header;
   final Model model;
-  private final RuleEntry once;
-  private final RuleEntry linearizable;
+  private final RuleEntry onceRule;
+  private final RuleEntry linearizableRule;
+
+  /** The limits of the searches that decide whether the run is linearizable. */
   final SearchLimits limits;
-  private final SearchLimits guesses;
+
+  /** The limits of the searches that test possible causes, which share one budget. */
+  private final SearchLimits diagnosisLimits;
 
   /**
-   * Checks for one run.
+   * Creates the checks for one run.
    *
-   * @param run has each event before these checks see it, and no later one
-   * @param once the rule that an operation takes effect once
-   * @param linearizable the rule that all results fit the model
+   * @param run an index to which the caller adds each event just before these checks see it
+   * @param onceRule the rule that an operation takes effect once
+   * @param linearizableRule the rule that all results fit the model
    */
   protected AnswerChecks(
       Header header,
       RunIndex run,
       Model model,
-      RuleEntry once,
-      RuleEntry linearizable,
+      RuleEntry onceRule,
+      RuleEntry linearizableRule,
       SearchLimits limits) {
     this.header = header;
     this.log = new ClientLog(run);
     this.model = model;
-    this.once = once;
-    this.linearizable = linearizable;
+    this.onceRule = onceRule;
+    this.linearizableRule = linearizableRule;
     this.limits = limits;
-    this.guesses = limits.forExplaining();
+    this.diagnosisLimits = limits.forExplaining();
   }
 
   /** Adds an event; returns the client's operation that it completes, or null. */
@@ -76,47 +93,50 @@ public abstract class AnswerChecks {
     return log.all();
   }
 
-  /** An operation's state at an event of the run. */
-  protected abstract Operation operation(ClientOperation one, int event);
+  /** The history entry of an operation as of this event id; it is pending if it completed later. */
+  protected abstract Operation operation(ClientOperation operation, int event);
 
-  /** An operation's current state. */
-  protected final Operation operation(ClientOperation one) {
-    return operation(one, Integer.MAX_VALUE);
+  /** The history entry of an operation as of now. */
+  protected final Operation operation(ClientOperation operation) {
+    return operation(operation, Integer.MAX_VALUE);
   }
 
-  /** The operations that may have taken effect again before the wrong result, and how often. */
-  protected abstract Map<ClientOperation, Integer> mayRepeat(ClientOperation misfit);
+  /**
+   * The operations that may have been repeated before the wrong result, with their repeat counts.
+   */
+  protected abstract Map<ClientOperation, Integer> mayRepeat(ClientOperation wrongOperation);
 
   /**
    * Describes how servers handled an operation that may have taken effect again.
    *
-   * @param evidence gets the events that show it
-   * @return a clause that begins with {@code "; "}, or ""
+   * @param evidence the list to which this method adds the events that it describes
+   * @return a clause to append to a sentence, beginning with {@code "; "}; it may be empty
    */
-  protected abstract String handling(ClientOperation again, List<TraceEvent> evidence);
+  protected abstract String handling(ClientOperation repeated, List<TraceEvent> evidence);
 
-  /** The event, with its line, at which a server had applied the operation again; or null. */
-  protected @Nullable TraceEvent appliedAgain(ClientOperation again, ClientOperation misfit) {
+  /** The event that shows a server applying the operation a second time; null if none is known. */
+  protected @Nullable TraceEvent appliedAgain(
+      ClientOperation repeated, ClientOperation wrongOperation) {
     return null;
   }
 
-  /** True if a wrong result that a repeat would explain is a stale read as well. */
-  boolean isStaleRead(ClientOperation misfit) {
+  /** True if a stale read would explain the wrong result. */
+  boolean isStaleRead(ClientOperation wrongOperation) {
     return false;
   }
 
   /** Adds the cause to the violation for a wrong result, if the cause is known. */
-  protected Finding explained(Finding finding, ClientOperation misfit) {
+  protected Finding explained(Finding finding, ClientOperation wrongOperation) {
     return finding;
   }
 
   /** The report entry for results whose linearizability couldn't be decided. */
   protected abstract Finding undecided(KeyVerdict.Unknown unknown);
 
-  /** Checks all results so far. */
+  /** Checks all results so far; returns empty if they are linearizable. */
   protected final Optional<Finding> checkResults() {
     Map<Operation, ClientOperation> byOperation = new LinkedHashMap<>();
-    log.all().forEach(one -> byOperation.put(operation(one), one));
+    log.all().forEach(operation -> byOperation.put(operation(operation), operation));
     History history = new History(model, List.copyOf(byOperation.keySet()));
     HistoryVerdict verdict = Linearizability.check(history, limits, (done, keys) -> {});
     return verdict.failures().stream()
@@ -127,179 +147,219 @@ public abstract class AnswerChecks {
 
   private Finding notLinearizable(
       KeyVerdict.NotLinearizable failure, Map<Operation, ClientOperation> byOperation) {
-    ClientOperation misfit = Objects.requireNonNull(byOperation.get(failure.misfit()));
-    List<ClientOperation> proof =
-        failure.subHistory().stream()
-            .map(one -> Objects.requireNonNull(byOperation.get(one)))
-            .toList();
-    Repeats repeats = repeats(misfit);
-    // An operation that no server received is a fact; a repeat is only a guess. Part B has its own
-    // rule for that.
-    boolean unsent =
-        !header.lab().isEmpty()
-            && proof.stream()
-                .anyMatch(one -> one.isCompleteBy(misfit.result().id()) && one.sends().isEmpty());
-    Optional<Finding> again = unsent ? Optional.empty() : repeats.find();
-    if (again.isPresent()) {
-      return repeats.withContradicted(again.get(), proof);
-    }
-    List<TraceEvent> evidence = new ArrayList<>();
-    for (ClientOperation one : proof) {
-      evidence.add(one.call());
-      if (one.isComplete()) {
-        evidence.add(one.result());
+    ClientOperation wrongOperation = Objects.requireNonNull(byOperation.get(failure.misfit()));
+    // The proof is a small set of operations, including the wrong one, that has no valid order.
+    List<ClientOperation> proof = lookUp(failure.subHistory(), byOperation);
+
+    // An operation that was never sent is a certain cause, whereas a repetition is only a guess.
+    // The Paxos store, whose header names no lab, has a separate rule for unsent operations.
+    boolean hasCertainCause = !header.lab().isEmpty() && hasUnsentOperation(proof, wrongOperation);
+    if (!hasCertainCause) {
+      Optional<Finding> repetition = explainAsRepetition(wrongOperation);
+      if (repetition.isPresent()) {
+        return repetitionReport(wrongOperation).withContradictedOperation(repetition.get(), proof);
       }
     }
-    Finding plain = finding(linearizable, misfit, null, failure.text(), evidence);
-    Finding finding =
+
+    Finding violation =
+        explained(linearizabilityViolation(failure, wrongOperation, proof), wrongOperation);
+    boolean needsContext = proof.size() <= 1 && violation.cause() == null;
+    return needsContext
+        ? withBasis(violation, wrongOperation, lookUp(failure.basis(), byOperation))
+        : violation;
+  }
+
+  private static List<ClientOperation> lookUp(
+      List<Operation> entries, Map<Operation, ClientOperation> byOperation) {
+    return entries.stream().map(entry -> Objects.requireNonNull(byOperation.get(entry))).toList();
+  }
+
+  /** True if an operation of the proof completed although its client had sent no request. */
+  private static boolean hasUnsentOperation(
+      List<ClientOperation> proof, ClientOperation wrongOperation) {
+    int resultEvent = wrongOperation.result().id();
+    return proof.stream()
+        .anyMatch(operation -> operation.isCompleteBy(resultEvent) && operation.sends().isEmpty());
+  }
+
+  /** Creates a violation without a cause, whose evidence is the proof's calls and results. */
+  private Finding linearizabilityViolation(
+      KeyVerdict.NotLinearizable failure,
+      ClientOperation wrongOperation,
+      List<ClientOperation> proof) {
+    List<TraceEvent> evidence = new ArrayList<>();
+    for (ClientOperation operation : proof) {
+      evidence.add(operation.call());
+      if (operation.isComplete()) {
+        evidence.add(operation.result());
+      }
+    }
+    Finding plain =
+        finding(
+            linearizableRule, wrongOperation, /* blamedRequest= */ null, failure.text(), evidence);
+    Finding violation =
         plain.with(plain.facts().withValues(plain.facts().values(), failure.expected()));
-    // Mark the write that completed earlier, and that the result doesn't reflect.
-    Finding original =
-        explained(
-            evidence.stream()
-                .filter(event -> event instanceof Result && event.id() < misfit.call().id())
-                .map(TraceEvent::id)
-                .max(Integer::compare)
-                .map(ignored -> finding.marking(List.of(ignored, misfit.result().id())))
-                .orElse(finding),
-            misfit);
-    List<ClientOperation> basis =
-        failure.basis().stream().map(one -> Objects.requireNonNull(byOperation.get(one))).toList();
-    return proof.size() > 1 || original.cause() != null
-        ? original
-        : withBasis(original, misfit, basis);
+    // Mark the last operation that completed before the wrong one began, which the result ignores.
+    return evidence.stream()
+        .filter(event -> event instanceof Result && event.id() < wrongOperation.call().id())
+        .map(TraceEvent::id)
+        .max(Integer::compare)
+        .map(
+            earlierResult ->
+                violation.marking(List.of(earlierResult, wrongOperation.result().id())))
+        .orElse(violation);
   }
 
-  /** Adds the operations that determine the correct result, if the proof is the wrong one alone. */
+  /** Adds to the evidence the latest of the operations that determine the correct result. */
   private static Finding withBasis(
-      Finding finding, ClientOperation misfit, List<ClientOperation> basis) {
-    Stream<Integer> more =
+      Finding finding, ClientOperation wrongOperation, List<ClientOperation> basis) {
+    Stream<Integer> basisEvents =
         basis.stream()
-            .filter(one -> one.isCompleteBy(misfit.result().id()))
-            .sorted(Comparator.comparingInt(one -> -one.result().id()))
-            .limit(MAX_BASIS)
-            .flatMap(one -> Stream.of(one.call().id(), one.result().id()));
+            .filter(operation -> operation.isCompleteBy(wrongOperation.result().id()))
+            .sorted(Comparator.comparingInt(operation -> -operation.result().id()))
+            .limit(MAX_BASIS_OPERATIONS)
+            .flatMap(operation -> Stream.of(operation.call().id(), operation.result().id()));
     return finding.shownBy(
-        Stream.concat(finding.evidence().stream(), more).sorted().toList(), finding.where());
+        Stream.concat(finding.evidence().stream(), basisEvents).sorted().toList(), finding.where());
   }
 
-  final Repeats repeats(ClientOperation misfit) {
-    return new Repeats(this, once, misfit);
+  /** Returns a violation of the exactly-once rule if a repetition explains the wrong result. */
+  final Optional<Finding> explainAsRepetition(ClientOperation wrongOperation) {
+    String symptom = "returned " + OperationText.value(wrongOperation.result().value());
+    return new Repeats(this, wrongOperation)
+        .findRepeatedOperation()
+        .map(repeated -> tookEffectAgain(repeated, wrongOperation, symptom));
   }
 
   /**
    * The violation for an operation that seems to have taken effect more than once.
    *
-   * @param shows how another operation's result reveals it
+   * @param symptom how the wrong operation reveals the repetition, such as {@code returned "aa"}
    */
   protected final Finding tookEffectAgain(
-      ClientOperation again, ClientOperation misfit, String shows) {
-    return repeats(misfit).of(again, shows);
+      ClientOperation repeated, ClientOperation wrongOperation, String symptom) {
+    return repetitionReport(wrongOperation).violation(repeated, symptom);
+  }
+
+  private RepeatedExecutionReport repetitionReport(ClientOperation wrongOperation) {
+    return new RepeatedExecutionReport(this, onceRule, wrongOperation);
   }
 
   /**
-   * True if the history up to {@code misfit} would be linearizable had {@code one} returned {@code
-   * instead}.
+   * True if the history up to the wrong result would be linearizable had {@code changed} returned
+   * {@code result}.
    */
-  protected final boolean fits(ClientOperation misfit, ClientOperation one, Value instead) {
-    Operation original = operation(one, misfit.result().id());
+  protected final boolean fits(
+      ClientOperation wrongOperation, ClientOperation changed, Value result) {
+    Operation original = operation(changed, wrongOperation.result().id());
     return fits(
-        until(misfit).stream().map(o -> o.equals(original) ? o.answered(instead) : o).toList());
+        until(wrongOperation).stream()
+            .map(entry -> entry.equals(original) ? entry.answered(result) : entry)
+            .toList());
   }
 
-  /** The operations on the same key that were called before this result, in their state then. */
-  final List<Operation> until(ClientOperation misfit) {
-    int answered = misfit.result().id();
-    String key = operation(misfit).key();
+  /** The history of the wrong operation's key, as of the moment when that operation completed. */
+  final List<Operation> until(ClientOperation wrongOperation) {
+    int resultEvent = wrongOperation.result().id();
+    String key = operation(wrongOperation).key();
     return log.all().stream()
-        .filter(one -> one.call().id() < answered)
-        .map(one -> operation(one, answered))
+        .filter(operation -> operation.call().id() < resultEvent)
+        .map(operation -> operation(operation, resultEvent))
         .filter(operation -> operation.key().equals(key))
         .toList();
   }
 
-  /** True once {@link #fits} has used its budget, and returns false for any history. */
+  /** True once the diagnosis has used its budget, so that every further hypothesis is rejected. */
   final boolean isOutOfGuesses() {
-    return guesses.isSpent();
+    return diagnosisLimits.isSpent();
   }
 
+  /** True if a hypothetical history is shown to be linearizable within the diagnosis's budget. */
   final boolean fits(List<Operation> history) {
-    SearchLimits limit = guesses.atMost(MAX_GUESSES + 10 * history.size());
+    SearchLimits limit =
+        diagnosisLimits.atMost(
+            MAX_DIAGNOSIS_CONFIGURATIONS + EXTRA_CONFIGURATIONS_PER_OPERATION * history.size());
     return !isOutOfGuesses()
         && Linearizability.outcome(new History(model, history), limit) == Outcome.LINEARIZABLE;
   }
 
-  /** The call, and the last reply to it before the wrong result, if the evidence has one. */
+  /**
+   * The events to highlight for a repetition: its call, and the last reply before the wrong result.
+   */
   protected List<TraceEvent> marked(
-      ClientOperation again, List<TraceEvent> evidence, ClientOperation misfit) {
-    List<TraceEvent> marked = new ArrayList<>(List.of(again.call()));
+      ClientOperation repeated, List<TraceEvent> evidence, ClientOperation wrongOperation) {
+    List<TraceEvent> marked = new ArrayList<>(List.of(repeated.call()));
     evidence.stream()
-        .filter(event -> event instanceof Reply && event.id() < misfit.result().id())
+        .filter(event -> event instanceof Reply && event.id() < wrongOperation.result().id())
         .reduce((earlier, later) -> later)
         .ifPresent(marked::add);
     return marked;
   }
 
-  /** The last reply to a request that named the operation; null if there was none. */
+  /**
+   * The last reply that the client received, or null. If some requests have an {@code opId}, only
+   * replies to those count.
+   */
   protected static @Nullable Reply lastReply(ClientOperation operation) {
-    Set<Integer> named =
+    Set<Integer> rpcsWithId =
         operation.sends().stream()
             .filter(send -> ClientOperation.numbers(send, "opId").findAny().isPresent())
             .map(Send::rpc)
             .collect(toSet());
     return operation.received().stream()
-        .filter(reply -> named.isEmpty() || named.contains(reply.rpc()))
+        .filter(reply -> rpcsWithId.isEmpty() || rpcsWithId.contains(reply.rpc()))
         .reduce((earlier, later) -> later)
         .orElse(null);
   }
 
   /**
-   * Creates a violation for an operation.
+   * Creates a violation at an operation's result. Evidence after that result is dropped.
    *
-   * @param clients the client's request whose line is to blame; null to blame the server's last
-   *     reply
+   * @param blamedRequest the client's request whose source line the report should show; if there is
+   *     none, the report shows the line that sent the server's last reply
    */
   protected final Finding finding(
       RuleEntry rule,
       ClientOperation operation,
-      @Nullable Send clients,
+      @Nullable Send blamedRequest,
       String text,
       List<TraceEvent> evidence) {
-    Result shows = operation.result();
-    Reply ground = lastReply(operation);
-    List<Integer> rising =
-        Stream.concat(evidence.stream(), Stream.of(ground, shows))
-            .filter(event -> event != null && event.id() <= shows.id())
+    Result result = operation.result();
+    Reply reply = lastReply(operation);
+    List<Integer> evidenceIds =
+        Stream.concat(evidence.stream(), Stream.of(reply, result))
+            .filter(event -> event != null && event.id() <= result.id())
             .map(TraceEvent::id)
             .sorted()
             .distinct()
             .toList();
-    TraceEvent line = clients == null ? ground : clients;
-    int peer = clients == null ? shows.peer() : clients.from();
-    String where = line == null ? null : line.at();
-    return new Finding(rule.id(), rule.severity(), shows.id(), peer, text, rising, where)
-        .with(Facts.NONE.withValues(strings(evidence, shows), List.of()));
+    TraceEvent blamedEvent = blamedRequest == null ? reply : blamedRequest;
+    int peer = blamedRequest == null ? result.peer() : blamedRequest.from();
+    String where = blamedEvent == null ? null : blamedEvent.at();
+    return new Finding(rule.id(), rule.severity(), result.id(), peer, text, evidenceIds, where)
+        .with(Facts.NONE.withValues(stringValues(evidence, result), List.of()));
   }
 
-  /** The strings that the operations of a proof wrote or read. */
-  private static List<String> strings(List<TraceEvent> evidence, Result shows) {
+  /** The non-empty strings in the arguments of the evidence's calls, and in the result. */
+  private static List<String> stringValues(List<TraceEvent> evidence, Result result) {
     Stream<Value> written =
         RunIndex.all(evidence, TraceEvent.Call.class).flatMap(call -> call.arguments().stream());
-    return Stream.concat(written, Stream.ofNullable(shows.value()))
-        .flatMap(value -> value instanceof Value.Text it ? Stream.of(it.text()) : Stream.empty())
+    return Stream.concat(written, Stream.ofNullable(result.value()))
+        .flatMap(
+            value -> value instanceof Value.Text string ? Stream.of(string.text()) : Stream.empty())
         .filter(text -> !text.isEmpty())
         .distinct()
         .toList();
   }
 
-  /** Such as {@code c0's put(k, "x")}. */
-  protected final String describe(ClientOperation one) {
-    return name(one.call().peer()) + "'s " + call(one);
+  /** Names an operation with its client, such as {@code c0's put(k, "x")}. */
+  protected final String describe(ClientOperation operation) {
+    return name(operation.call().peer()) + "'s " + call(operation);
   }
 
-  /** Such as {@code put(k, "x")}. */
-  protected final String call(ClientOperation one) {
-    return OperationText.brief(operation(one));
+  /** Names an operation without its client, such as {@code put(k, "x")}. */
+  protected final String call(ClientOperation operation) {
+    return OperationText.brief(operation(operation));
   }
 
   protected final String name(int node) {

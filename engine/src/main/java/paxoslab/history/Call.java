@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * An operation with its index in the history, which distinguishes equal operations.
  *
  * @param index its index in the history
- * @param effect what it does, as the model knows it
+ * @param effect whether it reads, changes or resets the state, according to the model
  */
 record Call(int index, Operation operation, Model model, Model.Effect effect) {
   static final Comparator<Call> BY_INVOCATION =
@@ -33,9 +33,9 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
   }
 
   /** These calls, with another operation in the place of one of them. */
-  static List<Call> with(List<Call> calls, Call one, Operation instead) {
-    Call other = new Call(one.index, instead, one.model);
-    return calls.stream().map(call -> call.equals(one) ? other : call).toList();
+  static List<Call> with(List<Call> calls, Call replaced, Operation replacement) {
+    Call other = new Call(replaced.index, replacement, replaced.model);
+    return calls.stream().map(call -> call.equals(replaced) ? other : call).toList();
   }
 
   /** The other operations that had been invoked when this one completed. */
@@ -56,9 +56,9 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
 
   /** True if this operation was over when the other began. */
   boolean precedes(Call other) {
-    long over = operation.end();
-    long begun = other.operation.begin();
-    return over < begun || (over == begun && isProgramOrder(other));
+    long end = operation.end();
+    long otherBegin = other.operation.begin();
+    return end < otherBegin || (end == otherBegin && isProgramOrder(other));
   }
 
   /** True if both are of one client, and this one is the earlier. */
@@ -69,14 +69,14 @@ record Call(int index, Operation operation, Model model, Model.Effect effect) {
   }
 
   /**
-   * True if this operation must have taken effect before another one completed. Of results at the
-   * same position, those listed first count as earlier; operations without a result make none of
-   * them impossible.
+   * True if this operation must have taken effect before the other one completed. If both complete
+   * at the same position, the one listed first counts as earlier. An operation without a result
+   * always counts as earlier then, because requiring it can't make any result impossible.
    */
   boolean isOverBefore(Call other) {
-    long over = operation.end();
-    long now = other.operation.end();
-    return over < now || (over == now && (!isAnswered() || index < other.index));
+    long end = operation.end();
+    long otherEnd = other.operation.end();
+    return end < otherEnd || (end == otherEnd && (!isAnswered() || index < other.index));
   }
 
   /** True if the read's result may reflect this write. */

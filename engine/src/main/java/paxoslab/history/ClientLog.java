@@ -16,10 +16,10 @@ import paxoslab.wire.Messages;
 /** Collects the operations of a run's clients, with the requests that each of them caused. */
 public final class ClientLog {
   private final RunIndex run;
-  private final List<ClientOperation> all = new ArrayList<>();
+  private final List<ClientOperation> operations = new ArrayList<>();
 
   /** By client: the operation that is in progress. */
-  private final Map<Integer, ClientOperation> open = new HashMap<>();
+  private final Map<Integer, ClientOperation> pendingByClient = new HashMap<>();
 
   ClientLog(RunIndex run) {
     this.run = run;
@@ -36,16 +36,16 @@ public final class ClientLog {
   @Nullable ClientOperation on(TraceEvent event) {
     if (event instanceof Call call && call.isStores()) {
       ClientOperation operation = new ClientOperation(call, run);
-      open.put(call.peer(), operation);
-      all.add(operation);
+      pendingByClient.put(call.peer(), operation);
+      operations.add(operation);
     } else if (event instanceof Result result && result.isStores()) {
-      ClientOperation operation = open.remove(result.peer());
+      ClientOperation operation = pendingByClient.remove(result.peer());
       if (operation != null) {
         operation.result = result;
       }
       return operation;
     } else if (event instanceof Send send && Messages.isOfStore(send.msg())) {
-      ClientOperation operation = open.get(send.from());
+      ClientOperation operation = pendingByClient.get(send.from());
       if (operation != null) {
         operation.sends.add(send);
       }
@@ -55,6 +55,6 @@ public final class ClientLog {
 
   /** All operations in the order of their calls. */
   List<ClientOperation> all() {
-    return Collections.unmodifiableList(all);
+    return Collections.unmodifiableList(operations);
   }
 }

@@ -30,6 +30,8 @@ public final class ClientOperation {
 
   private final Call call;
   private final RunIndex run;
+
+  // ClientLog fills in these two fields as the run's events arrive.
   final List<Send> sends = new ArrayList<>();
   @Nullable Result result;
 
@@ -48,33 +50,33 @@ public final class ClientOperation {
   }
 
   /**
-   * All sends of the request that the client retried most. The client may have sent other requests
-   * for the same operation, to find a server or to perform several steps. Retries may differ in the
-   * {@link #NUMBERS}.
+   * All sends of the operation's main request, which is the one that arrived most often. The client
+   * may have sent other requests too, for example to find a server. Sends count as the same request
+   * if they differ only in the {@link #NUMBERS}.
    */
   List<Send> repeated() {
-    Map<Object, List<Send>> alike = new LinkedHashMap<>();
-    List<Send> naming =
+    Map<Object, List<Send>> sendsByContent = new LinkedHashMap<>();
+    List<Send> sendsWithId =
         sends.stream()
             .filter(
                 send ->
                     Messages.body(send.msg()).fields().stream()
-                        .anyMatch(part -> NUMBERS.contains(part.name())))
+                        .anyMatch(field -> NUMBERS.contains(field.name())))
             .toList();
-    for (Send send : naming.isEmpty() ? sends : naming) {
+    for (Send send : sendsWithId.isEmpty() ? sends : sendsWithId) {
       Value.Struct body = Messages.body(send.msg());
-      List<Object> says = new ArrayList<>(List.of(body.type()));
-      body.fields().stream().filter(part -> !NUMBERS.contains(part.name())).forEach(says::add);
-      alike.computeIfAbsent(says, any -> new ArrayList<>()).add(send);
+      List<Object> content = new ArrayList<>(List.of(body.type()));
+      body.fields().stream().filter(field -> !NUMBERS.contains(field.name())).forEach(content::add);
+      sendsByContent.computeIfAbsent(content, any -> new ArrayList<>()).add(send);
     }
-    return alike.values().stream()
-        .reduce((one, other) -> arrivals(other) > arrivals(one) ? other : one)
+    return sendsByContent.values().stream()
+        .reduce((best, other) -> arrivals(other) > arrivals(best) ? other : best)
         .orElse(List.of());
   }
 
   /** The fields of a request with this name, which is one of the {@link #NUMBERS}. */
   static Stream<Value.Field> numbers(Send send, String name) {
-    return Messages.body(send.msg()).fields().stream().filter(part -> part.name().equals(name));
+    return Messages.body(send.msg()).fields().stream().filter(field -> field.name().equals(name));
   }
 
   int arrivals(List<Send> requests) {
@@ -95,32 +97,43 @@ public final class ClientOperation {
 
   /** The servers' replies, in order. */
   List<Reply> replies() {
-    return about(Reply.class).toList();
+    return eventsOfRequests(Reply.class).toList();
+  }
+
+  /** The servers' replies to the {@linkplain #repeated main request} and its retries, in order. */
+  List<Reply> repliesToRetries() {
+    List<Integer> rpcs = repeated().stream().map(Send::rpc).toList();
+    return replies().stream().filter(reply -> rpcs.contains(reply.rpc())).toList();
+  }
+
+  /** True if a lab's server says in this reply that it rejects the request. */
+  static boolean isRejection(Reply reply) {
+    return reply.msg() instanceof LabReply message && message.isRefusal();
   }
 
   /** True if a lab's server rejected this copy of the request without waiting for anything. */
   boolean isTurnedAway(Deliver arrival) {
     return run.answer(arrival.id())
         .filter(reply -> reply.t() == arrival.t())
-        .filter(reply -> reply.msg() instanceof LabReply lab && lab.isRefusal())
+        .filter(ClientOperation::isRejection)
         .isPresent();
   }
 
   /** The event at which a reply was dropped, if it was. */
   Optional<Drop> loss(Reply reply) {
-    return about(Drop.class).filter(drop -> drop.send() == reply.id()).findFirst();
+    return eventsOfRequests(Drop.class).filter(drop -> drop.send() == reply.id()).findFirst();
   }
 
   /** The replies that reached the client before the operation was complete. */
   public List<Reply> received() {
-    return about(DeliverReply.class)
-        .filter(got -> result == null || got.id() < result.id())
-        .flatMap(got -> run.reply(got).stream())
+    return eventsOfRequests(DeliverReply.class)
+        .filter(arrival -> result == null || arrival.id() < result.id())
+        .flatMap(arrival -> run.reply(arrival).stream())
         .distinct()
         .toList();
   }
 
-  private <T extends TraceEvent> Stream<T> about(Class<T> type) {
+  private <T extends TraceEvent> Stream<T> eventsOfRequests(Class<T> type) {
     return sends.stream()
         .flatMap(send -> run.about(send, type))
         .sorted(Comparator.comparingInt(TraceEvent::id));

@@ -12,8 +12,12 @@ import paxoslab.history.Model.State;
 import paxoslab.wire.Value;
 
 /**
- * Searches for the results that would have been correct, for a model that can't infer from a wrong
- * result which writes it reflects.
+ * Finds the results that an operation with a wrong result could have returned, so that a report can
+ * name them. It repeatedly searches for a valid order in which that operation returns something
+ * other than the results found so far.
+ *
+ * <p>This is done only for a lab's model. The key-value store's model can infer from a wrong result
+ * which writes it reflects, and that gives a better explanation.
  */
 final class CorrectResults {
   /** The most correct results that a report names. */
@@ -22,13 +26,13 @@ final class CorrectResults {
   /** Each operation that may be left out costs a search of the whole history. */
   private static final int MAX_DEPENDENCIES = 500;
 
-  /** With more operations, whole chunks are left out first. */
-  private static final int MAX_SINGLY = 100;
+  /** With more operations than this, whole chunks are left out before single operations are. */
+  private static final int MAX_WITHOUT_CHUNKS = 100;
 
-  private final Call misfit;
+  private final Call wrongCall;
   private final List<Call> calls;
   private final SearchLimits limits;
-  private final Set<Value> right;
+  private final Set<Value> correctResults;
 
   /** True once a search has proved that no other result would be right. */
   private boolean allFound;
@@ -36,21 +40,21 @@ final class CorrectResults {
   /**
    * Searches for the correct results.
    *
-   * @param calls all operations on the misfit's key, at least
+   * @param calls a list that includes all operations on the wrong operation's key
    */
-  CorrectResults(Call misfit, List<Call> calls, SearchLimits limits) {
-    this.misfit = misfit;
-    this.calls = calls.stream().filter(call -> call.key().equals(misfit.key())).toList();
+  CorrectResults(Call wrongCall, List<Call> calls, SearchLimits limits) {
+    this.wrongCall = wrongCall;
+    this.calls = calls.stream().filter(call -> call.key().equals(wrongCall.key())).toList();
     this.limits = limits;
-    this.right = misfit.model().unseen() == null ? rightAnswers() : Set.of();
+    this.correctResults = wrongCall.model().unseen() == null ? findCorrectResults() : Set.of();
   }
 
-  private Set<Value> rightAnswers() {
-    Operation asked = misfit.operation().withoutResult();
+  private Set<Value> findCorrectResults() {
+    Operation withoutResult = wrongCall.operation().withoutResult();
     Set<Value> found = new LinkedHashSet<>();
-    Value next = rightAnswer(asked, found);
+    Value next = findAnotherResult(withoutResult, found);
     while (next != null && found.add(next) && found.size() <= MAX_NAMED) {
-      next = rightAnswer(asked, found);
+      next = findAnotherResult(withoutResult, found);
     }
     return found;
   }
@@ -60,28 +64,33 @@ final class CorrectResults {
    * still right and the wrong one is still wrong. Empty if no right result is known.
    */
   Optional<List<Call>> dependencies() {
-    List<Call> kept = new ArrayList<>(misfit.knownAmong(calls));
-    if (right.isEmpty() || kept.size() > MAX_DEPENDENCIES) {
+    List<Call> kept = new ArrayList<>(wrongCall.knownAmong(calls));
+    if (correctResults.isEmpty() || kept.size() > MAX_DEPENDENCIES) {
       return Optional.empty();
     }
-    kept.add(misfit);
-    if (kept.size() > MAX_SINGLY) {
+    kept.add(wrongCall);
+    if (kept.size() > MAX_WITHOUT_CHUNKS) {
       for (int chunk = kept.size() / 2; chunk > 1; chunk /= 2) {
         removeChunks(kept, chunk);
       }
     }
-    int before;
+    int previousSize;
     do {
-      before = kept.size();
+      previousSize = kept.size();
       removeChunks(kept, 1);
-    } while (kept.size() < before);
+    } while (kept.size() < previousSize);
     return Optional.of(kept.stream().sorted(Comparator.comparing(Call::index)).toList());
   }
 
-  /** Latest first, because a write can be removed only after the reads that saw it. */
+  /**
+   * Removes unneeded chunks, latest first, because a write can go only after the reads that saw it.
+   */
   private void removeChunks(List<Call> kept, int chunk) {
     List<Call> candidates =
-        kept.stream().filter(call -> !stays(call)).sorted(Call.BY_COMPLETION.reversed()).toList();
+        kept.stream()
+            .filter(call -> !mustKeep(call))
+            .sorted(Call.BY_COMPLETION.reversed())
+            .toList();
     for (int from = 0; from < candidates.size() && !limits.isSpent(); from += chunk) {
       List<Call> removed = candidates.subList(from, Math.min(from + chunk, candidates.size()));
       if (hasSameResults(kept.stream().filter(call -> !removed.contains(call)).toList())) {
@@ -90,60 +99,62 @@ final class CorrectResults {
     }
   }
 
-  /** The write of a stale value stays: without it, nobody would have written that value. */
-  private boolean stays(Call call) {
-    return call.equals(misfit)
+  /** Keeps the wrong operation, and any write of its result, which shows where that came from. */
+  private boolean mustKeep(Call call) {
+    return call.equals(wrongCall)
         || call.operation().arguments().stream()
-            .anyMatch(value -> value.equals(misfit.operation().answer()));
+            .anyMatch(value -> value.equals(wrongCall.operation().answer()));
   }
 
-  private boolean hasSameResults(List<Call> some) {
-    return search(some) == Outcome.NOT_LINEARIZABLE
-        && right.stream()
+  private boolean hasSameResults(List<Call> subset) {
+    return search(subset) == Outcome.NOT_LINEARIZABLE
+        && correctResults.stream()
             .allMatch(
                 result ->
-                    search(Call.with(some, misfit, misfit.operation().answered(result)))
+                    search(Call.with(subset, wrongCall, wrongCall.operation().answered(result)))
                         == Outcome.LINEARIZABLE);
   }
 
   /** All results that would have been right; empty if they aren't all known. */
   List<String> expected() {
-    return allFound ? named() : List.of();
+    return allFound ? formattedResults() : List.of();
   }
 
-  private List<String> named() {
-    return right.stream()
+  private List<String> formattedResults() {
+    return correctResults.stream()
         .limit(MAX_NAMED)
-        .map(value -> OperationText.beside(value, misfit.operation().answer()))
+        .map(value -> OperationText.beside(value, wrongCall.operation().answer()))
         .toList();
   }
 
   /** Describes the correct results in a clause. */
   String onOneMachine() {
-    if (right.isEmpty()) {
+    if (correctResults.isEmpty()) {
       return "no order of the operations gives that result";
     }
     return "a correct service would return "
-        + String.join(" or ", named())
+        + String.join(" or ", formattedResults())
         + (allFound ? "" : ", for example");
   }
 
   /** A correct result besides the known ones, or null. */
-  private @Nullable Value rightAnswer(Operation asked, Set<Value> found) {
-    // The misfit keeps its result here, because the search drops writes that no result may show.
-    LinearizationProblem problem = LinearizationProblem.until(misfit, true, calls);
-    Model model = () -> new Asked(misfit.model().initial(), misfit.operation(), found);
+  private @Nullable Value findAnotherResult(Operation withoutResult, Set<Value> found) {
+    // The wrong call keeps its result here, because the search drops writes that no result may
+    // show.
+    LinearizationProblem problem = LinearizationProblem.upToAndIncluding(wrongCall, calls);
+    Model model =
+        () -> new ExcludingState(wrongCall.model().initial(), wrongCall.operation(), found);
     LinearizationSearch search =
         new LinearizationSearch(
             new LinearizationProblem(model, problem.required(), problem.optional(), List.of()),
             limits);
-    State state = misfit.model().initial();
+    State state = wrongCall.model().initial();
     Outcome outcome = search.run();
     allFound = outcome == Outcome.NOT_LINEARIZABLE;
     if (outcome == Outcome.LINEARIZABLE) {
       for (Call call : search.order) {
-        if (call.equals(misfit) || state == null) {
-          return state == null ? null : state.answer(asked);
+        if (call.equals(wrongCall) || state == null) {
+          return state == null ? null : state.answer(withoutResult);
         }
         state = state.after(call.operation());
       }
@@ -152,23 +163,25 @@ final class CorrectResults {
   }
 
   /** A state in which one operation may return any result except the known ones. */
-  private record Asked(State state, Operation asked, Set<Value> found) implements State {
+  private record ExcludingState(State state, Operation target, Set<Value> excluded)
+      implements State {
     @Override
     public @Nullable State after(Operation operation) {
       Operation executed = operation;
-      if (operation.equals(asked)) {
-        executed = asked.withoutResult();
+      if (operation.equals(target)) {
+        executed = target.withoutResult();
         Value answer = state.answer(executed);
-        if (answer != null && found.contains(answer)) {
+        if (answer != null && excluded.contains(answer)) {
           return null;
         }
       }
       State next = state.after(executed);
-      return next == null ? null : new Asked(next, asked, found);
+      return next == null ? null : new ExcludingState(next, target, excluded);
     }
   }
 
-  private Outcome search(List<Call> some) {
-    return new LinearizationSearch(LinearizationProblem.until(misfit, true, some), limits).run();
+  private Outcome search(List<Call> subset) {
+    return new LinearizationSearch(LinearizationProblem.upToAndIncluding(wrongCall, subset), limits)
+        .run();
   }
 }

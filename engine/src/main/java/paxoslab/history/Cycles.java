@@ -28,39 +28,39 @@ final class Cycles {
    *
    * @param calls these operations, in the order of the history
    */
-  private record Moment(long time, Set<Call> calls) {
-    boolean haveSeveral(Function<Operation, Object> property) {
+  private record TiedCalls(long time, Set<Call> calls) {
+    boolean differIn(Function<Operation, Object> property) {
       return calls.stream().map(Call::operation).map(property).distinct().count() > 1;
     }
   }
 
-  private final List<Moment> moments = new ArrayList<>();
+  private final List<TiedCalls> ties = new ArrayList<>();
 
-  /** The moment to look at next: those before it had no cycle the last time. */
-  private int next;
+  /** The index at which the next search starts; the ties before it had no cycle the last time. */
+  private int nextTie;
 
   Cycles(Collection<LinearizationProblem> problems) {
     List<Call> calls = new ArrayList<>();
     problems.forEach(problem -> calls.addAll(problem.required()));
     problems.forEach(problem -> calls.addAll(problem.optional()));
     calls.sort(Comparator.comparingInt(Call::index));
-    Map<Integer, Call> ended = new HashMap<>();
-    Map<Long, Moment> byTime = new TreeMap<>();
+    Map<Integer, Call> lastEndedByClient = new HashMap<>();
+    Map<Long, TiedCalls> byTime = new TreeMap<>();
     for (Call call : calls) {
       long time = call.operation().begin();
-      Call before = ended.get(call.operation().client());
+      Call before = lastEndedByClient.get(call.operation().client());
       if (before != null && before.operation().end() == time) {
-        Moment moment = byTime.computeIfAbsent(time, t -> new Moment(t, new LinkedHashSet<>()));
-        moment.calls.add(before);
-        moment.calls.add(call);
+        TiedCalls tie = byTime.computeIfAbsent(time, t -> new TiedCalls(t, new LinkedHashSet<>()));
+        tie.calls.add(before);
+        tie.calls.add(call);
       }
       if (!call.operation().isPending()) {
-        ended.put(call.operation().client(), call);
+        lastEndedByClient.put(call.operation().client(), call);
       }
     }
-    for (Moment moment : byTime.values()) {
-      if (moment.haveSeveral(Operation::client) && moment.haveSeveral(Operation::key)) {
-        moments.add(moment);
+    for (TiedCalls tie : byTime.values()) {
+      if (tie.differIn(Operation::client) && tie.differIn(Operation::key)) {
+        ties.add(tie);
       }
     }
   }
@@ -68,45 +68,48 @@ final class Cycles {
   /**
    * Finds a cycle, if there is one.
    *
-   * @param place returns an operation's position in the order of its key, or null
-   * @return pairs of operations, at least one of which must be in this order; empty if the orders
-   *     agree
+   * @param positionOf returns an operation's position in the order of its key, or null
+   * @return constraints that would each break the cycle, of which a valid order must satisfy at
+   *     least one; empty if there is no cycle
    */
-  List<Precedence> find(Function<Call, @Nullable Integer> place) {
-    for (int clean = 0; clean < moments.size(); clean++) {
-      List<Precedence> changes = changes(cycle(predecessors(moments.get(next), place)));
-      if (!changes.isEmpty()) {
-        return changes;
+  List<Precedence> find(Function<Call, @Nullable Integer> positionOf) {
+    for (int checked = 0; checked < ties.size(); checked++) {
+      List<Precedence> reversals =
+          reversals(findCycle(predecessors(ties.get(nextTie), positionOf)));
+      if (!reversals.isEmpty()) {
+        return reversals;
       }
-      next = (next + 1) % moments.size();
+      nextTie = (nextTie + 1) % ties.size();
     }
     return List.of();
   }
 
-  /** By operation that took effect: the one before it of its client, and that on its key. */
+  /**
+   * Maps each operation that took effect to its predecessors in its client's and its key's order.
+   */
   private static Map<Call, List<Call>> predecessors(
-      Moment moment, Function<Call, @Nullable Integer> placeOf) {
+      TiedCalls tie, Function<Call, @Nullable Integer> positionOf) {
     Map<Call, List<Call>> result = new LinkedHashMap<>();
-    Map<Integer, Call> ended = new HashMap<>();
-    Map<Call, Integer> places = new LinkedHashMap<>();
-    for (Call call : moment.calls) {
-      Integer place = placeOf.apply(call);
-      if (place != null) {
-        places.put(call, place);
+    Map<Integer, Call> lastEndedByClient = new HashMap<>();
+    Map<Call, Integer> positions = new LinkedHashMap<>();
+    for (Call call : tie.calls) {
+      Integer position = positionOf.apply(call);
+      if (position != null) {
+        positions.put(call, position);
       }
     }
-    List<Call> calls = new ArrayList<>(places.keySet());
+    List<Call> calls = new ArrayList<>(positions.keySet());
     for (Call call : calls) {
-      Call before = ended.get(call.operation().client());
+      Call before = lastEndedByClient.get(call.operation().client());
       result.put(call, new ArrayList<>(before == null ? List.of() : List.of(before)));
-      if (call.operation().end() == moment.time) {
-        ended.put(call.operation().client(), call);
+      if (call.operation().end() == tie.time) {
+        lastEndedByClient.put(call.operation().client(), call);
       }
     }
-    calls.sort(Comparator.comparing(places::get));
-    Map<String, Call> last = new HashMap<>();
+    calls.sort(Comparator.comparing(positions::get));
+    Map<String, Call> lastByKey = new HashMap<>();
     for (Call call : calls) {
-      Call before = last.put(call.key(), call);
+      Call before = lastByKey.put(call.key(), call);
       if (before != null) {
         result.getOrDefault(call, List.of()).add(before);
       }
@@ -114,19 +117,23 @@ final class Cycles {
     return result;
   }
 
-  /** Operations that each come after the next one, and the last one after the first. */
-  private static List<Call> cycle(Map<Call, List<Call>> predecessors) {
-    Map<Call, List<Call>> rest = new LinkedHashMap<>(predecessors);
-    while (rest.values().removeIf(before -> before.stream().noneMatch(rest::containsKey))) {
+  /**
+   * Returns a cycle, in which each operation is followed by a predecessor; empty if there is none.
+   */
+  private static List<Call> findCycle(Map<Call, List<Call>> predecessors) {
+    Map<Call, List<Call>> remaining = new LinkedHashMap<>(predecessors);
+    while (remaining
+        .values()
+        .removeIf(before -> before.stream().noneMatch(remaining::containsKey))) {
       // An operation without a remaining predecessor is in no cycle; removing it may free more.
     }
     List<Call> path = new ArrayList<>();
-    Call next = rest.isEmpty() ? null : rest.keySet().iterator().next();
+    Call next = remaining.isEmpty() ? null : remaining.keySet().iterator().next();
     while (next != null && !path.contains(next)) {
       path.add(next);
       next =
-          rest.getOrDefault(next, List.of()).stream()
-              .filter(rest::containsKey)
+          remaining.getOrDefault(next, List.of()).stream()
+              .filter(remaining::containsKey)
               .findFirst()
               .orElse(null);
     }
@@ -134,13 +141,13 @@ final class Cycles {
   }
 
   /** For each key's segment of the cycle, the precedence that would reverse it. */
-  private static List<Precedence> changes(List<Call> cycle) {
+  private static List<Precedence> reversals(List<Call> cycle) {
     int size = cycle.size();
     List<Precedence> result = new ArrayList<>();
     for (int i = 0; i < size; i++) {
-      if (isOfClient(cycle, i + size - 1) && !isOfClient(cycle, i)) {
+      if (isClientOrderEdge(cycle, i + size - 1) && !isClientOrderEdge(cycle, i)) {
         int first = i + 1;
-        while (!isOfClient(cycle, first)) {
+        while (!isClientOrderEdge(cycle, first)) {
           first++;
         }
         result.add(new Precedence(cycle.get(i), cycle.get(first % size)));
@@ -150,7 +157,7 @@ final class Cycles {
   }
 
   /** True if the client's own order puts an operation of the cycle after the next one. */
-  private static boolean isOfClient(List<Call> cycle, int i) {
+  private static boolean isClientOrderEdge(List<Call> cycle, int i) {
     return cycle.get((i + 1) % cycle.size()).precedes(cycle.get(i % cycle.size()));
   }
 }

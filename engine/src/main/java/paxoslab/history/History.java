@@ -33,7 +33,10 @@ public record History(Model model, List<Operation> operations) {
     return onlyReadsAfter(Long.MIN_VALUE, operation);
   }
 
-  /** The same from a position on: a deposit of 0 may open an account, and after that only reads. */
+  /**
+   * As {@link #onlyReads}, but only for the states after a position. For example, a deposit of 0
+   * changes the state if it opens the account, but never afterwards.
+   */
   boolean onlyReadsAfter(long position, Operation operation) {
     Model.State state = model.initial();
     for (Operation next : operations) {
@@ -45,26 +48,26 @@ public record History(Model model, List<Operation> operations) {
     return true;
   }
 
-  /** Each client's latest operation. */
+  /** Checks that each client's operations follow one another without overlapping. */
   static final class Clients {
     private final Map<Integer, Operation> last = new HashMap<>();
 
     /** Adds the next operation of its client; rejects it if the one before isn't over. */
     void add(Operation next) {
-      Operation before = last.put(next.client(), next);
-      if (before == null) {
+      Operation previous = last.put(next.client(), next);
+      if (previous == null) {
         return;
       }
-      long free = before.isPending() ? before.invoked() : before.completed();
-      if (next.invoked() < free) {
+      long busyUntil = previous.isPending() ? previous.invoked() : previous.completed();
+      if (next.invoked() < busyUntil) {
         throw new IllegalArgumentException(
             "client %d invokes %s at %d, but its %s before lasts until %d; a client does one thing at a time"
                 .formatted(
                     next.client(),
                     OperationText.call(next),
                     next.invoked(),
-                    OperationText.call(before),
-                    free));
+                    OperationText.call(previous),
+                    busyUntil));
       }
     }
   }

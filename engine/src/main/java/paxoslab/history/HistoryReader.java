@@ -17,7 +17,7 @@ public final class HistoryReader {
   public static final String FORMAT = "paxoslab-history";
 
   private static final int VERSION = 1;
-  private static final String EXPECTED =
+  private static final String EXPECTED_HEADER =
       "expected the header of a history: {\"format\":\"" + FORMAT + "\",\"version\":1}";
 
   private HistoryReader() {}
@@ -25,7 +25,7 @@ public final class HistoryReader {
   /** Reads the header: returns the lab whose operations follow, or "" for the key/value store. */
   public static String lab(JsonLines lines) throws IOException {
     lines.next();
-    header(lines.line());
+    checkHeader(lines.line());
     return lines.line().has("lab") ? lines.line().string("lab") : "";
   }
 
@@ -36,7 +36,7 @@ public final class HistoryReader {
    * @throws TraceFormatException if a line is not an operation; names line and column
    */
   public static History operations(JsonLines lines) throws IOException {
-    return operations(lines, KeyValueStore.MODEL, HistoryReader::ofStore);
+    return operations(lines, KeyValueStore.MODEL, HistoryReader::readStoreOperation);
   }
 
   /**
@@ -46,7 +46,7 @@ public final class HistoryReader {
    */
   public static History operations(JsonLines lines, Model model, Class<?> client)
       throws IOException {
-    return operations(lines, model, line -> ofLab(line, client));
+    return operations(lines, model, line -> readLabOperation(line, client));
   }
 
   private interface LineReader {
@@ -69,9 +69,9 @@ public final class HistoryReader {
     return new History(model, operations);
   }
 
-  private static void header(JsonValue line) throws TraceFormatException {
+  private static void checkHeader(JsonValue line) throws TraceFormatException {
     if (!line.isString("format") || !line.string("format").equals(FORMAT)) {
-      throw line.error("format", EXPECTED);
+      throw line.error("format", EXPECTED_HEADER);
     }
     long version = line.whole("version");
     if (version != VERSION) {
@@ -81,23 +81,25 @@ public final class HistoryReader {
     }
   }
 
-  private static Operation ofStore(JsonValue line) throws TraceFormatException {
-    List<KeyValueStore.Op> all = List.of(KeyValueStore.Op.values());
-    KeyValueStore.Op op = known(line, all, one -> one.name().toLowerCase(Locale.ROOT));
+  private static Operation readStoreOperation(JsonValue line) throws TraceFormatException {
+    List<KeyValueStore.Op> candidates = List.of(KeyValueStore.Op.values());
+    KeyValueStore.Op op =
+        findOperation(line, candidates, candidate -> candidate.name().toLowerCase(Locale.ROOT));
     int client = client(line);
     String key = line.string("key");
     long invoked = line.whole("invoked");
     long completed = completed(line, invoked);
-    boolean unread = op == KeyValueStore.Op.GET && completed == Operation.PENDING;
-    if (unread && line.has("value")) {
+    boolean isPendingGet = op == KeyValueStore.Op.GET && completed == Operation.PENDING;
+    if (isPendingGet && line.has("value")) {
       throw line.error("value", "a get that isn't completed has none; add \"completed\"");
     }
-    String text = unread ? null : line.string("value");
+    String text = isPendingGet ? null : line.string("value");
     return KeyValueStore.operation(client, op, key, text, invoked, completed);
   }
 
-  private static Operation ofLab(JsonValue line, Class<?> client) throws TraceFormatException {
-    Method op = known(line, List.of(client.getMethods()), Method::getName);
+  private static Operation readLabOperation(JsonValue line, Class<?> client)
+      throws TraceFormatException {
+    Method op = findOperation(line, List.of(client.getMethods()), Method::getName);
     Class<?>[] types = op.getParameterTypes();
     List<JsonValue> given = line.has("arguments") ? line.get("arguments").items() : List.of();
     if (given.size() != types.length) {
@@ -110,9 +112,10 @@ public final class HistoryReader {
     }
     long invoked = line.whole("invoked");
     long completed = completed(line, invoked);
-    boolean answers = op.getReturnType() != void.class && completed != Operation.PENDING;
-    Value answer = answers ? line.get("answer").value(op.getReturnType()) : null;
-    return new Operation(client(line), op.getName(), "", arguments, answer, invoked, completed);
+    boolean hasResult = op.getReturnType() != void.class && completed != Operation.PENDING;
+    Value answer = hasResult ? line.get("answer").value(op.getReturnType()) : null;
+    return new Operation(
+        client(line), op.getName(), Operation.NO_KEY, arguments, answer, invoked, completed);
   }
 
   private static int client(JsonValue line) throws TraceFormatException {
@@ -132,15 +135,16 @@ public final class HistoryReader {
   }
 
   /** The operation that a line names. */
-  private static <T> T known(JsonValue line, List<T> all, Function<T, String> name)
+  private static <T> T findOperation(JsonValue line, List<T> candidates, Function<T, String> name)
       throws TraceFormatException {
     String op = line.string("op");
-    for (T one : all) {
-      if (name.apply(one).equals(op)) {
-        return one;
+    for (T candidate : candidates) {
+      if (name.apply(candidate).equals(op)) {
+        return candidate;
       }
     }
-    List<String> names = all.stream().map(one -> '"' + name.apply(one) + '"').toList();
+    List<String> names =
+        candidates.stream().map(candidate -> '"' + name.apply(candidate) + '"').toList();
     int last = names.size() - 1;
     String expected =
         (last > 0 ? String.join(", ", names.subList(0, last)) + " or " : "") + names.get(last);

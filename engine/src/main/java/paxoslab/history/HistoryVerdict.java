@@ -4,8 +4,8 @@ import java.util.List;
 
 /**
  * The verdict on a history. It is linearizable if the operations of each key are (Herlihy and Wing,
- * Linearizability: A Correctness Condition for Concurrent Objects, 1990, theorem 1), and if clients
- * that made calls in the microsecond of a result don't contradict each other over several keys.
+ * Linearizability: A Correctness Condition for Concurrent Objects, 1990, theorem 1), and if the
+ * orders of different keys don't form {@linkplain Cycles a cycle}.
  *
  * @param keys one verdict for each key, in the order in which the keys were first named
  */
@@ -14,7 +14,7 @@ public record HistoryVerdict(List<KeyVerdict> keys) {
   public enum Outcome {
     /** The operations of every key can be put in order. */
     LINEARIZABLE,
-    /** The operations of some key can't. */
+    /** The operations of some key have no valid order. */
     NOT_LINEARIZABLE,
     /** No key is known to fail, but some were not decided: this is not a pass. */
     UNKNOWN
@@ -29,15 +29,15 @@ public record HistoryVerdict(List<KeyVerdict> keys) {
 
   /** The keys whose operations can't be put in order. */
   public List<KeyVerdict.NotLinearizable> failures() {
-    return only(KeyVerdict.NotLinearizable.class);
+    return verdictsOfType(KeyVerdict.NotLinearizable.class);
   }
 
   /** The keys that were not decided. */
   public List<KeyVerdict.Unknown> unknowns() {
-    return only(KeyVerdict.Unknown.class);
+    return verdictsOfType(KeyVerdict.Unknown.class);
   }
 
-  private <T extends KeyVerdict> List<T> only(Class<T> type) {
+  private <T extends KeyVerdict> List<T> verdictsOfType(Class<T> type) {
     return keys.stream().filter(type::isInstance).map(type::cast).toList();
   }
 }

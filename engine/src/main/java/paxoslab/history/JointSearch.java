@@ -13,29 +13,32 @@ import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.LinearizationProblem.Precedence;
 
 /**
- * Searches for a linearization of operations on several keys. One order for each key would do
- * (Herlihy and Wing, theorem 1) if no client made its next call in the very microsecond in which
- * its last one ended. Such clients may tie the orders of several keys into a cycle; see {@link
- * Cycles}. At least one pair of operations in it must then change places, so the search tries one
- * after another.
+ * Searches for a linearization of operations on several keys.
+ *
+ * <p>Normally it is enough to find an order for each key (Herlihy and Wing, theorem 1). But if
+ * clients make a call in the same microsecond in which their previous call ended, the orders of
+ * several keys may form a cycle; see {@link Cycles}. At least one pair of operations in the cycle
+ * must then be reversed. The search tries each pair in turn, reorders that pair's key, and
+ * backtracks if that fails.
  */
 final class JointSearch {
-  /** The most operations that are put in order again; ends the search after some seconds. */
+  /** The limit on {@link #work}, which ends the search after a few seconds. */
   private static final long MAX_WORK = 20_000_000;
 
   /** The most pairs that may be swapped together. */
-  private static final int DEEPEST = 1_000;
+  private static final int MAX_DEPTH = 1_000;
 
   private final SearchLimits limits;
   private final Map<String, LinearizationProblem> problems = new LinkedHashMap<>();
   private final Map<String, List<Call>> orders = new HashMap<>();
 
   /** By key: the position of each operation in its order, computed on demand. */
-  private final Map<String, Map<Call, Integer>> places = new HashMap<>();
+  private final Map<String, Map<Call, Integer>> positions = new HashMap<>();
 
   /** The keys whose orders contradicted each other. */
   final Set<String> involved = new LinkedHashSet<>();
 
+  /** The operations and configurations that the searches of single keys have processed. */
   private long work;
 
   /** The number of configurations examined. */
@@ -45,18 +48,19 @@ final class JointSearch {
     this.limits = limits;
   }
 
-  /** Searches an order for each key, then orders that agree. */
+  /** Prepares a search by splitting a problem into one problem for each key. */
   static JointSearch of(LinearizationProblem problem, SearchLimits limits) {
     JointSearch search = new JointSearch(limits);
     Map<String, LinearizationProblem> byKey = new LinkedHashMap<>();
-    problem.required().forEach(call -> of(call, byKey).required().add(call));
-    problem.optional().forEach(call -> of(call, byKey).optional().add(call));
-    problem.free().forEach(call -> of(call, byKey).free().add(call));
+    problem.required().forEach(call -> problemForKey(call, byKey).required().add(call));
+    problem.optional().forEach(call -> problemForKey(call, byKey).optional().add(call));
+    problem.free().forEach(call -> problemForKey(call, byKey).free().add(call));
     search.problems.putAll(byKey);
     return search;
   }
 
-  private static LinearizationProblem of(Call call, Map<String, LinearizationProblem> byKey) {
+  private static LinearizationProblem problemForKey(
+      Call call, Map<String, LinearizationProblem> byKey) {
     return byKey.computeIfAbsent(
         call.key(),
         key ->
@@ -68,20 +72,22 @@ final class JointSearch {
   void add(String key, LinearizationProblem problem, List<Call> order) {
     problems.put(key, problem);
     orders.put(key, order);
-    places.remove(key);
+    positions.remove(key);
   }
 
   /** Searches; call it only once. */
   Outcome run() {
-    for (Map.Entry<String, LinearizationProblem> one : problems.entrySet()) {
-      if (!orders.containsKey(one.getKey())) {
-        Outcome outcome = search(one.getKey(), one.getValue());
+    for (Map.Entry<String, LinearizationProblem> entry : problems.entrySet()) {
+      if (!orders.containsKey(entry.getKey())) {
+        Outcome outcome = search(entry.getKey(), entry.getValue());
         if (outcome != Outcome.LINEARIZABLE) {
           return outcome;
         }
       }
     }
-    return problems.size() == 1 ? Outcome.LINEARIZABLE : agree(new Cycles(problems.values()), 0);
+    return problems.size() == 1
+        ? Outcome.LINEARIZABLE
+        : resolveCycles(new Cycles(problems.values()), 0);
   }
 
   private Outcome search(String key, LinearizationProblem problem) {
@@ -95,23 +101,23 @@ final class JointSearch {
     return outcome;
   }
 
-  private Outcome agree(Cycles cycles, int depth) {
-    List<Precedence> changes = cycles.find(this::place);
-    if (changes.isEmpty()) {
+  private Outcome resolveCycles(Cycles cycles, int depth) {
+    List<Precedence> reversals = cycles.find(this::position);
+    if (reversals.isEmpty()) {
       return Outcome.LINEARIZABLE;
     }
     Outcome result = Outcome.NOT_LINEARIZABLE;
-    for (Precedence change : changes) {
-      String key = change.earlier().key();
+    for (Precedence reversal : reversals) {
+      String key = reversal.earlier().key();
       involved.add(key);
-      if (work > MAX_WORK || depth > DEEPEST) {
+      if (work > MAX_WORK || depth > MAX_DEPTH) {
         return Outcome.UNKNOWN;
       }
       LinearizationProblem problem = Objects.requireNonNull(problems.get(key));
       List<Call> order = order(key);
-      Outcome outcome = search(key, problem.with(change));
+      Outcome outcome = search(key, problem.with(reversal));
       if (outcome == Outcome.LINEARIZABLE) {
-        outcome = agree(cycles, depth + 1);
+        outcome = resolveCycles(cycles, depth + 1);
       }
       if (outcome == Outcome.LINEARIZABLE) {
         return outcome;
@@ -128,14 +134,14 @@ final class JointSearch {
   }
 
   /** The position of an operation in the order of its key; null if it had no effect. */
-  private @Nullable Integer place(Call call) {
-    return places
+  private @Nullable Integer position(Call call) {
+    return positions
         .computeIfAbsent(
             call.key(),
             key -> {
-              Map<Call, Integer> all = new HashMap<>();
-              order(key).forEach(one -> all.put(one, all.size()));
-              return all;
+              Map<Call, Integer> byCall = new HashMap<>();
+              order(key).forEach(ordered -> byCall.put(ordered, byCall.size()));
+              return byCall;
             })
         .get(call);
   }

@@ -3,8 +3,9 @@ package paxoslab.history;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of a key after some writes, without a copy of all its characters: a key with a thousand
- * appends has a thousand states. Two states are equal if their values are.
+ * The value of a key after some writes. A state stores only the text that was appended last and a
+ * link to the previous state, so an append doesn't copy the value. States are equal if their values
+ * are.
  */
 final class KeyState implements Model.State {
   /** The state of a key that was never written. */
@@ -15,31 +16,31 @@ final class KeyState implements Model.State {
    */
   static final KeyState UNSEEN = new KeyState();
 
-  private static final int BASE = 31;
+  private static final int HASH_MULTIPLIER = 31;
 
-  private final @Nullable KeyState before;
-  private final String piece;
+  private final @Nullable KeyState previous;
+  private final String suffix;
   private final int length;
   private final int hash;
 
   /** A value that is known to begin with this one; it saves walking back to the first state. */
-  private @Nullable String begins;
+  private @Nullable String knownExtension;
 
-  private KeyState(@Nullable KeyState before, String piece) {
-    this.before = before;
-    this.piece = piece;
-    length = piece.length() + (before == null ? 0 : before.length);
+  private KeyState(@Nullable KeyState previous, String suffix) {
+    this.previous = previous;
+    this.suffix = suffix;
+    length = suffix.length() + (previous == null ? 0 : previous.length);
     // The hash of the whole value, computed as in String.hashCode.
-    int all = before == null ? 0 : before.hash;
-    for (int i = 0; i < piece.length(); i++) {
-      all = BASE * all + piece.charAt(i);
+    int wholeHash = previous == null ? 0 : previous.hash;
+    for (int i = 0; i < suffix.length(); i++) {
+      wholeHash = HASH_MULTIPLIER * wholeHash + suffix.charAt(i);
     }
-    hash = all;
+    hash = wholeHash;
   }
 
   private KeyState() {
-    before = null;
-    piece = "";
+    previous = null;
+    suffix = "";
     length = Integer.MAX_VALUE;
     hash = 0;
   }
@@ -48,7 +49,7 @@ final class KeyState implements Model.State {
   public @Nullable KeyState after(Operation operation) {
     String text = KeyValueStore.text(operation);
     return switch (operation.op()) {
-      case "get" -> operation.answer() == null || is(text) ? this : null;
+      case "get" -> operation.answer() == null || hasValue(text) ? this : null;
       case "put" -> new KeyState(null, text);
       default -> text.isEmpty() || isUnseen() ? this : new KeyState(this, text);
     };
@@ -58,13 +59,13 @@ final class KeyState implements Model.State {
     return length == Integer.MAX_VALUE;
   }
 
-  private boolean is(String value) {
-    return length == value.length() && hash == value.hashCode() && begins(value);
+  private boolean hasValue(String value) {
+    return length == value.length() && hash == value.hashCode() && isPrefixOf(value);
   }
 
   @Override
   public boolean mayLeadTo(Operation read) {
-    return begins(KeyValueStore.text(read));
+    return isPrefixOf(KeyValueStore.text(read));
   }
 
   @Override
@@ -73,21 +74,23 @@ final class KeyState implements Model.State {
     String written = KeyValueStore.text(write);
     return write.op().equals("put")
         ? wanted.startsWith(written)
-        : wanted.startsWith(written, length) && begins(wanted);
+        : wanted.startsWith(written, length) && isPrefixOf(wanted);
   }
 
-  /** True if appends can turn this into a value. */
+  /** True if the given value begins with this state's value. */
   @SuppressWarnings("ReferenceEquality") // identity means that the same get is checked again
-  private boolean begins(String value) {
+  private boolean isPrefixOf(String value) {
     if (length > value.length()) {
       return false;
     }
-    for (KeyState state = this; state != null && state.begins != value; state = state.before) {
-      if (!value.startsWith(state.piece, state.length - state.piece.length())) {
+    for (KeyState state = this;
+        state != null && state.knownExtension != value;
+        state = state.previous) {
+      if (!value.startsWith(state.suffix, state.length - state.suffix.length())) {
         return false;
       }
     }
-    begins = value;
+    knownExtension = value;
     return true;
   }
 
@@ -102,20 +105,20 @@ final class KeyState implements Model.State {
 
   /** Compares from the end, back to a common ancestor state. */
   @SuppressWarnings("ReferenceEquality")
-  private static boolean sameText(KeyState one, KeyState other) {
-    KeyState a = one;
+  private static boolean sameText(KeyState first, KeyState other) {
+    KeyState a = first;
     KeyState b = other;
     int end = a.length;
     while (end > 0 && a != b) {
-      int beginA = a.length - a.piece.length();
-      int beginB = b.length - b.piece.length();
+      int beginA = a.length - a.suffix.length();
+      int beginB = b.length - b.suffix.length();
       int begin = Math.max(beginA, beginB);
-      if (!a.piece.regionMatches(begin - beginA, b.piece, begin - beginB, end - begin)) {
+      if (!a.suffix.regionMatches(begin - beginA, b.suffix, begin - beginB, end - begin)) {
         return false;
       }
       end = begin;
-      a = begin == beginA && a.before != null ? a.before : a;
-      b = begin == beginB && b.before != null ? b.before : b;
+      a = begin == beginA && a.previous != null ? a.previous : a;
+      b = begin == beginB && b.previous != null ? b.previous : b;
     }
     return true;
   }

@@ -17,20 +17,19 @@ public sealed interface KeyVerdict {
   /**
    * No order explains all results.
    *
-   * @param misfit the get that can't be linearized: an order exists before its completion, but not
-   *     after it
+   * @param misfit the first operation with a wrong result: a valid order exists until it completes,
+   *     but not afterwards
    * @param text the reason, in a sentence
    * @param expected some results that would have been right, if the text names them
-   * @param subHistory the fewest operations found that can't be put in order, whatever the other
-   *     writes did and whenever (in a long history: those on which the right result depends); in
-   *     the order of invocation, including {@code misfit}. It has operations on other keys only if
-   *     each key by itself has an order
+   * @param subHistory the smallest set of operations found that proves the failure, in the order of
+   *     invocation; see {@link SubHistory}. It includes the wrong operation, and includes
+   *     operations on other keys only if each key by itself is linearizable
    * @param basis the other operations on which the right results depend, in the order of
    *     invocation; empty if no right result is known
-   * @param minimal true if none of them can be left out; false if the search for fewer took too
-   *     long
-   * @param prefix all operations on the key that took effect before {@code misfit} was completed,
-   *     in an order that explains them; shorter only if {@code SearchLimits} end the search
+   * @param minimal true if no operation of the sub-history can be left out; false if the search for
+   *     a smaller one took too long
+   * @param prefix a valid order of the operations on the key that took effect before the wrong one
+   *     completed; it ends earlier if the search reached its limits
    */
   record NotLinearizable(
       String key,

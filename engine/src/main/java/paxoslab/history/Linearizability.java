@@ -18,6 +18,7 @@ import paxoslab.trace.VirtualTime;
  * pending operation took effect at some moment after its invocation, or never.
  */
 public final class Linearizability {
+  /** In a longer history, the proof is sought only among the correct result's dependencies. */
   private static final int MAX_CANDIDATES = 10;
 
   private Linearizability() {}
@@ -43,10 +44,11 @@ public final class Linearizability {
     byKey.forEach(
         (key, calls) -> {
           progress.accept(verdicts.size(), byKey.size());
-          verdicts.put(key, key(key, calls, limits, joint));
+          verdicts.put(key, checkKey(key, calls, limits, joint));
         });
     if (verdicts.values().stream().noneMatch(KeyVerdict.NotLinearizable.class::isInstance)) {
-      together(joint, byKey, limits).forEach(verdict -> verdicts.put(verdict.key(), verdict));
+      checkKeysJointly(joint, byKey, limits)
+          .forEach(verdict -> verdicts.put(verdict.key(), verdict));
     }
     return new HistoryVerdict(List.copyOf(verdicts.values()));
   }
@@ -58,7 +60,7 @@ public final class Linearizability {
   }
 
   /** Checks a key by itself; an order that is found goes to the joint search. */
-  private static KeyVerdict key(
+  private static KeyVerdict checkKey(
       String key, List<Call> calls, SearchLimits limits, JointSearch joint) {
     LinearizationProblem problem = LinearizationProblem.whole(calls.get(0).model(), calls);
     LinearizationSearch search = new LinearizationSearch(problem, limits);
@@ -68,16 +70,16 @@ public final class Linearizability {
         return new KeyVerdict.Linearizable(key, operations(search.order));
       }
       case UNKNOWN -> {
-        return new KeyVerdict.Unknown(key, reason(search, limits));
+        return new KeyVerdict.Unknown(key, describeExceededLimit(search, limits));
       }
       default -> {
-        return failure(calls, limits);
+        return explainFailure(calls, limits);
       }
     }
   }
 
   /** The verdicts that change because orders of several keys must agree. */
-  private static List<KeyVerdict> together(
+  private static List<KeyVerdict> checkKeysJointly(
       JointSearch joint, Map<String, List<Call>> byKey, SearchLimits limits) {
     Outcome outcome = joint.run();
     List<String> keys = List.copyOf(joint.involved);
@@ -97,12 +99,12 @@ public final class Linearizability {
         List<Call> calls = new ArrayList<>();
         keys.forEach(key -> calls.addAll(byKey.getOrDefault(key, List.of())));
         calls.sort(Comparator.comparingInt(Call::index));
-        yield List.of(failure(calls, limits));
+        yield List.of(explainFailure(calls, limits));
       }
     };
   }
 
-  private static String reason(LinearizationSearch search, SearchLimits limits) {
+  private static String describeExceededLimit(LinearizationSearch search, SearchLimits limits) {
     Long crowdedAt = search.times.crowdedAt;
     return crowdedAt == null
         ? String.format(
@@ -113,30 +115,32 @@ public final class Linearizability {
             .formatted(limits.concurrent(), VirtualTime.exact(crowdedAt));
   }
 
-  /** Finds the first get after which there is no order, and the operations that prove it. */
-  private static KeyVerdict failure(List<Call> calls, SearchLimits limits) {
-    List<Call> reads = calls.stream().filter(Call::isAnswered).sorted(Call.BY_COMPLETION).toList();
-    int last =
-        first(
-            reads.size(),
-            i -> search(reads.get(i), true, calls, limits).run() == Outcome.NOT_LINEARIZABLE);
-    Call misfit = reads.get(last);
-    CorrectResults right = new CorrectResults(misfit, calls, limits.forExplaining());
-    Optional<List<Call>> dependencies = right.dependencies();
-    // A model that names no keys makes every operation a candidate: too many for that search.
+  /**
+   * Finds the first result after which there is no valid order, and the operations that prove it.
+   */
+  private static KeyVerdict explainFailure(List<Call> calls, SearchLimits limits) {
+    List<Call> callsWithResults =
+        calls.stream().filter(Call::isAnswered).sorted(Call.BY_COMPLETION).toList();
+    int wrongIndex =
+        first(callsWithResults.size(), i -> failsAt(callsWithResults.get(i), calls, limits));
+    Call wrongCall = callsWithResults.get(wrongIndex);
+    CorrectResults correctResults = new CorrectResults(wrongCall, calls, limits.forExplaining());
+    Optional<List<Call>> dependencies = correctResults.dependencies();
+    // In a model without keys, every operation would be a candidate, which is too many to search.
     List<Call> candidates = calls.size() <= MAX_CANDIDATES ? calls : dependencies.orElse(calls);
-    SubHistory smallest = new SubHistory(misfit, candidates, limits);
-    WrongResultExplainer wrong =
-        new WrongResultExplainer(misfit, calls, smallest.calls(), right, limits.forExplaining());
+    SubHistory smallest = new SubHistory(wrongCall, candidates, limits);
+    WrongResultExplainer explainer =
+        new WrongResultExplainer(
+            wrongCall, calls, smallest.calls(), correctResults, limits.forExplaining());
     return new KeyVerdict.NotLinearizable(
-        misfit.key(),
-        misfit.operation(),
-        wrong.sentence(),
-        right.expected(),
+        wrongCall.key(),
+        wrongCall.operation(),
+        explainer.sentence(),
+        correctResults.expected(),
         operations(smallest.calls()),
-        operations(misfit.knownAmong(dependencies.orElse(List.of()))),
+        operations(wrongCall.knownAmong(dependencies.orElse(List.of()))),
         smallest.minimal,
-        prefix(reads, last, calls, limits.forExplaining()));
+        validPrefix(callsWithResults, wrongIndex, calls, limits.forExplaining()));
   }
 
   /**
@@ -156,18 +160,20 @@ public final class Linearizability {
     return last;
   }
 
-  private static JointSearch search(
-      Call last, boolean included, List<Call> calls, SearchLimits limits) {
-    return JointSearch.of(LinearizationProblem.until(last, included, calls), limits);
+  /** True if the history up to and including this operation's result is not linearizable. */
+  private static boolean failsAt(Call last, List<Call> calls, SearchLimits limits) {
+    LinearizationProblem problem = LinearizationProblem.upToAndIncluding(last, calls);
+    return JointSearch.of(problem, limits).run() == Outcome.NOT_LINEARIZABLE;
   }
 
-  /** The order before a get; before an earlier one, if it can't be found within the limits. */
-  private static List<Operation> prefix(
-      List<Call> reads, int before, List<Call> calls, SearchLimits limits) {
-    for (int i = before; i >= 0 && !limits.isSpent(); i--) {
-      JointSearch search = search(reads.get(i), false, calls, limits);
+  /** A valid order up to the wrong result, or up to an earlier one if that exceeds the limits. */
+  private static List<Operation> validPrefix(
+      List<Call> callsWithResults, int wrongIndex, List<Call> calls, SearchLimits limits) {
+    for (int i = wrongIndex; i >= 0 && !limits.isSpent(); i--) {
+      JointSearch search =
+          JointSearch.of(LinearizationProblem.justBefore(callsWithResults.get(i), calls), limits);
       if (search.run() == Outcome.LINEARIZABLE) {
-        return operations(search.order(reads.get(before).key()));
+        return operations(search.order(callsWithResults.get(wrongIndex).key()));
       }
     }
     return List.of();

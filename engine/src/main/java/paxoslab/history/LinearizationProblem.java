@@ -8,9 +8,10 @@ import java.util.List;
  *
  * @param model their sequential specification
  * @param required operations that took effect once, between invocation and completion
- * @param optional writes that took effect once after their invocation, or never; without answers
- * @param free writes that may have taken effect at any time and any number of times; so operations
- *     that can't be put in order with them can't be without them either
+ * @param optional writes that took effect once after their invocation, or never; they have no
+ *     results
+ * @param free writes that may have taken effect at any time and any number of times. They replace
+ *     the writes that a {@link SubHistory} leaves out
  * @param precedences pairs that must keep their order although they overlap
  */
 record LinearizationProblem(
@@ -20,7 +21,7 @@ record LinearizationProblem(
     List<Call> free,
     List<Precedence> precedences) {
 
-  /** Two operations on one key: the later one is invoked when the earlier one is completed. */
+  /** Requires one operation to take effect before another one on the same key. */
   record Precedence(Call earlier, Call later) {}
 
   LinearizationProblem(Model model, List<Call> required, List<Call> optional, List<Call> free) {
@@ -37,13 +38,22 @@ record LinearizationProblem(
     return new LinearizationProblem(model, required, optional, List.of());
   }
 
-  /** The operations known when {@code last} completed, with or without {@code last} itself. */
-  static LinearizationProblem until(Call last, boolean included, List<Call> calls) {
+  /** The history as of the completion of {@code last}, whose result must be explained too. */
+  static LinearizationProblem upToAndIncluding(Call last, List<Call> calls) {
+    return upTo(last, /* requiresLast= */ true, calls);
+  }
+
+  /** The history just before {@code last} completed, when its result was still unknown. */
+  static LinearizationProblem justBefore(Call last, List<Call> calls) {
+    return upTo(last, /* requiresLast= */ false, calls);
+  }
+
+  private static LinearizationProblem upTo(Call last, boolean requiresLast, List<Call> calls) {
     List<Call> required = new ArrayList<>();
     List<Call> optional = new ArrayList<>();
     long now = last.operation().end();
     for (Call call : calls) {
-      if (call.isOverBefore(last) || (included && call.index() == last.index())) {
+      if (call.isOverBefore(last) || (requiresLast && call.index() == last.index())) {
         required.add(call);
       } else if (!call.isRead() && call.operation().begin() <= now) {
         optional.add(call.withoutResult());

@@ -12,91 +12,108 @@ import paxoslab.history.Model.State;
 import paxoslab.history.Timetable.Entry;
 
 /**
- * Searches for an order of one key's operations that explains every get. The method is that of Wing
- * and Gong (Testing and Verifying Concurrent Objects, 1993) with Lowe's improvements (Testing for
- * linearizability, 2017): operations take effect only when a completion demands it, configurations
- * that were visited before are skipped, and a get that fits takes effect immediately, since that
- * rules out no other order.
+ * Searches for an order of one key's operations that explains every result. This is the algorithm
+ * of Wing and Gong (Testing and Verifying Concurrent Objects, 1993) with Lowe's improvements
+ * (Testing for linearizability, 2017).
  *
- * <p>Properties of puts and appends keep the number of configurations small. All values that no
- * later get may see count as one. While the value is one of these, writes that no get shows take
- * effect immediately. And a configuration is abandoned as soon as some get can't return its result
- * any more.
+ * <p>The search walks through the invocations and completions in a {@link Timetable}. An operation
+ * is <em>open</em> between these two events, and <em>linearized</em> once it has been added to the
+ * order. An open read is linearized as soon as its result matches the state, since that rules out
+ * no other order. The walk stops at the completion of an operation that isn't linearized yet. There
+ * the search tries each open write in turn, depth first, and skips configurations that it has
+ * visited before.
+ *
+ * <p>If the model can tell which writes a result reflects, the search also prunes. It merges all
+ * states that no later read can observe, and it backtracks as soon as some read can no longer get
+ * its result. A <em>put</em> here is any write that replaces the whole state.
+ *
+ * <p>Sets of open operations are bit masks; see {@link Entry#bit}.
  */
 final class LinearizationSearch {
-  /** A configuration counts once more for this many invocations and completions in the history. */
+  /** With a lab's model, a configuration costs one more unit of budget per this many events. */
   private static final int EVENTS_PER_WEIGHT = 200;
 
   /**
    * A point of the search; everything that follows depends on it alone.
    *
-   * @param position the completion that can't be passed yet
-   * @param done the operations in progress that have taken effect
+   * @param position the index of the completion at which the walk has stopped
+   * @param linearized the open operations that are already in the order
    */
-  private record Configuration(int position, long done, State state) {}
+  private record Configuration(int position, long linearized, State state) {}
 
   /** A configuration with the choices not tried there yet. */
   private static final class Branch {
-    final Configuration from;
-    final int ordered;
-    long untried;
-    int untriedFree;
+    final Configuration configuration;
+    final int orderSize;
+    long untriedWrites;
+    int nextFreeIndex;
 
-    Branch(Configuration from, int ordered, long untried) {
-      this.from = from;
-      this.ordered = ordered;
-      this.untried = untried;
+    Branch(Configuration configuration, int orderSize, long untriedWrites) {
+      this.configuration = configuration;
+      this.orderSize = orderSize;
+      this.untriedWrites = untriedWrites;
     }
   }
 
   final Timetable times;
-  private final List<Entry> free;
-  private final boolean freeReset;
+
+  /** The writes that may take effect at any time, and any number of times. */
+  private final List<Entry> freeWrites;
+
+  private final boolean hasFreePut;
+
+  /** All reads, for choosing among the free writes; empty if there are no free writes. */
   private final List<Entry> reads = new ArrayList<>();
+
   private final SearchLimits limits;
 
   /** The number of configurations examined. */
   int configurations;
 
-  private final Set<Configuration> seen = new HashSet<>();
+  private final Set<Configuration> visited = new HashSet<>();
   private final Deque<Branch> branches = new ArrayDeque<>();
 
-  /** The operations in the order that was found. */
+  /** The operations linearized so far; the whole order after a successful search. */
   final List<Call> order = new ArrayList<>();
 
+  /** The open operations, by the index of their bit. */
   private final Entry[] byBit = new Entry[Long.SIZE];
+
+  /** The index of the walk's next event. */
   private int position;
+
+  // The open operations, and three subsets of them.
   private long open;
   private long openReads;
   private long openPuts;
-  private long done;
+  private long linearized;
 
   /** The state after {@link #order}. */
   State state;
 
-  /** Stands for all states that no result shows; null if the model knows none. */
-  private final @Nullable State unseen;
+  /** Represents all states that no read observes; null if the model doesn't support that. */
+  private final @Nullable State unobservedState;
 
   LinearizationSearch(LinearizationProblem problem, SearchLimits limits) {
     times = new Timetable(problem, limits.concurrent());
     state = problem.model().initial();
-    unseen = problem.model().unseen();
-    free =
+    unobservedState = problem.model().unseen();
+    freeWrites =
         problem.free().stream()
             .map(Entry::new)
-            .filter(write -> write.reset || changes(write))
+            .filter(write -> write.reset || changesState(write))
             .toList();
-    freeReset = free.stream().anyMatch(write -> write.reset);
+    hasFreePut = freeWrites.stream().anyMatch(write -> write.reset);
     this.limits = limits;
-    if (!free.isEmpty()) {
+    if (!freeWrites.isEmpty()) {
       for (int i = times.nextRead[0]; i < times.size(); i = times.nextRead[i + 1]) {
         reads.add(times.events[i]);
       }
     }
   }
 
-  /** False for an append of nothing. */
-  private boolean changes(Entry write) {
+  /** False for a write without effect, such as an append of the empty string. */
+  private boolean changesState(Entry write) {
     return !state.equals(state.after(write.operation));
   }
 
@@ -107,7 +124,7 @@ final class LinearizationSearch {
     }
     Outcome outcome = search();
     // A lab's model copies its whole state at each step, and that state grows with the history.
-    long weight = unseen == null ? 1 + times.size() / EVENTS_PER_WEIGHT : 1;
+    long weight = unobservedState == null ? 1 + times.size() / EVENTS_PER_WEIGHT : 1;
     limits.spend(weight * configurations);
     return outcome;
   }
@@ -115,21 +132,20 @@ final class LinearizationSearch {
   private Outcome search() {
     advance();
     while (position < times.size()) {
-      if (unseen != null && !isUnseen() && !isSeen()) {
-        // All such states count as one, which keeps the number of configurations small.
-        state = unseen;
+      if (unobservedState != null && !isUnobserved() && !mayBeObserved()) {
+        state = unobservedState;
       }
-      if (isUnseen() && hide()) {
+      if (isUnobserved() && linearizeUnobservedWrites()) {
         advance();
         continue;
       }
-      if (!isHopeless()) {
+      if (!isDeadEnd()) {
         if (++configurations > limits.configurations()) {
           return Outcome.UNKNOWN;
         }
-        note();
+        pushBranchIfNew();
       }
-      if (!step()) {
+      if (!linearizeNextWrite()) {
         return Outcome.NOT_LINEARIZABLE;
       }
       advance();
@@ -137,107 +153,110 @@ final class LinearizationSearch {
     return Outcome.LINEARIZABLE;
   }
 
-  @SuppressWarnings("ReferenceEquality") // unseen is a singleton
-  private boolean isUnseen() {
-    return state == unseen;
+  @SuppressWarnings("ReferenceEquality") // the unobserved state is a singleton
+  private boolean isUnobserved() {
+    return state == unobservedState;
   }
 
   /**
-   * Lets unseen writes take effect where that does no harm; returns true if the operation due did.
+   * Linearizes the required open writes that no read observes. While the state is unobserved too,
+   * their order doesn't matter. Returns true if the walk can now continue.
    */
-  private boolean hide() {
+  private boolean linearizeUnobservedWrites() {
     Entry due = times.events[position];
-    for (long rest = open & ~done & ~openReads; rest != 0; rest &= rest - 1) {
-      Entry write = byBit[Long.numberOfTrailingZeros(rest)];
+    for (long bits = open & ~linearized & ~openReads; bits != 0; bits &= bits - 1) {
+      Entry write = firstOf(bits);
       if (write.deadline < times.size() && isReady(write) && !times.isShown(write)) {
-        done |= write.bit;
+        linearized |= write.bit;
         order.add(write.call);
       }
     }
-    return (done & due.bit) != 0;
+    return (linearized & due.bit) != 0;
   }
 
   /** Records a new configuration, with the choices to try there. */
-  private void note() {
-    Configuration here = new Configuration(position, done, state);
-    if (seen.add(here)) {
-      branches.push(new Branch(here, order.size(), open & ~done & ~openReads));
+  private void pushBranchIfNew() {
+    Configuration here = new Configuration(position, linearized, state);
+    if (visited.add(here)) {
+      branches.push(new Branch(here, order.size(), open & ~linearized & ~openReads));
     }
   }
 
-  /** Lets an untried write take effect; returns false if all were tried. */
-  private boolean step() {
+  /** Linearizes an untried write, backtracking as needed; returns false if none is left. */
+  private boolean linearizeNextWrite() {
     while (!branches.isEmpty()) {
       Branch branch = branches.element();
-      restore(branch);
-      Entry write = next(branch);
-      write = write == null ? nextFree(branch) : write;
+      backtrackTo(branch);
+      Entry write = takeLikeliestWrite(branch);
+      write = write == null ? takeFreeWrite(branch) : write;
       if (write == null) {
         branches.pop();
         continue;
       }
       State after = state.after(write.operation);
       if (after != null) {
-        done |= write.bit; // A free write has none.
+        linearized |= write.bit; // The bit of a free write is 0.
         state = after;
         order.add(write.call);
-        settle();
+        linearizeMatchingReads();
         return true;
       }
     }
     return false;
   }
 
-  /**
-   * The likeliest write: one that the next get waits for, the one that is due, or the first to end.
-   * Of equal writes in progress only the first to end is tried: in any order that begins with
-   * another one the two can change places.
-   */
-  private @Nullable Entry next(Branch branch) {
+  /** Prefers a write that leads towards the next read's result, and then the first to complete. */
+  private @Nullable Entry takeLikeliestWrite(Branch branch) {
     Entry best = null;
-    boolean bestFits = false;
+    boolean bestHelpsRead = false;
     Entry target = nextRead();
-    for (long rest = branch.untried; rest != 0; rest &= rest - 1) {
-      Entry entry = byBit[Long.numberOfTrailingZeros(rest)];
+    for (long bits = branch.untriedWrites; bits != 0; bits &= bits - 1) {
+      Entry entry = firstOf(bits);
       if (!isReady(entry)) {
-        branch.untried &= ~entry.bit;
+        branch.untriedWrites &= ~entry.bit;
         continue;
       }
-      boolean fits = target != null && fits(entry, target);
+      boolean helpsRead = target != null && leadsTowards(entry, target);
       if (best == null
-          || (fits && !bestFits)
-          || (fits == bestFits && entry.deadline < best.deadline)) {
+          || (helpsRead && !bestHelpsRead)
+          || (helpsRead == bestHelpsRead && entry.deadline < best.deadline)) {
         best = entry;
-        bestFits = fits;
+        bestHelpsRead = helpsRead;
       }
     }
     if (best != null) {
-      forget(best, branch);
+      markTried(best, branch);
     }
     return best;
   }
 
-  /** Operations of one client that have the same time must keep their order. */
-  private void forget(Entry tried, Branch branch) {
-    branch.untried &= ~tried.bit;
-    for (long rest = times.ties ? 0 : branch.untried; rest != 0; rest &= rest - 1) {
-      Entry other = byBit[Long.numberOfTrailingZeros(rest)];
+  /**
+   * Marks a write as tried, together with all identical writes, which are interchangeable with it
+   * unless some operations have predecessors.
+   */
+  private void markTried(Entry tried, Branch branch) {
+    branch.untriedWrites &= ~tried.bit;
+    if (times.ties) {
+      return;
+    }
+    for (long bits = branch.untriedWrites; bits != 0; bits &= bits - 1) {
+      Entry other = firstOf(bits);
       if (other.operation.isAlike(tried.operation)) {
-        branch.untried &= ~other.bit;
+        branch.untriedWrites &= ~other.bit;
       }
     }
   }
 
-  private boolean fits(Entry write, Entry read) {
+  private boolean leadsTowards(Entry write, Entry read) {
     return state.mayLeadTo(read.operation, write.operation);
   }
 
-  /** A free write that leads towards the value of some later get: no other is useful. */
-  private @Nullable Entry nextFree(Branch branch) {
-    while (branch.untriedFree < free.size()) {
-      Entry write = free.get(branch.untriedFree++);
+  /** The next free write that leads towards the result of a remaining read; others are useless. */
+  private @Nullable Entry takeFreeWrite(Branch branch) {
+    while (branch.nextFreeIndex < freeWrites.size()) {
+      Entry write = freeWrites.get(branch.nextFreeIndex++);
       for (Entry read : reads) {
-        if (!isDone(read) && fits(write, read)) {
+        if (!isLinearized(read) && leadsTowards(write, read)) {
           return write;
         }
       }
@@ -245,51 +264,58 @@ final class LinearizationSearch {
     return null;
   }
 
-  /** True if an operation in progress, or one that is over, has taken effect. */
-  private boolean isDone(Entry entry) {
-    return entry.deadline < position
-        || ((done & entry.bit) != 0 && byBit[Long.numberOfTrailingZeros(entry.bit)] == entry);
+  /** The open operation with the lowest bit in a non-empty set. */
+  private Entry firstOf(long bits) {
+    return byBit[Long.numberOfTrailingZeros(bits)];
   }
 
+  private boolean isLinearized(Entry entry) {
+    return entry.deadline < position
+        || ((linearized & entry.bit) != 0 && firstOf(entry.bit) == entry);
+  }
+
+  /** True if all operations that must precede this one are linearized. */
   private boolean isReady(Entry entry) {
     for (Entry earlier : entry.after) {
-      if (!isDone(earlier)) {
+      if (!isLinearized(earlier)) {
         return false;
       }
     }
     return true;
   }
 
-  /** True if a get in progress, or the next to end, can't return its result any more. */
-  private boolean isHopeless() {
-    if (freeReset) {
+  /** True if an open read, or the next read to complete, can no longer get its result. */
+  private boolean isDeadEnd() {
+    if (hasFreePut) {
       return false;
     }
-    for (long rest = openReads & ~done; rest != 0; rest &= rest - 1) {
-      if (!isPossible(byBit[Long.numberOfTrailingZeros(rest)])) {
+    for (long bits = openReads & ~linearized; bits != 0; bits &= bits - 1) {
+      if (!canStillReturn(firstOf(bits))) {
         return true;
       }
     }
     Entry next = nextRead();
-    return next != null && next.begin >= position && !isPossible(next);
+    return next != null && next.begin >= position && !canStillReturn(next);
   }
 
-  /** The get that ends first among those that have not taken effect. */
+  /** The read that completes first among those that aren't linearized, or null. */
   private @Nullable Entry nextRead() {
     int read = times.nextRead[position];
-    while (read < times.size() && isDone(times.events[read])) {
+    while (read < times.size() && isLinearized(times.events[read])) {
       read = times.nextRead[read + 1];
     }
     return read < times.size() ? times.events[read] : null;
   }
 
-  /** True if appends, or a put that can still come, may lead to the get's result. */
-  private boolean isPossible(Entry read) {
+  /**
+   * True if the current state, or a put that can still precede the read, may lead to its result.
+   */
+  private boolean canStillReturn(Entry read) {
     if (state.mayLeadTo(read.operation)) {
       return true;
     }
-    for (long rest = openPuts & ~done; rest != 0; rest &= rest - 1) {
-      if (byBit[Long.numberOfTrailingZeros(rest)].call.isShownIn(read.call)) {
+    for (long bits = openPuts & ~linearized; bits != 0; bits &= bits - 1) {
+      if (firstOf(bits).call.isShownIn(read.call)) {
         return true;
       }
     }
@@ -300,17 +326,17 @@ final class LinearizationSearch {
     return put < read.deadline;
   }
 
-  /** True if some get may see this value, or one that appends make from it, before the next put. */
-  private boolean isSeen() {
-    for (long rest = openReads & ~done; rest != 0; rest &= rest - 1) {
-      if (state.mayLeadTo(byBit[Long.numberOfTrailingZeros(rest)].operation)) {
+  /** True if some read may observe this state, or an extension of it, before a put replaces it. */
+  private boolean mayBeObserved() {
+    for (long bits = openReads & ~linearized; bits != 0; bits &= bits - 1) {
+      if (state.mayLeadTo(firstOf(bits).operation)) {
         return true;
       }
     }
     int event = times.nextReadOrPut[position];
     while (event < times.size()) {
       Entry entry = times.events[event];
-      if (entry.reset && !isDone(entry)) {
+      if (entry.reset && !isLinearized(entry)) {
         return false;
       }
       if (entry.read && state.mayLeadTo(entry.operation)) {
@@ -321,19 +347,19 @@ final class LinearizationSearch {
     return false;
   }
 
-  /** Advances to the next completion of an operation that has not taken effect. */
+  /** Walks to the next completion of an operation that isn't linearized. */
   private void advance() {
     while (position < times.size()) {
       Entry entry = times.events[position];
       if (times.invocations[position]) {
-        begin(entry);
+        markOpen(entry);
         position++;
         if (entry.read) {
-          settle();
+          linearizeMatchingReads();
         }
-      } else if ((done & entry.bit) != 0) {
-        end(entry);
-        done &= ~entry.bit;
+      } else if ((linearized & entry.bit) != 0) {
+        markClosed(entry);
+        linearized &= ~entry.bit;
         position++;
       } else {
         return;
@@ -341,50 +367,49 @@ final class LinearizationSearch {
     }
   }
 
-  /** Backtracks to an earlier choice. */
-  private void restore(Branch branch) {
-    Configuration to = branch.from;
-    while (position > to.position) {
+  private void backtrackTo(Branch branch) {
+    Configuration target = branch.configuration;
+    while (position > target.position) {
       position--;
       if (times.invocations[position]) {
-        end(times.events[position]);
+        markClosed(times.events[position]);
       } else {
-        begin(times.events[position]);
+        markOpen(times.events[position]);
       }
     }
-    done = to.done;
-    state = to.state;
-    while (order.size() > branch.ordered) {
+    linearized = target.linearized;
+    state = target.state;
+    while (order.size() > branch.orderSize) {
       order.remove(order.size() - 1);
     }
   }
 
-  private void begin(Entry entry) {
+  private void markOpen(Entry entry) {
     byBit[Long.numberOfTrailingZeros(entry.bit)] = entry;
     open |= entry.bit;
     openReads |= entry.read ? entry.bit : 0;
     openPuts |= entry.reset ? entry.bit : 0;
   }
 
-  private void end(Entry entry) {
+  private void markClosed(Entry entry) {
     open &= ~entry.bit;
     openReads &= ~entry.bit;
     openPuts &= ~entry.bit;
   }
 
-  /** Lets every get that fits take effect. */
-  private void settle() {
-    boolean again;
+  /** Linearizes every open read whose result matches the current state. */
+  private void linearizeMatchingReads() {
+    boolean mayUnblockOthers;
     do {
-      again = false;
-      for (long rest = openReads & ~done; rest != 0; rest &= rest - 1) {
-        Entry read = byBit[Long.numberOfTrailingZeros(rest)];
+      mayUnblockOthers = false;
+      for (long bits = openReads & ~linearized; bits != 0; bits &= bits - 1) {
+        Entry read = firstOf(bits);
         if (state.after(read.operation) != null && isReady(read)) {
-          done |= read.bit;
+          linearized |= read.bit;
           order.add(read.call);
-          again = times.ties;
+          mayUnblockOthers = times.ties;
         }
       }
-    } while (again);
+    } while (mayUnblockOthers);
   }
 }

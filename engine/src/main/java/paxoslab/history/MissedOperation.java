@@ -13,43 +13,50 @@ import paxoslab.trace.Anomaly;
  * good or the read went to an outdated replica. Both are a stale read.
  */
 record MissedOperation(Anomaly anomaly, Operation operation) {
-  /** No client has this number, so the order of a client's operations doesn't bind it. */
-  private static final int NOBODY = Integer.MAX_VALUE;
+  /** Moving an operation to this client frees it from the order of its real client's operations. */
+  private static final int FICTITIOUS_CLIENT = Integer.MAX_VALUE;
 
   /**
    * Classifies a wrong result; empty if it is neither a stale read nor a lost write.
    *
    * @param history the operations called before the wrong result
-   * @param fits true for a linearizable history
    */
   static Optional<MissedOperation> by(
-      Operation wrong, History history, Predicate<List<Operation>> fits) {
-    Optional<Operation> overtaken = overtaken(wrong, history.operations(), fits);
-    if (overtaken.isPresent() && history.onlyReadsAfter(overtaken.get().begin(), wrong)) {
-      return Optional.of(new MissedOperation(Anomaly.STALE_READ, overtaken.get()));
+      Operation wrong, History history, Predicate<List<Operation>> isLinearizable) {
+    Optional<Operation> ignored = findIgnored(wrong, history.operations(), isLinearizable);
+    if (ignored.isPresent() && history.onlyReadsAfter(ignored.get().begin(), wrong)) {
+      return Optional.of(new MissedOperation(Anomaly.STALE_READ, ignored.get()));
     }
-    return LostWrite.before(wrong, history, fits)
-        .or(() -> overtaken)
+    return LostWrite.before(wrong, history, isLinearizable)
+        .or(() -> ignored)
         .map(lost -> new MissedOperation(Anomaly.LOST_WRITE, lost));
   }
 
-  /** The latest operation before whose end the wrong one could have had its result. */
-  private static Optional<Operation> overtaken(
-      Operation wrong, List<Operation> all, Predicate<List<Operation>> fits) {
+  /**
+   * Moves the wrong operation's call back in time until its result becomes correct. Returns the
+   * earlier operation that it then just overlaps, or empty if moving it doesn't help.
+   */
+  private static Optional<Operation> findIgnored(
+      Operation wrong, List<Operation> operations, Predicate<List<Operation>> isLinearizable) {
     List<Operation> earlier =
-        all.stream()
-            .filter(one -> one.end() < wrong.begin())
+        operations.stream()
+            .filter(other -> other.end() < wrong.begin())
             .sorted(Comparator.comparingLong(Operation::end).reversed())
             .toList();
-    Predicate<Operation> fitsBefore = one -> fits.test(backdated(wrong, one.end(), all));
-    if (earlier.isEmpty() || !fitsBefore.test(earlier.get(earlier.size() - 1))) {
+    Predicate<Operation> isCorrectIfConcurrent =
+        other -> isLinearizable.test(backdated(wrong, other.end(), operations));
+    if (earlier.isEmpty() || !isCorrectIfConcurrent.test(earlier.get(earlier.size() - 1))) {
       return Optional.empty();
     }
-    int latest = Linearizability.first(earlier.size(), i -> fitsBefore.test(earlier.get(i)));
+    int latest =
+        Linearizability.first(earlier.size(), i -> isCorrectIfConcurrent.test(earlier.get(i)));
     return Optional.of(earlier.get(latest));
   }
 
-  private static List<Operation> backdated(Operation wrong, long begin, List<Operation> all) {
-    return all.stream().map(one -> one.equals(wrong) ? one.begunAt(begin, NOBODY) : one).toList();
+  private static List<Operation> backdated(
+      Operation wrong, long begin, List<Operation> operations) {
+    return operations.stream()
+        .map(other -> other.equals(wrong) ? other.begunAt(begin, FICTITIOUS_CLIENT) : other)
+        .toList();
   }
 }

@@ -15,8 +15,8 @@ import paxoslab.wire.Value;
  *
  * @param client the number of the client, 0 or more
  * @param op the name of the client's method
- * @param key the key that it accesses; operations on different keys are independent; "" if the
- *     service has no keys
+ * @param key the key that it accesses, or {@link #NO_KEY}; operations on different keys are
+ *     independent
  * @param arguments the other arguments
  * @param answer the result; null if none arrived, or this operation has none
  * @param invoked the time of the request, in virtual microseconds
@@ -36,6 +36,9 @@ public record Operation(
     long end) {
   /** No result arrived: the operation took effect at some time after its invocation, or never. */
   public static final long PENDING = Long.MAX_VALUE;
+
+  /** The key that all operations share in a service that has no keys. */
+  static final String NO_KEY = "";
 
   public Operation {
     arguments = List.copyOf(arguments);
@@ -74,18 +77,20 @@ public record Operation(
   }
 
   /** The same operation with another result. */
-  Operation answered(@Nullable Value other) {
-    return new Operation(client, op, key, arguments, other, invoked, completed, begin, end);
+  Operation answered(@Nullable Value result) {
+    return new Operation(client, op, key, arguments, result, invoked, completed, begin, end);
   }
 
   /** A second execution of the operation, as a pending operation of a fictitious client. */
-  Operation again(int nobody) {
-    return new Operation(nobody, op, key, arguments, null, invoked, PENDING, begin, PENDING);
+  Operation again(int fictitiousClient) {
+    return new Operation(
+        fictitiousClient, op, key, arguments, null, invoked, PENDING, begin, PENDING);
   }
 
   /** The same operation if another client had requested it at this position. */
-  Operation begunAt(long position, int other) {
-    return new Operation(other, op, key, arguments, answer, invoked, completed, position, end);
+  Operation begunAt(long position, int otherClient) {
+    return new Operation(
+        otherClient, op, key, arguments, answer, invoked, completed, position, end);
   }
 
   /** True if the other one would do the same, and got the same result. */

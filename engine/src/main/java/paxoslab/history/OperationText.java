@@ -11,33 +11,33 @@ import paxoslab.wire.Value;
 
 /** Formats operations, values and times for people. */
 public final class OperationText {
-  private static final int LONGEST = 60;
-  private static final int SHOWN_FIRST = 16;
-  private static final int SHOWN_LAST = 32;
+  private static final int MAX_LENGTH = 60;
+  private static final int PREFIX_LENGTH = 16;
+  private static final int SUFFIX_LENGTH = 32;
 
   private OperationText() {}
 
-  /** A time in whole milliseconds; one within the first millisecond stays as it is. */
+  /** Rounds microseconds to a multiple of 1,000, except for times within the first millisecond. */
   static long rounded(long micros) {
     return micros < 1000 ? micros : Math.round(micros / 1e3) * 1000;
   }
 
   /** A value in quotes; a long one is shortened to its beginning and end. */
   public static String value(String value) {
-    if (value.length() <= LONGEST) {
+    if (value.length() <= MAX_LENGTH) {
       return '"' + escaped(value) + '"';
     }
     return String.format(
         Locale.ROOT,
         "\"%s … %s\" (%,d characters)",
-        escaped(Brief.whole(value.substring(0, SHOWN_FIRST))),
-        escaped(Brief.whole(value.substring(value.length() - SHOWN_LAST))),
+        escaped(Brief.whole(value.substring(0, PREFIX_LENGTH))),
+        escaped(Brief.whole(value.substring(value.length() - SUFFIX_LENGTH))),
         value.length());
   }
 
-  /** True if {@link #value} shows all of it. */
+  /** True if the string is short enough to be shown in full. */
   static boolean isWhole(String value) {
-    return value.length() <= LONGEST;
+    return value.length() <= MAX_LENGTH;
   }
 
   /** A result or an argument: a string in quotes, any other value abbreviated. */
@@ -45,16 +45,19 @@ public final class OperationText {
     return value instanceof Value.Text text ? value(text.text()) : Brief.of(value);
   }
 
-  /** As {@link #value(Value)}, with the difference if it would look like the wrong result. */
-  static String beside(Value right, @Nullable Value wrong) {
-    if (wrong == null || !value(right).equals(value(wrong))) {
-      return value(right);
+  /**
+   * Formats a correct result. If it would look like the wrong one when shortened, adds how they
+   * differ.
+   */
+  static String beside(Value correct, @Nullable Value wrong) {
+    if (wrong == null || !value(correct).equals(value(wrong))) {
+      return value(correct);
     }
     return "%s%s, unlike the result%s"
         .formatted(
-            value(right),
-            Brief.difference(right, List.of(wrong)),
-            Brief.difference(wrong, List.of(right)));
+            value(correct),
+            Brief.difference(correct, List.of(wrong)),
+            Brief.difference(wrong, List.of(correct)));
   }
 
   /** A call, such as {@code put(x, "a")} or {@code get(x)}. */
@@ -67,10 +70,10 @@ public final class OperationText {
     return call(operation, Brief::of);
   }
 
-  private static String call(Operation operation, Function<Value, String> words) {
+  private static String call(Operation operation, Function<Value, String> formatter) {
     Stream<String> key =
         operation.key().isEmpty() ? Stream.of() : Stream.of(escaped(operation.key()));
-    return Stream.concat(key, operation.arguments().stream().map(words))
+    return Stream.concat(key, operation.arguments().stream().map(formatter))
         .collect(Collectors.joining(", ", operation.op() + "(", ")"));
   }
 

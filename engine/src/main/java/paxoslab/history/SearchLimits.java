@@ -8,17 +8,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param concurrent the most operations on a key that may be concurrent, 1 to 64; a pending write
  *     counts from its invocation to the end, unless no get could have seen it
- * @param configurations the number of configurations to examine, 1 or more: sets of operations that
- *     may have taken effect, with the value that they leave; a million take some hundred megabytes
- *     at most
- * @param budget shared with other searches, none of which begins once it is spent; or null
+ * @param configurations the most configurations to examine, 1 or more. A configuration is a set of
+ *     operations that have taken effect, with the resulting state. A million of them take at most a
+ *     few hundred megabytes
+ * @param budget a total that this search shares with others, or null; no search begins once it is
+ *     spent
  */
 public record SearchLimits(int concurrent, int configurations, @Nullable SearchBudget budget) {
   /** The number of bits in which a set of operations is stored. */
   static final int MOST_CONCURRENT = Long.SIZE;
 
   /** The least budget for an explanation; it takes a second or two. */
-  private static final int EXPLAINING = 300_000;
+  private static final int MIN_EXPLANATION_BUDGET = 300_000;
 
   /** Limits that suit a present-day machine. */
   public static final SearchLimits DEFAULT = new SearchLimits(MOST_CONCURRENT, 1_000_000);
@@ -38,11 +39,11 @@ public record SearchLimits(int concurrent, int configurations, @Nullable SearchB
     return new SearchLimits(
         concurrent,
         configurations,
-        new SearchBudget(Math.max(configurations, EXPLAINING), this::spend));
+        new SearchBudget(Math.max(configurations, MIN_EXPLANATION_BUDGET), this::spend));
   }
 
-  SearchLimits atMost(int most) {
-    return new SearchLimits(concurrent, Math.min(configurations, most), budget);
+  SearchLimits atMost(int maxConfigurations) {
+    return new SearchLimits(concurrent, Math.min(configurations, maxConfigurations), budget);
   }
 
   void spend(long examined) {

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.Model.State;
@@ -18,7 +17,6 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
 import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
-import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -26,34 +24,48 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
-import paxoslab.wire.Brief;
-import paxoslab.wire.LabReply;
 import paxoslab.wire.Value;
 
 /**
  * Checks linearizability after each client result, in labs that define their own service. It
- * reports at most one violation.
+ * reports at most one violation, at the first operation with a wrong result.
+ *
+ * <p>Most histories are linearizable in the order in which their operations complete. So this class
+ * applies each completed operation to the model's state, and searches for another order only if
+ * that fails.
+ *
+ * <p>The overridden methods help the superclass to explain a wrong result. They use only the
+ * requests and replies between clients and servers, because a lab may use any protocol among its
+ * servers.
  */
 public final class ServiceChecks extends AnswerChecks {
   /** Lower than the default, because each result may need its own search. */
   private static final SearchLimits LIMITS =
       new SearchLimits(SearchLimits.MOST_CONCURRENT, 100_000);
 
+  /** The number of servers, which is also the node index of the first client. */
   private final int servers;
+
   private final Consumer<Finding> sink;
   private final List<Kill> crashes = new ArrayList<>();
-  private final Map<ClientOperation, Optional<MissedOperation>> missed = new HashMap<>();
-  private boolean reported;
-  private @Nullable ClientOperation latest;
 
-  /** The state after all complete operations and no other, if an order is known; or null. */
+  /** Caches {@link #missedBy}, which takes several searches. */
+  private final Map<ClientOperation, Optional<MissedOperation>> missedOperations = new HashMap<>();
+
+  /** True once a search has failed or given up, after which nothing more is checked. */
+  private boolean reported;
+
+  private @Nullable ClientOperation lastCompleted;
+
+  /** The state after a valid order of exactly the completed operations; null if none is known. */
   private @Nullable State state;
 
   /**
-   * Checks for one run.
+   * Creates the checks for one run.
    *
-   * @param run has each event before these checks see it, and no later one
-   * @param meter gets the number of configurations that each search has examined
+   * @param run an index to which the caller adds each event just before these checks see it
+   * @param sink receives the violation
+   * @param meter receives the number of configurations that each search has examined
    */
   public ServiceChecks(
       Header header, RunIndex run, Model model, Consumer<Finding> sink, LongConsumer meter) {
@@ -67,32 +79,36 @@ public final class ServiceChecks extends AnswerChecks {
     if (event instanceof Kill crash) {
       crashes.add(crash);
     }
-    ClientOperation done = add(event);
-    if (done == null || reported) {
+    ClientOperation completed = add(event);
+    if (completed == null || reported) {
       return;
     }
-    latest = done;
-    // Fast path: most results are correct in the order of completion.
-    state = state == null ? null : state.after(operation(done));
-    if (state == null) {
-      Outcome outcome = search();
-      reported = outcome != Outcome.LINEARIZABLE;
-      if (reported) {
-        Optional<Finding> verdict = checkResults();
-        // The first search may have found a result wrong for which this one hit its limits.
-        boolean undecided =
-            verdict.filter(it -> !it.rule().equals(LabRules.UNDECIDED.id())).isEmpty();
-        Optional<Finding> again =
-            undecided && outcome == Outcome.NOT_LINEARIZABLE
-                ? repeats(done).find()
-                : Optional.empty();
-        again.or(() -> verdict).ifPresent(sink);
-      }
+    lastCompleted = completed;
+    state = state == null ? null : state.after(operation(completed));
+    if (state != null) {
+      return;
+    }
+    Outcome outcome = search();
+    if (outcome != Outcome.LINEARIZABLE) {
+      reported = true;
+      diagnose(completed, outcome).ifPresent(sink);
     }
   }
 
+  /** Runs the full check, which also explains the result, after {@link #search} found no order. */
+  private Optional<Finding> diagnose(ClientOperation completed, Outcome searchOutcome) {
+    Optional<Finding> verdict = checkResults();
+    boolean decided = verdict.isPresent() && !verdict.get().rule().equals(LabRules.UNDECIDED.id());
+    if (!decided && searchOutcome == Outcome.NOT_LINEARIZABLE) {
+      // The full check reached its limits, but the result is already known to be wrong.
+      return explainAsRepetition(completed).or(() -> verdict);
+    }
+    return verdict;
+  }
+
+  /** Searches for a valid order of all operations so far, and updates {@link #state} from it. */
   private Outcome search() {
-    List<Operation> all = operations().stream().map(one -> operation(one)).toList();
+    List<Operation> all = operations().stream().map(this::operation).toList();
     LinearizationSearch search =
         new LinearizationSearch(
             LinearizationProblem.whole(model, Call.all(new History(model, all))), limits);
@@ -103,137 +119,148 @@ public final class ServiceChecks extends AnswerChecks {
   }
 
   @Override
-  protected Operation operation(ClientOperation one, int event) {
-    boolean open = !one.isCompleteBy(event);
-    Value answer = open ? null : one.result().value();
+  protected Operation operation(ClientOperation operation, int event) {
+    boolean pending = !operation.isCompleteBy(event);
+    Value result = pending ? null : operation.result().value();
     return new Operation(
-            one.call().peer() - servers,
-            one.call().op(),
-            "",
-            one.call().arguments(),
-            answer == null ? null : answer.unqualified(),
-            one.call().t(),
-            open ? Operation.PENDING : one.result().t())
-        .between(one.call(), open ? null : one.result());
+            operation.call().peer() - servers,
+            operation.call().op(),
+            Operation.NO_KEY,
+            operation.call().arguments(),
+            result == null ? null : result.unqualified(),
+            operation.call().t(),
+            pending ? Operation.PENDING : operation.result().t())
+        .between(operation.call(), pending ? null : operation.result());
   }
 
   /**
-   * A request that arrived several times may have taken effect as often, unless all rejected it.
-   * Those that arrived after the client's next operation come first: servers forget old ones.
+   * An operation may have taken effect once for each arrival of its request. Operations with a
+   * duplicate that arrived after the client's next operation are listed first, because a server is
+   * most likely to have forgotten those.
    */
   @Override
-  protected Map<ClientOperation, Integer> mayRepeat(ClientOperation misfit) {
-    Map<ClientOperation, Integer> again = new LinkedHashMap<>();
-    int given = firstGiven(misfit);
+  protected Map<ClientOperation, Integer> mayRepeat(ClientOperation wrongOperation) {
+    // A duplicate that arrived after a server first sent the wrong result can't have caused it.
+    int cutoffEvent = firstEventWithResult(wrongOperation);
+    Map<ClientOperation, Integer> repeatCounts = new LinkedHashMap<>();
     operations().stream()
-        .filter(one -> one.arrivalsBefore(given) > 1)
-        .filter(
-            one ->
-                answers(one).isEmpty() || !answers(one).stream().allMatch(ServiceChecks::isRefusal))
-        .filter(one -> missedBy(misfit).map(missed -> mayRunAfter(missed, one, given)).orElse(true))
-        .sorted(Comparator.comparing(one -> next(one).isEmpty()))
-        .forEach(one -> again.put(one, one.arrivalsBefore(given) - 1));
-    return again;
+        .filter(candidate -> candidate.arrivalsBefore(cutoffEvent) > 1)
+        .filter(candidate -> !wasAlwaysRejected(candidate))
+        .filter(candidate -> isPlausibleRepeat(candidate, wrongOperation, cutoffEvent))
+        .sorted(Comparator.comparing(candidate -> overtakingOperation(candidate).isEmpty()))
+        .forEach(
+            candidate -> repeatCounts.put(candidate, candidate.arrivalsBefore(cutoffEvent) - 1));
+    return repeatCounts;
+  }
+
+  private static boolean wasAlwaysRejected(ClientOperation operation) {
+    List<Reply> replies = operation.repliesToRetries();
+    return !replies.isEmpty() && replies.stream().allMatch(ClientOperation::isRejection);
   }
 
   /**
-   * True if a second execution is as likely as a stale read or a lost write: servers took the
-   * request more than once, the last time after the missed operation had begun. If it is that
-   * operation, a second execution would have had to undo the first, so its loss is more likely.
+   * Decides whether a repetition of the candidate is at least as likely as the simpler explanation,
+   * that the wrong result missed an earlier operation (a stale read or a lost write).
    */
-  private static boolean mayRunAfter(MissedOperation missed, ClientOperation again, int before) {
-    List<Deliver> taken =
-        again.arrivals().stream()
-            .filter(arrival -> arrival.id() < before && !again.isTurnedAway(arrival))
+  private boolean isPlausibleRepeat(
+      ClientOperation candidate, ClientOperation wrongOperation, int cutoffEvent) {
+    Optional<MissedOperation> missed = missedBy(wrongOperation);
+    if (missed.isEmpty()) {
+      return true;
+    }
+    long missedCallEvent = missed.get().operation().begin();
+    if (candidate.call().id() == missedCallEvent) {
+      // A second execution would have had to undo the first, so a lost write is more likely.
+      return false;
+    }
+    // To hide the missed operation, a duplicate must have been accepted after that operation began.
+    List<Deliver> accepted =
+        candidate.arrivals().stream()
+            .filter(arrival -> arrival.id() < cutoffEvent && !candidate.isTurnedAway(arrival))
             .toList();
-    long began = missed.operation().begin();
-    return again.call().id() != began
-        && taken.size() > 1
-        && taken.get(taken.size() - 1).id() > began;
+    return accepted.size() > 1 && accepted.get(accepted.size() - 1).id() > missedCallEvent;
   }
 
-  private Optional<MissedOperation> missedBy(ClientOperation misfit) {
-    return missed.computeIfAbsent(
-        misfit,
-        any ->
-            MissedOperation.by(operation(misfit), new History(model, until(misfit)), this::fits));
+  /** The earlier operation whose effect the wrong result lacks, if there is one. */
+  private Optional<MissedOperation> missedBy(ClientOperation wrongOperation) {
+    return missedOperations.computeIfAbsent(
+        wrongOperation,
+        wrong ->
+            MissedOperation.by(operation(wrong), new History(model, until(wrong)), this::fits));
   }
 
   @Override
-  boolean isStaleRead(ClientOperation misfit) {
-    return missedBy(misfit).filter(one -> one.anomaly() == Anomaly.STALE_READ).isPresent();
+  boolean isStaleRead(ClientOperation wrongOperation) {
+    return missedBy(wrongOperation)
+        .filter(missed -> missed.anomaly() == Anomaly.STALE_READ)
+        .isPresent();
   }
 
-  /** The event at which a server first gave this result: no later duplicate can explain it. */
-  private static int firstGiven(ClientOperation one) {
-    Reply taken = lastReply(one);
-    return one.replies().stream()
-        .filter(reply -> taken != null && reply.msg().equals(taken.msg()))
+  /** The id of the first reply that equals the one that the client used, or else of the result. */
+  private static int firstEventWithResult(ClientOperation operation) {
+    Reply used = lastReply(operation);
+    return operation.replies().stream()
+        .filter(reply -> used != null && reply.msg().equals(used.msg()))
         .findFirst()
         .map(Reply::id)
-        .orElse(one.result().id());
+        .orElse(operation.result().id());
   }
 
-  /** Each reply shows that a server handled the operation. */
+  /** Says that two replica groups acknowledged the operation, or that a duplicate arrived late. */
   @Override
-  protected String handling(ClientOperation again, List<TraceEvent> evidence) {
-    evidence.addAll(answers(again));
-    answers(again).stream().findFirst().flatMap(again::loss).ifPresent(evidence::add);
-    // A server may have executed it, and then crashed before it replied.
-    again.arrivals().stream()
-        .limit(1)
-        .filter(first -> answers(again).stream().noneMatch(reply -> reply.cause() == first.id()))
-        .forEach(evidence::add);
-    List<Reply> groups = groups(again);
-    return groups.size() < 2
-        ? afterTheNext(again, evidence)
-        : "; %s acknowledged it, and so did %s, in another group"
-            .formatted(name(groups.get(0).from()), name(groups.get(1).from()));
+  protected String handling(ClientOperation repeated, List<TraceEvent> evidence) {
+    evidence.addAll(executionEvidence(repeated));
+    List<Reply> groupReplies = firstReplyPerGroup(repeated);
+    if (groupReplies.size() >= 2) {
+      return "; %s acknowledged it, and so did %s, in another group"
+          .formatted(name(groupReplies.get(0).from()), name(groupReplies.get(1).from()));
+    }
+    ClientOperation overtaking = overtakingOperation(repeated).orElse(null);
+    if (overtaking == null) {
+      return "";
+    }
+    evidence.addAll(List.of(overtaking.call(), lastArrival(repeated)));
+    return "; the last copy arrived after %s had moved on to %s"
+        .formatted(name(overtaking.call().peer()), call(overtaking));
   }
 
-  /** Describes a duplicate of the request that arrived after the client's next operation. */
-  private String afterTheNext(ClientOperation again, List<TraceEvent> evidence) {
-    return next(again)
-        .map(
-            next -> {
-              evidence.addAll(List.of(next.call(), last(again)));
-              return "; the last copy arrived after %s had moved on to %s"
-                  .formatted(name(next.call().peer()), call(next));
-            })
-        .orElse("");
+  /** The servers' replies to an operation, and the events that show why the client retried. */
+  private static List<TraceEvent> executionEvidence(ClientOperation repeated) {
+    List<Reply> replies = repeated.repliesToRetries();
+    List<TraceEvent> evidence = new ArrayList<>(replies);
+    replies.stream().findFirst().flatMap(repeated::loss).ifPresent(evidence::add);
+    // If the first arrival has no reply, the server may have executed the request and then crashed.
+    repeated.arrivals().stream()
+        .findFirst()
+        .filter(first -> replies.stream().noneMatch(reply -> reply.cause() == first.id()))
+        .ifPresent(evidence::add);
+    return evidence;
   }
 
-  /**
-   * The latest operation of the same client that a server got before its last duplicate of this
-   * one.
-   */
-  private Optional<ClientOperation> next(ClientOperation again) {
+  /** The last of the client's later operations that overtook this operation's last duplicate. */
+  private Optional<ClientOperation> overtakingOperation(ClientOperation repeated) {
     return operations().stream()
-        .filter(one -> one.call().peer() == again.call().peer())
-        .filter(one -> one.call().id() > again.call().id())
+        .filter(other -> other.call().peer() == repeated.call().peer())
+        .filter(other -> other.call().id() > repeated.call().id())
         .filter(
-            one ->
-                one.arrivals().stream()
-                    .anyMatch(
-                        its -> its.peer() == last(again).peer() && its.id() < last(again).id()))
+            other -> other.arrivals().stream().anyMatch(arrival -> overtakes(arrival, repeated)))
         .reduce((earlier, later) -> later);
   }
 
-  private static Deliver last(ClientOperation repeated) {
+  private static boolean overtakes(Deliver arrival, ClientOperation repeated) {
+    Deliver duplicate = lastArrival(repeated);
+    return arrival.peer() == duplicate.peer() && arrival.id() < duplicate.id();
+  }
+
+  private static Deliver lastArrival(ClientOperation repeated) {
     return repeated.arrivals().get(repeated.arrivals().size() - 1);
   }
 
-  /** The replies to the request that the client retried. */
-  private static List<Reply> answers(ClientOperation one) {
-    List<Integer> asked = one.repeated().stream().map(Send::rpc).toList();
-    return one.replies().stream().filter(reply -> asked.contains(reply.rpc())).toList();
-  }
-
   /** The first reply of each replica group that executed the operation. */
-  private List<Reply> groups(ClientOperation again) {
+  private List<Reply> firstReplyPerGroup(ClientOperation repeated) {
     Map<Header.Group, Reply> first = new LinkedHashMap<>();
-    for (Reply reply : answers(again)) {
-      if (!isRefusal(reply)) {
+    for (Reply reply : repeated.repliesToRetries()) {
+      if (!ClientOperation.isRejection(reply)) {
         header.groups().stream()
             .filter(group -> group.nodes().contains(reply.from()))
             .forEach(group -> first.putIfAbsent(group, reply));
@@ -244,163 +271,68 @@ public final class ServiceChecks extends AnswerChecks {
 
   @Override
   protected List<TraceEvent> marked(
-      ClientOperation again, List<TraceEvent> evidence, ClientOperation misfit) {
-    List<Reply> groups = groups(again);
-    return groups.size() < 2
-        ? super.marked(again, evidence, misfit)
-        : List.copyOf(groups.subList(0, 2));
+      ClientOperation repeated, List<TraceEvent> evidence, ClientOperation wrongOperation) {
+    List<Reply> groupReplies = firstReplyPerGroup(repeated);
+    return groupReplies.size() < 2
+        ? super.marked(repeated, evidence, wrongOperation)
+        : List.copyOf(groupReplies.subList(0, 2));
   }
 
   /**
-   * Blames a client that didn't wait for its servers, even if another client's result exposes it.
+   * Looks for the cause in the wrong operation and in the other operations of the evidence. It
+   * first looks for a client that returned without an acknowledgement, and then for a server that
+   * replied differently to a duplicate request. If it finds neither, it only describes the anomaly.
    */
   @Override
-  protected Finding explained(Finding finding, ClientOperation misfit) {
-    return suspects(finding, misfit)
-        .filter(one -> !isDone(one))
-        .findFirst()
-        .map(one -> madeUp(finding, one, misfit))
-        .or(
-            () ->
-                suspects(finding, misfit)
-                    .flatMap(one -> answeredAnew(finding, one, misfit).stream())
-                    .findFirst())
-        .orElseGet(() -> new WrongResultText(this, misfit).of(finding, missedBy(misfit), crashes));
-  }
-
-  private Stream<ClientOperation> suspects(Finding finding, ClientOperation misfit) {
-    return operations().stream()
-        .filter(one -> one == misfit || finding.evidence().contains(one.call().id()))
-        .filter(one -> one.isCompleteBy(misfit.result().id()));
-  }
-
-  /**
-   * Detects a server that replied to a duplicate request with a new result instead of the original
-   * one. This is confirmed if its first result would be consistent with all other operations.
-   */
-  private Optional<Finding> answeredAnew(
-      Finding finding, ClientOperation one, ClientOperation misfit) {
-    Reply first = firstAnswer(one).orElse(null);
-    Reply last = lastReply(one);
-    Value actual = one.result().value();
-    if (first == null
-        || last == null
-        || actual == null
-        || first.from() != last.from()
-        || !(first.msg() instanceof LabReply was)
-        || !(last.msg() instanceof LabReply is)) {
-      return Optional.empty();
-    }
-    Value.Field now =
-        is.body().fields().stream()
-            .filter(it -> it.value().equals(actual))
-            .findFirst()
-            .orElse(null);
-    if (now == null) {
-      return Optional.empty();
-    }
-    Value right = part(was, now.name());
-    if (right == null || right.equals(actual) || !fits(misfit, one, right)) {
-      return Optional.empty();
-    }
-    Optional<ClientOperation> between = between(first, last, now);
-    String why =
-        between
-            .map(other -> ", which it had also answered to %s".formatted(describe(other)))
-            .orElse("; %s would be consistent with the other results".formatted(Brief.of(right)));
-    List<Integer> marks =
-        Stream.concat(Stream.of(first, last), between.flatMap(ServiceChecks::firstAnswer).stream())
-            .map(Reply::id)
-            .sorted()
+  protected Finding explained(Finding finding, ClientOperation wrongOperation) {
+    List<ClientOperation> suspects =
+        operations().stream()
+            .filter(
+                suspect ->
+                    suspect == wrongOperation || finding.evidence().contains(suspect.call().id()))
+            .filter(suspect -> suspect.isCompleteBy(wrongOperation.result().id()))
             .toList();
-    List<Integer> proof =
-        Stream.of(
-                marks.stream(),
-                Stream.of(one.call().id(), one.result().id()),
-                between.map(other -> other.call().id()).stream())
-            .flatMap(ids -> ids)
-            .sorted()
-            .toList();
-    return Optional.of(
-        finding
-            .saying(
-                "%s answered %s differently when its request arrived again: first %s, then %s%s."
-                    .formatted(
-                        name(last.from()),
-                        describe(one),
-                        Brief.beside(right, actual),
-                        Brief.beside(actual, right),
-                        why),
-                List.of(
-                    new Step(
-                        first.id(),
-                        "%s answered %s to %s"
-                            .formatted(
-                                name(last.from()), Brief.beside(right, actual), describe(one))),
-                    new Step(
-                        last.id(),
-                        "%s got the request again, and returned %s%s"
-                            .formatted(name(last.from()), Brief.beside(actual, right), why))))
-            .at(one.result().id(), last.from())
-            .because(Cause.REPEATED_READ.id())
-            .shownBy(proof, last.at())
-            .marking(marks));
+    for (ClientOperation suspect : suspects) {
+      if (!wasAcknowledged(suspect)) {
+        return blameClient(finding, suspect, wrongOperation);
+      }
+    }
+    for (ClientOperation suspect : suspects) {
+      Optional<ChangedReply> changedReply = ChangedReply.find(this, suspect, wrongOperation);
+      if (changedReply.isPresent()) {
+        return changedReply.get().blameServer(finding, this);
+      }
+    }
+    return new WrongResultText(this, wrongOperation).of(finding, missedBy(wrongOperation), crashes);
   }
 
-  /** The first operation between a server's two replies that got the later reply's result. */
-  private Optional<ClientOperation> between(Reply first, Reply last, Value.Field now) {
-    return operations().stream()
-        .filter(
-            other ->
-                firstAnswer(other)
-                    .filter(its -> its.from() == last.from())
-                    .filter(its -> its.id() > first.id() && its.id() < last.id())
-                    .filter(its -> now.value().equals(part((LabReply) its.msg(), now.name())))
-                    .isPresent())
-        .min(Comparator.comparingInt(other -> firstAnswer(other).orElseThrow().id()));
+  private static boolean wasAcknowledged(ClientOperation operation) {
+    Reply reply = lastReply(operation);
+    return reply != null && !ClientOperation.isRejection(reply);
   }
 
-  /** The first reply in which a server executed the operation. */
-  private static Optional<Reply> firstAnswer(ClientOperation one) {
-    return answers(one).stream()
-        .filter(any -> any.msg() instanceof LabReply && !isRefusal(any))
-        .findFirst();
-  }
-
-  private static @Nullable Value part(LabReply reply, String name) {
-    return reply.body().fields().stream()
-        .filter(part -> part.name().equals(name))
-        .map(Value.Field::value)
-        .findFirst()
-        .orElse(null);
-  }
-
-  private static boolean isDone(ClientOperation one) {
-    Reply answer = lastReply(one);
-    return answer != null && !isRefusal(answer);
-  }
-
-  private static boolean isRefusal(Reply answer) {
-    return answer.msg() instanceof LabReply reply && reply.isRefusal();
-  }
-
-  private Finding madeUp(Finding finding, ClientOperation one, ClientOperation misfit) {
-    Reply refusal = lastReply(one);
-    Send last = one.sends().isEmpty() ? null : one.sends().get(one.sends().size() - 1);
-    String instead;
-    if (refusal != null) {
-      instead = name(refusal.from()) + " rejected it";
-    } else if (last == null) {
-      instead = "no request was sent for it";
+  /** Rewrites a violation to blame the client that completed an unacknowledged operation. */
+  private Finding blameClient(
+      Finding finding, ClientOperation operation, ClientOperation wrongOperation) {
+    Reply rejection = lastReply(operation);
+    Send lastRequest =
+        operation.sends().isEmpty() ? null : operation.sends().get(operation.sends().size() - 1);
+    String reason;
+    if (rejection != null) {
+      reason = name(rejection.from()) + " rejected it";
+    } else if (lastRequest == null) {
+      reason = "no request was sent for it";
     } else {
-      instead = "no reply to its request had arrived";
+      reason = "no reply to its request had arrived";
     }
-    String text =
-        one == misfit ? "%s completed although %s; %s" : "%s completed although %s. Then %s";
+    String template =
+        operation == wrongOperation
+            ? "%s completed although %s; %s"
+            : "%s completed although %s. Then %s";
     return finding
-        .saying(text.formatted(describe(one), instead, finding.text()))
-        .at(finding.at(), one.call().peer())
-        .shownBy(finding.evidence(), last == null ? null : last.at())
+        .saying(template.formatted(describe(operation), reason, finding.text()))
+        .at(finding.at(), operation.call().peer())
+        .shownBy(finding.evidence(), lastRequest == null ? null : lastRequest.at())
         .because(Cause.MADE_UP.id());
   }
 
@@ -409,6 +341,11 @@ public final class ServiceChecks extends AnswerChecks {
     String text =
         "whether the results so far are linearizable is unknown: %s; give the test fewer clients, or fewer operations at a time"
             .formatted(unknown.reason());
-    return finding(LabRules.UNDECIDED, Objects.requireNonNull(latest), null, text, List.of());
+    return finding(
+        LabRules.UNDECIDED,
+        Objects.requireNonNull(lastCompleted),
+        /* blamedRequest= */ null,
+        text,
+        List.of());
   }
 }

@@ -17,24 +17,30 @@ import paxoslab.wire.Value;
  * reader can ignore the others.
  */
 final class SubHistory {
-  /** The limit for one search; an operation in doubt stays in, which is never wrong. */
+  /**
+   * The limit for one search. If it is reached, the operations stay in the proof, which is safe.
+   */
   private static final int MAX_CONFIGURATIONS = 20_000;
 
-  /** Ends the work on a key after about a second; it never gets more than the verdict does. */
+  /** The most configurations of all searches together, which take about a second. */
   private static final int MAX_WORK = 1_000_000;
 
-  /** How many of the latest operations are tried alone, to rule out a proof by a single one. */
+  /** How many of the latest operations are each tried alone with the wrong one. */
   private static final int MAX_SINGLES = 1_000;
 
-  /** Up to this many pairs are tried, to be sure that no three operations prove it. */
+  /** All pairs of operations are tried with the wrong one, if there are at most this many. */
   private static final int MAX_PAIRS = 3_000;
 
-  private final Call misfit;
+  private final Call wrongCall;
   private final List<Call> candidates;
-  private final List<List<Call>> writes;
+  private final List<List<Call>> writeGroups;
   private final SearchLimits limits;
-  private final int mostWork;
+  private final int maxWork;
+
+  /** The smallest proof so far, without the wrong operation itself. */
   private Set<Call> kept;
+
+  /** The configurations examined so far, plus one for each search. */
   private int work;
 
   /** True if none of the operations can be left out. */
@@ -43,28 +49,30 @@ final class SubHistory {
   /**
    * Finds the operations.
    *
-   * @param misfit the first get after which there is no order
+   * @param wrongCall the first operation whose result no order explains
    * @param calls all operations on its key; on several keys if their orders don't agree
    */
-  SubHistory(Call misfit, List<Call> calls, SearchLimits limits) {
-    this.misfit = misfit;
+  SubHistory(Call wrongCall, List<Call> calls, SearchLimits limits) {
+    this.wrongCall = wrongCall;
     this.limits = limits.atMost(MAX_CONFIGURATIONS);
-    mostWork = Math.min(MAX_WORK, Math.max(MAX_CONFIGURATIONS, limits.configurations()));
-    candidates = candidates(misfit, calls);
-    writes = alike(candidates);
+    maxWork = Math.min(MAX_WORK, Math.max(MAX_CONFIGURATIONS, limits.configurations()));
+    candidates = candidates(wrongCall, calls);
+    writeGroups = alike(candidates);
     kept = new HashSet<>(candidates);
-    leaveOutMuch();
-    lookForFewer();
+    removeChunks();
+    trySinglesAndPairs();
     minimal = kept.stream().allMatch(this::isNeeded);
   }
 
-  /** Gets before writes, early before late: those tried first are more likely to be left out. */
-  private static List<Call> candidates(Call misfit, List<Call> calls) {
-    LinearizationProblem known = LinearizationProblem.until(misfit, true, calls);
+  /**
+   * Lists reads before writes, and early before late, because the first are most likely removed.
+   */
+  private static List<Call> candidates(Call wrongCall, List<Call> calls) {
+    LinearizationProblem known = LinearizationProblem.upToAndIncluding(wrongCall, calls);
     List<Call> result = new ArrayList<>();
     List<Call> writes = new ArrayList<>();
     for (Call call : known.required().stream().sorted(Call.BY_COMPLETION).toList()) {
-      if (!call.equals(misfit)) {
+      if (!call.equals(wrongCall)) {
         (call.isRead() ? result : writes).add(call);
       }
     }
@@ -76,13 +84,13 @@ final class SubHistory {
   /** The operations found, in the order of invocation. */
   List<Call> calls() {
     List<Call> result = new ArrayList<>(kept);
-    result.add(misfit);
+    result.add(wrongCall);
     result.sort(Call.BY_INVOCATION);
     return result;
   }
 
   /** Leaves out shorter and shorter runs of operations, down to single ones. */
-  private void leaveOutMuch() {
+  private void removeChunks() {
     List<Call> rest = candidates;
     for (int chunk = rest.size(); chunk > 0; chunk /= 2) {
       List<Call> next = new ArrayList<>();
@@ -90,7 +98,7 @@ final class SubHistory {
         List<Call> part = rest.subList(from, Math.min(from + chunk, rest.size()));
         Set<Call> without = new HashSet<>(kept);
         part.forEach(without::remove);
-        if (proves(without)) {
+        if (provesFailure(without)) {
           kept = without;
         } else {
           next.addAll(part);
@@ -100,8 +108,8 @@ final class SubHistory {
     }
   }
 
-  /** Tries all smaller sets, unless there are too many. */
-  private void lookForFewer() {
+  /** Looks for a smaller proof that has only one or two operations besides the wrong one. */
+  private void trySinglesAndPairs() {
     int size = candidates.size();
     if (kept.size() > 1) {
       Set<Call> latest = new HashSet<>(candidates);
@@ -112,23 +120,24 @@ final class SubHistory {
       candidates.stream()
           .filter(latest::contains)
           .map(Set::of)
-          .filter(this::proves)
+          .filter(this::provesFailure)
           .findFirst()
           .ifPresent(found -> kept = found);
     }
     if (kept.size() > 2 && size * (size - 1L) / 2 <= MAX_PAIRS) {
       IntStream.range(1, size)
           .boxed()
-          .flatMap(i -> candidates.subList(0, i).stream().map(c -> Set.of(candidates.get(i), c)))
-          .filter(this::proves)
+          .flatMap(
+              i -> candidates.subList(0, i).stream().map(other -> Set.of(candidates.get(i), other)))
+          .filter(this::provesFailure)
           .findFirst()
           .ifPresent(pair -> kept = pair);
     }
   }
 
-  /** True if these operations and the misfit certainly can't be put in order. */
-  private boolean proves(Set<Call> some) {
-    return outcome(some) == Outcome.NOT_LINEARIZABLE;
+  /** True if these operations and the wrong one certainly have no valid order. */
+  private boolean provesFailure(Set<Call> subset) {
+    return outcome(subset) == Outcome.NOT_LINEARIZABLE;
   }
 
   private boolean isNeeded(Call call) {
@@ -137,11 +146,11 @@ final class SubHistory {
     return outcome(without) == Outcome.LINEARIZABLE;
   }
 
-  private Outcome outcome(Set<Call> some) {
-    if (work > mostWork) {
+  private Outcome outcome(Set<Call> subset) {
+    if (work > maxWork) {
       return Outcome.UNKNOWN;
     }
-    JointSearch search = JointSearch.of(problem(misfit, writes, some), limits);
+    JointSearch search = JointSearch.of(problem(wrongCall, writeGroups, subset), limits);
     Outcome outcome = search.run();
     work += 1 + search.configurations;
     return outcome;
@@ -152,10 +161,12 @@ final class SubHistory {
     record Effect(String key, String op, List<Value> arguments) {}
     Map<Effect, List<Call>> result = new LinkedHashMap<>();
     for (Call call : calls) {
-      Operation o = call.operation();
+      Operation operation = call.operation();
       if (!call.isRead()) {
         result
-            .computeIfAbsent(new Effect(o.key(), o.op(), o.arguments()), e -> new ArrayList<>(1))
+            .computeIfAbsent(
+                new Effect(operation.key(), operation.op(), operation.arguments()),
+                effect -> new ArrayList<>(1))
             .add(call);
       }
     }
@@ -165,31 +176,36 @@ final class SubHistory {
   /**
    * Builds the search problem for a wrong result and some other operations.
    *
-   * @param writes all writes, {@link #alike}; those not among the operations are free, or only
-   *     optional if the model can't identify the useful ones among unlimited repetitions
+   * @param writeGroups all writes, grouped by {@link #alike}. A write outside the subset may take
+   *     effect any number of times. With a lab's model, which can't prune such a search, it may
+   *     take effect at most once
    */
-  static LinearizationProblem problem(Call misfit, List<List<Call>> writes, Set<Call> some) {
+  static LinearizationProblem problem(
+      Call wrongCall, List<List<Call>> writeGroups, Set<Call> subset) {
     List<Call> required = new ArrayList<>();
     List<Call> optional = new ArrayList<>();
     List<Call> free = new ArrayList<>();
-    required.add(misfit);
-    for (Call call : some) {
-      if (call.isOverBefore(misfit)) {
+    required.add(wrongCall);
+    for (Call call : subset) {
+      if (call.isOverBefore(wrongCall)) {
         required.add(call);
       } else {
         optional.add(call.withoutResult());
       }
     }
-    for (List<Call> alike : writes) {
-      for (Call write : alike) {
-        if (!some.contains(write) && misfit.model().unseen() == null) {
-          optional.add(write.withoutResult());
-        } else if (!some.contains(write)) {
-          free.add(write);
-          break;
+    boolean supportsFreeWrites = wrongCall.model().unseen() != null;
+    for (List<Call> identicalWrites : writeGroups) {
+      for (Call write : identicalWrites) {
+        if (subset.contains(write)) {
+          continue;
         }
+        if (supportsFreeWrites) {
+          free.add(write);
+          break; // A free write may repeat, so one represents its whole group.
+        }
+        optional.add(write.withoutResult());
       }
     }
-    return new LinearizationProblem(misfit.model(), required, optional, free);
+    return new LinearizationProblem(wrongCall.model(), required, optional, free);
   }
 }

@@ -9,34 +9,42 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.history.LinearizationProblem.Precedence;
 
 /**
- * Orders the invocations and completions of a {@link LinearizationProblem} by time, with indexes
- * for the search.
+ * The input of a {@link LinearizationSearch}: the invocations and completions of one key's
+ * operations, sorted by time. Both are called <em>events</em> here, and are identified by their
+ * index in {@link #events}. A required operation has two events, but an optional write has no
+ * completion.
+ *
+ * <p>Several arrays let the search jump from any event to the next one of some kind. They hold
+ * {@link #size} where there is no such event. A <em>put</em> is any write that replaces the whole
+ * state.
  */
 final class Timetable {
-  /** An operation with its position in the order of time. */
+  /** An operation with the indexes of its events. */
   static final class Entry {
     private static final Entry[] NONE = {};
 
     final Call call;
     final boolean read;
+
+    /** True if the operation is a put. */
     final boolean reset;
 
     final Operation operation;
 
-    /** The bit that stands for it while it is in progress; later another operation uses it. */
+    /** Its single bit in the search's bit masks. The bit is reused once the operation completes. */
     long bit;
 
-    /** The number of the event at which it began. */
+    /** The index of its invocation. */
     int begin;
 
-    /** The number of the event at which it must have taken effect. */
+    /** The index of its completion, by which it must take effect; the maximum if it has none. */
     int deadline = Integer.MAX_VALUE;
 
-    /** The operations that come first although they were completed in the same microsecond. */
+    /** The operations that must precede this one, although the events show them as concurrent. */
     Entry[] after = NONE;
 
-    /** False if no get shows it; null until it is needed. */
-    private @Nullable Boolean shown;
+    /** Caches {@link Timetable#isShown}; null until it is computed. */
+    private @Nullable Boolean observed;
 
     Entry(Call call) {
       this.call = call;
@@ -46,93 +54,103 @@ final class Timetable {
     }
   }
 
+  /** By event: the operation that is invoked or completed there. */
   final Entry[] events;
 
   /** By event: true if the operation is invoked there, false if it is completed. */
   final boolean[] invocations;
 
-  /** By event: the first one from there on at which a get is completed, or {@link #size}. */
+  /** By event: the first completion of a read at or after it. */
   final int[] nextRead;
 
-  /** By event: the first one from there on at which a get is invoked or a put completed. */
+  /** By event: the first invocation of a read or completion of a put at or after it. */
   final int[] nextReadOrPut;
 
-  /** By event: the first one from there on at which a put is invoked. */
+  /** By event: the first invocation of a put at or after it. */
   final int[] nextPut;
 
-  private final int[] lastOfReads;
+  /** By event: the last completion of any read that was invoked before it, or 0. */
+  private final int[] lastReadCompletion;
 
-  /** True if some operation began in the very microsecond in which one that precedes it ended. */
+  /** True if some entry has {@linkplain Entry#after predecessors}. */
   boolean ties;
 
   /** The first time at which too many operations were concurrent; null if there was none. */
   @Nullable Long crowdedAt;
 
-  Timetable(LinearizationProblem problem, int mostConcurrent) {
-    List<Entry> begins = new ArrayList<>(problem.required().size());
-    problem.required().forEach(call -> begins.add(new Entry(call)));
-    Entry[] ends = begins.toArray(Entry[]::new);
+  Timetable(LinearizationProblem problem, int maxConcurrent) {
+    List<Entry> byInvocation = new ArrayList<>(problem.required().size());
+    problem.required().forEach(call -> byInvocation.add(new Entry(call)));
+    Entry[] byCompletion = byInvocation.toArray(Entry[]::new);
     for (Call call : problem.optional()) {
       // An optional write that no result shows can be ignored.
       if (!call.isRead()
-          && problem.required().stream().anyMatch(o -> o.isAnswered() && call.isShownIn(o))) {
-        begins.add(new Entry(call));
+          && problem.required().stream()
+              .anyMatch(other -> other.isAnswered() && call.isShownIn(other))) {
+        byInvocation.add(new Entry(call));
       }
     }
-    begins.sort((a, b) -> Call.BY_INVOCATION.compare(a.call, b.call));
-    Arrays.sort(ends, (a, b) -> Call.BY_COMPLETION.compare(a.call, b.call));
-    events = new Entry[begins.size() + ends.length];
+    byInvocation.sort((a, b) -> Call.BY_INVOCATION.compare(a.call, b.call));
+    Arrays.sort(byCompletion, (a, b) -> Call.BY_COMPLETION.compare(a.call, b.call));
+    events = new Entry[byInvocation.size() + byCompletion.length];
     invocations = new boolean[events.length];
-    merge(begins, ends);
+    mergeEvents(byInvocation, byCompletion);
     if (!problem.precedences().isEmpty()) {
-      keep(problem.precedences(), begins);
+      addPrecedences(problem.precedences(), byInvocation);
     }
-    assignBits(mostConcurrent);
+    assignBits(maxConcurrent);
     nextRead = new int[events.length + 1];
     nextReadOrPut = new int[events.length + 1];
     nextPut = new int[events.length + 1];
-    lastOfReads = new int[events.length + 1];
-    countAhead();
+    lastReadCompletion = new int[events.length + 1];
+    buildIndexes();
   }
 
-  /** An operation that begins in the microsecond in which another ends is concurrent with it. */
-  private void merge(List<Entry> begins, Entry[] ends) {
-    int b = 0;
-    int e = 0;
+  /** Fills in the events. At equal times invocations come first, so the operations overlap. */
+  private void mergeEvents(List<Entry> byInvocation, Entry[] byCompletion) {
+    int invokedCount = 0;
+    int completedCount = 0;
     for (int i = 0; i < events.length; i++) {
       boolean invocation =
-          b < begins.size()
-              && (e == ends.length || begin(begins.get(b)) <= ends[e].call.operation().end());
+          invokedCount < byInvocation.size()
+              && (completedCount == byCompletion.length
+                  || invocationTime(byInvocation.get(invokedCount))
+                      <= byCompletion[completedCount].call.operation().end());
       invocations[i] = invocation;
       if (invocation) {
-        events[i] = begins.get(b++);
+        events[i] = byInvocation.get(invokedCount++);
         events[i].begin = i;
       } else {
-        events[i] = ends[e++];
+        events[i] = byCompletion[completedCount++];
         events[i].deadline = i;
-        tie(events[i], begins, b);
+        preserveClientOrder(events[i], byInvocation, invokedCount);
       }
     }
   }
 
-  private static long begin(Entry entry) {
+  private static long invocationTime(Entry entry) {
     return entry.call.operation().begin();
   }
 
-  /** Searches the operations invoked when this one was completed for its client's next. */
-  private void tie(Entry completed, List<Entry> begins, int end) {
+  /**
+   * If a client invokes an operation at the time when its previous one completes, the two overlap
+   * in the events. This keeps them in order, by making the completed one a predecessor.
+   */
+  private void preserveClientOrder(Entry completed, List<Entry> byInvocation, int invokedCount) {
     long time = completed.call.operation().end();
-    for (int i = end - 1; i >= 0 && begin(begins.get(i)) == time; i--) {
-      Entry next = begins.get(i);
+    for (int i = invokedCount - 1; i >= 0 && invocationTime(byInvocation.get(i)) == time; i--) {
+      Entry next = byInvocation.get(i);
       if (completed.call.isProgramOrder(next.call)) {
-        // Completions of the same time come by index: the last is the nearest.
+        // Simultaneous completions come in history order, so the direct predecessor is set last.
         next.after = new Entry[] {completed};
         ties = true;
       }
     }
   }
 
-  private void keep(List<Precedence> precedences, List<Entry> entries) {
+  /** Makes the earlier operation of each pair a predecessor of the later one. */
+  private void addPrecedences(List<Precedence> precedences, List<Entry> entries) {
+    // Only the few calls that the pairs name are indexed. Those without an entry stay null.
     Map<Call, @Nullable Entry> byCall = new HashMap<>();
     precedences.forEach(pair -> byCall.put(pair.earlier(), null));
     precedences.forEach(pair -> byCall.put(pair.later(), null));
@@ -148,53 +166,54 @@ final class Timetable {
     }
   }
 
-  private void assignBits(int mostConcurrent) {
-    long used = 0;
+  /** Gives each operation a bit that no concurrent one has; stops if too many are concurrent. */
+  private void assignBits(int maxConcurrent) {
+    long usedBits = 0;
     for (int i = 0; i < events.length; i++) {
       Entry entry = events[i];
       if (!invocations[i]) {
-        used &= ~entry.bit;
-      } else if (Long.bitCount(used) == mostConcurrent) {
+        usedBits &= ~entry.bit;
+      } else if (Long.bitCount(usedBits) == maxConcurrent) {
         crowdedAt = entry.operation.invoked();
         return;
       } else {
-        entry.bit = Long.lowestOneBit(~used);
-        used |= entry.bit;
+        entry.bit = Long.lowestOneBit(~usedBits);
+        usedBits |= entry.bit;
       }
     }
   }
 
-  private void countAhead() {
+  private void buildIndexes() {
     nextRead[events.length] = events.length;
     nextReadOrPut[events.length] = events.length;
     nextPut[events.length] = events.length;
     for (int i = events.length - 1; i >= 0; i--) {
       nextRead[i] = !invocations[i] && events[i].read ? i : nextRead[i + 1];
       nextPut[i] = invocations[i] && events[i].reset ? i : nextPut[i + 1];
-      boolean counts = invocations[i] ? events[i].read : events[i].reset;
-      nextReadOrPut[i] = counts ? i : nextReadOrPut[i + 1];
+      boolean readBeginsOrPutEnds = invocations[i] ? events[i].read : events[i].reset;
+      nextReadOrPut[i] = readBeginsOrPutEnds ? i : nextReadOrPut[i + 1];
     }
     for (int i = 0; i < events.length; i++) {
       int last = invocations[i] && events[i].read ? events[i].deadline : 0;
-      lastOfReads[i + 1] = Math.max(lastOfReads[i], last);
+      lastReadCompletion[i + 1] = Math.max(lastReadCompletion[i], last);
     }
   }
 
   /**
-   * True if some get may show a write: its result contains the value, and no put must have hidden
-   * it.
+   * True if some read may observe a write: the read's result contains the written value, and the
+   * read may have come before a later put replaced that value.
    */
   boolean isShown(Entry write) {
-    Boolean known = write.shown;
-    if (known == null) {
-      known = findShown(write);
-      write.shown = known;
+    Boolean cached = write.observed;
+    if (cached == null) {
+      cached = computeObserved(write);
+      write.observed = cached;
     }
-    return known;
+    return cached;
   }
 
-  private boolean findShown(Entry write) {
-    int last = lastOfReads[hiddenAt(write)];
+  private boolean computeObserved(Entry write) {
+    int last = lastReadCompletion[overwrittenAt(write)];
     for (int i = nextRead[write.begin]; i <= last && i < events.length; i = nextRead[i + 1]) {
       if (write.call.isShownIn(events[i].call)) {
         return true;
@@ -203,8 +222,11 @@ final class Timetable {
     return false;
   }
 
-  /** The event at which a later put must have taken effect: gets that begin then are too late. */
-  private int hiddenAt(Entry write) {
+  /**
+   * The completion of the first required put that follows a write, or {@link #size}. Reads that
+   * begin after it can't observe the write.
+   */
+  private int overwrittenAt(Entry write) {
     int put = write.deadline < events.length ? nextPut[write.deadline] : events.length;
     while (put < events.length && events[put].deadline > events.length) {
       put = nextPut[put + 1];

@@ -6,144 +6,166 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.trace.VirtualTime;
 
 /**
  * Explains why a result isn't linearizable, in a sentence that a reader can verify against the
- * history.
+ * history. For example: {@code get(x) returned "a" at 9 ms, but put(x, "b") had completed at 5 ms.}
+ *
+ * <p>The input is a <em>proof</em>: a few operations, including the one with the wrong result, that
+ * have no valid order. {@link #reason} tries several common explanations on the proof, and uses the
+ * first that applies.
+ *
+ * <p>A result of the key-value store is made of the written strings, so it reveals which writes it
+ * reflects. A lab's model is opaque, so there an explanation is tested by changing the history
+ * accordingly, and checking whether it becomes linearizable.
  */
 final class WrongResultExplainer {
-  /** A fictitious client, whose operation is in no program order. */
-  private static final int NOBODY = Integer.MAX_VALUE;
+  /** Moving an operation to this client frees it from the order of its real client's operations. */
+  private static final int FICTITIOUS_CLIENT = Integer.MAX_VALUE;
 
-  private final Call misfit;
+  /** The operation with the wrong result. */
+  private final Call wrongCall;
+
+  /** All operations on its key. */
   private final List<Call> calls;
-  private final List<Call> others;
+
+  /** The proof without the wrong operation. */
+  private final List<Call> otherProofCalls;
+
   private final SearchLimits limits;
 
-  /** True if the model infers from a result which writes it reflects; else a search is needed. */
-  private final boolean shows;
+  /** True for the key-value store's model, and false for an opaque one. */
+  private final boolean resultsRevealWrites;
 
-  private final CorrectResults right;
+  private final CorrectResults correctResults;
 
   /** The times that the sentence names. */
-  private final Set<Long> times = new HashSet<>();
+  private final Set<Long> mentionedTimes = new HashSet<>();
 
-  private boolean exact;
+  private boolean useExactTimes;
 
   /**
    * Prepares to explain a result.
    *
-   * @param calls all operations on its key, at least
-   * @param proof a few operations that can't be put in order, including the misfit; on several keys
-   *     if each key by itself has an order
+   * @param calls a list that includes all operations on the wrong operation's key
+   * @param proof has operations on several keys only if each key by itself is linearizable
    */
   WrongResultExplainer(
-      Call misfit, List<Call> calls, List<Call> proof, CorrectResults right, SearchLimits limits) {
-    this.misfit = misfit;
-    this.calls = calls.stream().filter(this::isOnItsKey).toList();
-    this.others = proof.stream().filter(call -> !call.equals(misfit)).toList();
+      Call wrongCall,
+      List<Call> calls,
+      List<Call> proof,
+      CorrectResults correctResults,
+      SearchLimits limits) {
+    this.wrongCall = wrongCall;
+    this.calls = calls.stream().filter(this::isOnSameKey).toList();
+    this.otherProofCalls = proof.stream().filter(call -> !call.equals(wrongCall)).toList();
     this.limits = limits;
-    this.shows = misfit.model().unseen() != null;
-    this.right = right;
+    this.resultsRevealWrites = wrongCall.model().unseen() != null;
+    this.correctResults = correctResults;
   }
 
-  /** Its times are in milliseconds, unless two of them would then be the same. */
+  /** Returns the explanation. Times are rounded to milliseconds, unless that makes two equal. */
   String sentence() {
-    String sentence = written();
-    exact = times.stream().map(OperationText::rounded).distinct().count() < times.size();
-    return exact ? written() : sentence;
+    String sentence = composeSentence();
+    useExactTimes =
+        mentionedTimes.stream().map(OperationText::rounded).distinct().count()
+            < mentionedTimes.size();
+    return useExactTimes ? composeSentence() : sentence;
   }
 
-  private String written() {
-    Operation wrong = misfit.operation();
+  private String composeSentence() {
+    Operation wrong = wrongCall.operation();
     return "%s returned %s at %s, but %s."
         .formatted(
             OperationText.call(wrong),
             OperationText.value(wrong.answer()),
-            time(wrong.completed()),
+            formatTime(wrong.completed()),
             reason());
   }
 
-  private String time(long micros) {
-    times.add(micros);
-    return VirtualTime.exact(exact ? micros : OperationText.rounded(micros));
+  private String formatTime(long micros) {
+    mentionedTimes.add(micros);
+    return VirtualTime.exact(useExactTimes ? micros : OperationText.rounded(micros));
   }
 
+  /** The part of the sentence after "but". */
   private String reason() {
-    if (!others.stream().allMatch(this::isOnItsKey)) {
+    if (!otherProofCalls.stream().allMatch(this::isOnSameKey)) {
       return "no order of the operations on all keys gives that value, although each key by itself"
           + " is linearizable";
-    } else if (shows && others.isEmpty()) {
-      return unwritten();
+    } else if (resultsRevealWrites && otherProofCalls.isEmpty()) {
+      return explainUnwrittenValue();
     }
-    Optional<String> why =
-        missing()
-            .or(this::foreseen)
-            .or(this::answeredBefore)
-            .or(this::repeated)
-            .or(this::outOfOrder);
-    return shows
-        ? why.orElse("no order of the other operations gives that value")
-        : right.onOneMachine() + why.map(": "::concat).orElse("");
+    Optional<String> detail =
+        explainMissingWrite()
+            .or(this::explainFutureWrite)
+            .or(this::explainConflictingResult)
+            .or(this::explainRepeatedWrite)
+            .or(this::explainReorderedWrites);
+    return resultsRevealWrites
+        ? detail.orElse("no order of the other operations gives that value")
+        : correctResults.onOneMachine() + detail.map(": "::concat).orElse("");
   }
 
-  private boolean isOnItsKey(Call call) {
-    return call.key().equals(misfit.key());
+  private boolean isOnSameKey(Call call) {
+    return call.key().equals(wrongCall.key());
   }
 
   /** Describes a write that completed before the call, but is missing from the result. */
-  private Optional<String> missing() {
-    return writes(others)
-        .filter(write -> write.precedes(misfit) && !isShown(write))
+  private Optional<String> explainMissingWrite() {
+    return writes(otherProofCalls)
+        .filter(write -> write.precedes(wrongCall) && !isReflectedInResult(write))
         // If only its result conflicts, it may be a read that the model can't tell from a write.
-        .filter(write -> shows || !fitsWithoutResult(write))
+        .filter(write -> resultsRevealWrites || !isLinearizableIgnoringResult(write))
         .max(Call.BY_COMPLETION)
-        .map(write -> completed(write) + fromIt(write) + witness(write) + since(write));
+        .map(this::describeMissingWrite);
   }
 
-  /** The proof's later writes: without a swap, say, a write to another key explains nothing. */
-  private String since(Call write) {
-    return writes(others)
-        .filter(later -> !shows && write.precedes(later) && later.precedes(misfit))
-        .map(later -> ", and " + completed(later))
-        .collect(Collectors.joining());
+  private String describeMissingWrite(Call write) {
+    StringBuilder text = new StringBuilder(describeCompletion(write));
+    // A long result is shortened, so the reader can't see that an append is missing from it.
+    if (resultsRevealWrites && !write.isReset() && !OperationText.isWhole(wrongValue())) {
+      text.append(" and is missing from that result");
+    }
+    lastReadThatSaw(write).ifPresent(read -> text.append(", and ").append(describeResult(read)));
+    if (!resultsRevealWrites) {
+      // The write may matter only through later ones, such as a swap that moved its value.
+      writes(otherProofCalls)
+          .filter(later -> write.precedes(later) && later.precedes(wrongCall))
+          .forEachOrdered(later -> text.append(", and ").append(describeCompletion(later)));
+    }
+    return text.toString();
   }
 
-  private boolean fitsWithoutResult(Call other) {
-    return fitsIf(other, other.operation().withoutResult());
+  private boolean isLinearizableIgnoringResult(Call other) {
+    return isLinearizableIfReplaced(other, other.operation().withoutResult());
   }
 
-  private boolean isShown(Call write) {
-    return shows ? write.isShownIn(misfit) : !fits(until(misfit, without(write)));
+  private boolean isReflectedInResult(Call write) {
+    return resultsRevealWrites
+        ? write.isShownIn(wrongCall)
+        : !isLinearizable(upToWrongResult(without(write)));
   }
 
-  /** Names the missing text, which is hard to see in a long result. */
-  private String fromIt(Call write) {
-    boolean hidden = shows && !write.isReset() && !OperationText.isWhole(read());
-    return hidden ? " and is missing from that result" : "";
-  }
-
-  private String completed(Call write) {
+  private String describeCompletion(Call write) {
     Operation operation = write.operation();
-    return OperationText.call(operation) + " had completed at " + time(operation.completed());
+    return OperationText.call(operation) + " had completed at " + formatTime(operation.completed());
   }
 
-  private String witness(Call write) {
+  /** The last read that observed this write, and completed before the wrong operation began. */
+  private Optional<Call> lastReadThatSaw(Call write) {
     return calls.stream()
-        .filter(call -> call.isRead() && call.precedes(misfit))
+        .filter(call -> call.isRead() && call.precedes(wrongCall))
         .filter(call -> call.operation().end() >= write.operation().begin())
         .filter(call -> !KeyValueStore.text(write.operation()).isEmpty())
         .filter(write::isShownIn)
-        .max(Call.BY_COMPLETION)
-        .map(call -> ", and " + had(call))
-        .orElse("");
+        .max(Call.BY_COMPLETION);
   }
 
-  private String had(Call other) {
+  private String describeResult(Call other) {
     Operation operation = other.operation();
     return "c%d had %s %s%s at %s"
         .formatted(
@@ -151,16 +173,16 @@ final class WrongResultExplainer {
             other.isRead() ? "read" : "got",
             OperationText.value(operation.answer()),
             other.isRead() ? "" : " from " + OperationText.call(operation),
-            time(operation.completed()));
+            formatTime(operation.completed()));
   }
 
   /**
    * Describes a write that the result reflects, although the same client began it afterwards, in
    * the same microsecond.
    */
-  private Optional<String> foreseen() {
-    return writes(others)
-        .filter(write -> misfit.precedes(write) && write.isShownIn(misfit))
+  private Optional<String> explainFutureWrite() {
+    return writes(otherProofCalls)
+        .filter(write -> wrongCall.precedes(write) && write.isShownIn(wrongCall))
         .findFirst()
         .map(
             write ->
@@ -169,141 +191,159 @@ final class WrongResultExplainer {
   }
 
   /** Describes another operation whose result contradicts this one. */
-  private Optional<String> answeredBefore() {
-    List<Call> answered = others.stream().filter(Call::isAnswered).toList();
+  private Optional<String> explainConflictingResult() {
+    List<Call> answered = otherProofCalls.stream().filter(Call::isAnswered).toList();
     String results = answered.size() == 1 ? "both results" : "all their results";
     String noOrder = ", and no order of the operations gives " + results;
     return answered.stream()
-        .filter(other -> shows || fitsWithoutResult(other))
+        .filter(other -> resultsRevealWrites || isLinearizableIgnoringResult(other))
         .max(Call.BY_COMPLETION)
-        .map(last -> had(last) + (last.precedes(misfit) ? "" : noOrder));
+        .map(last -> describeResult(last) + (last.precedes(wrongCall) ? "" : noOrder));
   }
 
   /** Describes a write whose second execution would make the result correct. */
-  private Optional<String> repeated() {
-    return writes(others)
-        .filter(write -> write.isShownIn(misfit) && fitsWith(write))
+  private Optional<String> explainRepeatedWrite() {
+    return writes(otherProofCalls)
+        .filter(write -> write.isShownIn(wrongCall) && isLinearizableIfRepeated(write))
         .findFirst()
-        .map(
-            write -> {
-              Operation asked = write.operation().withoutResult();
-              long count =
-                  writes(known()).filter(o -> o.operation().withoutResult().isAlike(asked)).count();
-              String once =
-                  count == 1 ? "once, by c" + write.operation().client() : count + " times";
-              return OperationText.call(write.operation()) + " had been called only " + once;
-            });
+        .map(this::describeCallCount);
   }
 
-  private boolean fitsWith(Call write) {
-    Call again = new Call(Integer.MAX_VALUE, write.operation(), write.model());
-    if (!shows) {
+  private String describeCallCount(Call write) {
+    Operation request = write.operation().withoutResult();
+    long count =
+        writes(callsInvokedBeforeResult())
+            .filter(other -> other.operation().withoutResult().isAlike(request))
+            .count();
+    String howOften = count == 1 ? "once, by c" + write.operation().client() : count + " times";
+    return OperationText.call(write.operation()) + " had been called only " + howOften;
+  }
+
+  private boolean isLinearizableIfRepeated(Call write) {
+    Call duplicate = new Call(Integer.MAX_VALUE, write.operation(), write.model());
+    if (!resultsRevealWrites) {
       // The proof alone would allow other writes to be omitted, so too many results would fit.
-      LinearizationProblem all = until(misfit, calls);
+      LinearizationProblem all = upToWrongResult(calls);
       List<Call> optional = new ArrayList<>(all.optional());
-      optional.add(again.withoutResult());
-      return fits(new LinearizationProblem(all.model(), all.required(), optional, List.of()));
+      optional.add(duplicate.withoutResult());
+      return isLinearizable(
+          new LinearizationProblem(all.model(), all.required(), optional, List.of()));
     }
+    // A free write may take effect at any time, and any number of times.
     LinearizationProblem problem =
-        SubHistory.problem(misfit, SubHistory.alike(known()), new HashSet<>(others));
+        SubHistory.problem(
+            wrongCall,
+            SubHistory.alike(callsInvokedBeforeResult()),
+            new HashSet<>(otherProofCalls));
     List<Call> free = new ArrayList<>(problem.free());
-    free.add(again);
-    return fits(
+    free.add(duplicate);
+    return isLinearizable(
         new LinearizationProblem(problem.model(), problem.required(), problem.optional(), free));
   }
 
-  /** True if the result would be correct had an operation been another one. */
-  private boolean fitsIf(Call one, Operation instead) {
-    return !limits.isSpent() && fits(until(misfit, Call.with(calls, one, instead)));
+  /** True if the result would be correct with one operation replaced by another. */
+  private boolean isLinearizableIfReplaced(Call replaced, Operation replacement) {
+    return !limits.isSpent()
+        && isLinearizable(upToWrongResult(Call.with(calls, replaced, replacement)));
   }
 
-  /** Two writes took effect in the wrong order: the result would be correct had they overlapped. */
-  private Optional<String> outOfOrder() {
-    for (Call first : writes(others).toList()) {
-      if (!shows && !fitsIf(first, first.operation().again(NOBODY))) {
-        continue; // This saves a search for each later write.
+  /** Describes two non-overlapping writes that took effect in the wrong order. */
+  private Optional<String> explainReorderedWrites() {
+    for (Call first : writes(otherProofCalls).toList()) {
+      if (!resultsRevealWrites
+          && !isLinearizableIfReplaced(first, first.operation().again(FICTITIOUS_CLIENT))) {
+        continue; // Delaying this write indefinitely doesn't help, so no swap with a later one can.
       }
-      for (Call second : writes(others).toList()) {
-        Operation overlapping = second.operation().begunAt(first.operation().begin(), NOBODY);
-        if (first.precedes(second) && (shows || fitsIf(second, overlapping))) {
-          return Optional.of(
-              completed(first)
-                  + ", before "
-                  + OperationText.call(second.operation())
-                  + " was called at "
-                  + time(second.operation().invoked()));
+      for (Call second : writes(otherProofCalls).toList()) {
+        Operation overlapping =
+            second.operation().begunAt(first.operation().begin(), FICTITIOUS_CLIENT);
+        if (first.precedes(second)
+            && (resultsRevealWrites || isLinearizableIfReplaced(second, overlapping))) {
+          return Optional.of(describeOrder(first, second));
         }
       }
     }
     return Optional.empty();
   }
 
+  private String describeOrder(Call first, Call second) {
+    return "%s, before %s was called at %s"
+        .formatted(
+            describeCompletion(first),
+            OperationText.call(second.operation()),
+            formatTime(second.operation().invoked()));
+  }
+
   /** The string that the wrong get returned. */
-  private String read() {
-    return KeyValueStore.text(misfit.operation());
+  private String wrongValue() {
+    return KeyValueStore.text(wrongCall.operation());
   }
 
   /**
-   * The writes invoked by then can't produce the result, even if each took effect several times.
+   * Explains a value that no combination of the writes invoked so far produces. Either it needs a
+   * write that was called later, or some part of it was never written.
    */
-  private String unwritten() {
+  private String explainUnwrittenValue() {
     List<Call> later =
         writes(calls)
-            .filter(call -> call.operation().begin() > misfit.operation().end())
-            .filter(call -> call.isShownIn(misfit))
+            .filter(call -> call.operation().begin() > wrongCall.operation().end())
+            .filter(call -> call.isShownIn(wrongCall))
             .sorted(Call.BY_INVOCATION)
             .toList();
-    if (!later.isEmpty() && fitsWith(later)) {
-      int last = Linearizability.first(later.size(), i -> fitsWith(later.subList(0, i + 1)));
+    if (!later.isEmpty() && isProducibleWith(later)) {
+      int last =
+          Linearizability.first(later.size(), i -> isProducibleWith(later.subList(0, i + 1)));
       Operation write = later.get(last).operation();
-      return OperationText.call(write) + " was called only at " + time(write.invoked());
+      return OperationText.call(write) + " was called only at " + formatTime(write.invoked());
     }
-    int explained = explained();
-    return explained == 0
-        ? "no client had written that value to " + misfit.key()
-        : "the writes account only for " + OperationText.value(read().substring(0, explained));
+    int length = producibleLength();
+    return length == 0
+        ? "no client had written that value to " + wrongCall.key()
+        : "the writes account only for " + OperationText.value(wrongValue().substring(0, length));
   }
 
-  private boolean fitsWith(List<Call> later) {
-    List<Call> writes = new ArrayList<>(known());
+  /** True if the earlier writes and these later ones can produce the value, in any order. */
+  private boolean isProducibleWith(List<Call> later) {
+    List<Call> writes = new ArrayList<>(callsInvokedBeforeResult());
     writes.addAll(later);
-    return fits(SubHistory.problem(misfit, SubHistory.alike(writes), Set.of()));
+    return isLinearizable(SubHistory.problem(wrongCall, SubHistory.alike(writes), Set.of()));
   }
 
-  /** The number of characters of the result that the writes invoked by then can explain. */
-  private int explained() {
-    String read = read();
-    boolean[] reached = new boolean[read.length() + 1];
-    reached[0] = true;
-    int most = 0;
-    for (int at = 0; at <= read.length(); at++) {
-      if (reached[at]) {
-        most = at;
-        int from = at;
-        writes(known())
+  /** The length of the value's longest prefix that the writes invoked so far can produce. */
+  private int producibleLength() {
+    String value = wrongValue();
+    // By length: whether appends, possibly after a put, can produce that prefix.
+    boolean[] producible = new boolean[value.length() + 1];
+    producible[0] = true;
+    int longest = 0;
+    for (int length = 0; length <= value.length(); length++) {
+      if (producible[length]) {
+        longest = length;
+        int from = length;
+        writes(callsInvokedBeforeResult())
             .filter(call -> from == 0 || !call.isReset())
             .map(call -> KeyValueStore.text(call.operation()))
-            .filter(text -> read.startsWith(text, from))
-            .forEach(text -> reached[from + text.length()] = true);
+            .filter(text -> value.startsWith(text, from))
+            .forEach(text -> producible[from + text.length()] = true);
       }
     }
-    return most;
+    return longest;
   }
 
-  private static LinearizationProblem until(Call last, List<Call> calls) {
-    return LinearizationProblem.until(last, true, calls);
+  private LinearizationProblem upToWrongResult(List<Call> history) {
+    return LinearizationProblem.upToAndIncluding(wrongCall, history);
   }
 
-  private List<Call> without(Call one) {
-    return calls.stream().filter(call -> !call.equals(one)).toList();
+  private List<Call> without(Call removed) {
+    return calls.stream().filter(call -> !call.equals(removed)).toList();
   }
 
-  private boolean fits(LinearizationProblem problem) {
+  private boolean isLinearizable(LinearizationProblem problem) {
     return new LinearizationSearch(problem, limits).run() == Outcome.LINEARIZABLE;
   }
 
-  private List<Call> known() {
-    return misfit.knownAmong(calls);
+  private List<Call> callsInvokedBeforeResult() {
+    return wrongCall.knownAmong(calls);
   }
 
   private static Stream<Call> writes(List<Call> calls) {

@@ -10,31 +10,39 @@ import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
-/** Words a lab's wrong result whose cause is unknown: its anomaly, and a crash that may matter. */
-record WrongResultText(AnswerChecks checks, ClientOperation misfit) {
+/**
+ * Writes the text for a wrong result of a lab's service when the cause is unknown. The text names
+ * the anomaly (a stale read or a lost write), the correct result and a related crash, as far as
+ * these are known.
+ */
+record WrongResultText(AnswerChecks checks, ClientOperation wrongOperation) {
   /**
-   * The violation with its headline.
+   * Returns the violation with that text and a headline.
    *
-   * @param crashes all of the run so far
+   * @param missed the earlier operation whose effect the result lacks, if there is one
+   * @param crashes all crashes of the run so far
    */
   Finding of(Finding finding, Optional<MissedOperation> missed, List<Kill> crashes) {
     return withCrash(
-        missed.map(one -> named(finding, one)).orElseGet(() -> headed(finding)), crashes);
+        missed
+            .map(operation -> withAnomaly(finding, operation))
+            .orElseGet(() -> withExpectedResult(finding)),
+        crashes);
   }
 
-  private Finding named(Finding finding, MissedOperation missed) {
+  private Finding withAnomaly(Finding finding, MissedOperation missed) {
     ClientOperation earlier =
         checks.operations().stream()
-            .filter(one -> one.call().id() == missed.operation().begin())
+            .filter(operation -> operation.call().id() == missed.operation().begin())
             .findFirst()
             .orElseThrow();
     Anomaly anomaly = missed.anomaly();
     Value result = earlier.result().value();
-    List<String> right = finding.facts().expected();
-    String returned = " returned " + OperationText.value(misfit.result().value());
+    List<String> expected = finding.facts().expected();
+    String returned = " returned " + OperationText.value(wrongOperation.result().value());
     String headline =
-        anomaly.before(checks.describe(misfit) + returned)
-            + (right.isEmpty() ? "" : " instead of " + String.join(" or ", right));
+        anomaly.before(checks.describe(wrongOperation) + returned)
+            + (expected.isEmpty() ? "" : " instead of " + String.join(" or ", expected));
     String text =
         "%s, although %s had %s before it began."
             .formatted(
@@ -53,27 +61,34 @@ record WrongResultText(AnswerChecks checks, ClientOperation misfit) {
         .headed(
             headline,
             anomaly.before(
-                checks.name(misfit.call().peer()) + "'s " + misfit.call().op() + returned))
+                checks.name(wrongOperation.call().peer())
+                    + "'s "
+                    + wrongOperation.call().op()
+                    + returned))
         .with(finding.facts().withAnomaly(anomaly))
         .shownBy(evidence, finding.where())
-        .marking(List.of(earlier.result().id(), misfit.result().id()));
+        .marking(List.of(earlier.result().id(), wrongOperation.result().id()));
   }
 
-  private Finding headed(Finding finding) {
-    List<String> right = finding.facts().expected();
+  private Finding withExpectedResult(Finding finding) {
+    List<String> expected = finding.facts().expected();
     String returned =
-        checks.describe(misfit) + " returned " + OperationText.value(misfit.result().value());
-    return right.size() == 1 ? finding.headed(returned + " instead of " + right.get(0)) : finding;
+        checks.describe(wrongOperation)
+            + " returned "
+            + OperationText.value(wrongOperation.result().value());
+    return expected.size() == 1
+        ? finding.headed(returned + " instead of " + expected.get(0))
+        : finding;
   }
 
   /**
-   * Adds the run's crashes if they all happened at one moment during the proof. Among several such
-   * moments, the results can't show which one matters.
+   * Mentions the run's crashes if they all happened at the same time, after the evidence begins. If
+   * they happened at different times, the results can't show which of them matters.
    */
   private Finding withCrash(Finding finding, List<Kill> crashes) {
-    int begin = finding.evidence().get(0);
+    int firstEvidence = finding.evidence().get(0);
     if (crashes.isEmpty()
-        || crashes.get(0).id() < begin
+        || crashes.get(0).id() < firstEvidence
         || crashes.get(0).t() != crashes.get(crashes.size() - 1).t()) {
       return finding;
     }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The definition of linearizability, tried in every order, all keys at once. */
+/** Checks linearizability by trying every order of the operations on all keys. */
 final class BruteForce {
   private final List<Call> calls = new ArrayList<>();
   private final boolean[] placed;
@@ -80,7 +80,7 @@ final class BruteForce {
     return true;
   }
 
-  /** Nothing that is missing comes before it. */
+  /** True if no operation that is still unordered must precede this one. */
   private boolean mayBeNext(int i) {
     for (int j = 0; j < placed.length; j++) {
       if (!placed[j] && !anytime[i] && !anytime[j] && calls.get(j).precedes(calls.get(i))) {

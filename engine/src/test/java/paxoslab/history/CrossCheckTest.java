@@ -13,7 +13,7 @@ import paxoslab.history.KeyVerdict.Linearizable;
 import paxoslab.history.KeyVerdict.NotLinearizable;
 import paxoslab.junit.TestLevel;
 
-/** What is clever gives what the definition gives, on ten thousand small histories. */
+/** The optimized search agrees with a brute-force search on ten thousand small histories. */
 @Tag("slow")
 class CrossCheckTest {
   private static final int HISTORIES = TestLevel.NIGHTLY ? 100_000 : 10_000;
@@ -26,7 +26,7 @@ class CrossCheckTest {
     }
   }
 
-  /** For all failures whose misfit can be told from the other operations. */
+  /** Checks each failure whose wrong operation equals no other operation. */
   private static void forAllFailures(BiConsumer<List<Operation>, NotLinearizable> check) {
     forAll(
         (operations, verdict) ->
@@ -46,7 +46,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void verdictsAreThoseOfTheDefinition() {
+  void verdictsMatchBruteForce() {
     int[] counts = new int[2];
     forAll(
         (operations, verdict) -> {
@@ -59,7 +59,7 @@ class CrossCheckTest {
     assertThat(Math.min(counts[0], counts[1])).as("both are many").isGreaterThan(HISTORIES / 8);
   }
 
-  /** A store that can answer, and knows nothing else that would spare the search some work. */
+  /** A model of the store that gives the search no hints for pruning. */
   private record Plain(String text) implements Model.State {
     @Override
     public Plain after(Operation operation) {
@@ -73,7 +73,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void whatAModelKnowsOfItsAnswersChangesNoVerdict() {
+  void modelWithoutPruningGivesTheSameVerdicts() {
     forAll(
         (operations, verdict) ->
             assertThat(Linearizability.check(new History(() -> new Plain(""), operations)))
@@ -97,7 +97,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void beforeTheMisfitThereIsAnOrderAndWithItThereIsNone() {
+  void historyIsLinearizableOnlyUntilTheWrongOperation() {
     forAllFailures(
         (operations, failure) -> {
           List<Operation> until = until(failure.misfit(), judged(failure, operations));
@@ -114,7 +114,7 @@ class CrossCheckTest {
   }
 
   @Test
-  void theSubHistoryFitsNowhereWhateverTheOtherWritesDid() {
+  void subHistoryIsNotLinearizableWhateverTheOtherWritesDid() {
     int[] ofSeveralKeys = new int[1];
     forAllFailures(
         (operations, failure) -> {
@@ -135,7 +135,7 @@ class CrossCheckTest {
     assertThat(ofSeveralKeys[0]).isGreaterThan(10);
   }
 
-  /** True for an operation whose answer may be not in yet. */
+  /** True for an operation whose result may not have arrived yet. */
   private static boolean isSame(Operation one, Operation other) {
     return one.client() == other.client()
         && one.op().equals(other.op())
@@ -149,8 +149,8 @@ class CrossCheckTest {
   }
 
   /**
-   * What was known when a get was completed: later answers are not in yet. Gets completed in the
-   * same microsecond, but listed later, count as never called.
+   * The history as of a get's completion, without later results. Gets completed in the same
+   * microsecond, but listed later, count as never called.
    */
   private static List<Operation> until(Operation last, List<Operation> operations) {
     int end = operations.indexOf(last);

@@ -64,17 +64,17 @@ class LinearizabilityTest {
   }
 
   @Test
-  void nothingIsLinearizable() {
+  void emptyHistoryIsLinearizable() {
     assertThat(check().outcome()).isEqualTo(Outcome.LINEARIZABLE);
   }
 
   @Test
-  void aKeyThatWasNeverWrittenReadsAsNothing() {
+  void unwrittenKeyReadsAsTheEmptyString() {
     assertLinearizable(get(1, "x", "", 0, 1));
   }
 
   @Test
-  void keysHaveNothingToDoWithEachOther() {
+  void writeToOneKeyDoesNotAffectAnother() {
     assertLinearizable(put(1, "x", "a", 0, 1), get(1, "y", "", 2, 3), get(2, "x", "a", 2, 3));
   }
 
@@ -90,7 +90,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aLostAppendIsExplainedByTheTwoOperationsThatNothingElseCanMend() {
+  void lostAppendIsProvedByTwoOperations() {
     Operation lost = append(2, "x", "b", 2_000_000, 2_500_000);
     Operation get = get(1, "x", "ac", 6_000_000, 7_000_000);
 
@@ -104,7 +104,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void ofALongAnswerItIsSaidThatAnAppendIsMissingFromIt() {
+  void explanationOfALongResultSaysThatTheAppendIsMissing() {
     String much = "c".repeat(1_000);
 
     NotLinearizable failure =
@@ -118,7 +118,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aStaleReadIsExplainedByWhatWasAcknowledgedAndWhoHadReadIt() {
+  void explanationOfAStaleReadNamesTheWriteAndAnEarlierReader() {
     NotLinearizable failure =
         failure(
             put(1, "x", "a", 1_000_000, 2_000_000),
@@ -145,7 +145,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aReadOfTheValueBeforeIsFound() {
+  void readOfAnOverwrittenValueFails() {
     NotLinearizable failure =
         failure(put(1, "x", "a", 0, 1), put(1, "x", "b", 2, 3), get(2, "x", "a", 4, 2_000_000));
 
@@ -186,7 +186,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void ofAValueThatWasWrittenInPartThatPartIsTold() {
+  void explanationOfAPartlyWrittenValueNamesTheWrittenPrefix() {
     NotLinearizable failure =
         failure(
             put(1, "x", "a", 0, 1), append(1, "x", "b", 2, 3), get(2, "x", "abz", 4, 5_000_000));
@@ -218,7 +218,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void anOrderThatTwoClientsSawTheOtherWayRoundIsFound() {
+  void readsThatSeeWritesInOppositeOrdersFail() {
     NotLinearizable failure =
         failure(
             append(1, "x", "a", 0, 10),
@@ -234,7 +234,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void anOrderAgainstThatOfTheWritesIsFound() {
+  void readThatReordersSequentialWritesFails() {
     NotLinearizable failure =
         failure(
             append(1, "x", "a", 0, 1_000_000),
@@ -248,7 +248,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aValueReadOnceStays() {
+  void readOfTheOldValueFailsOnceAPendingWriteWasRead() {
     NotLinearizable failure =
         failure(
             put(1, "x", "a", 0, 1),
@@ -261,7 +261,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aReadOfNothingAfterAWriteIsFound() {
+  void emptyReadAfterACompletedWriteFails() {
     NotLinearizable failure = failure(put(1, "x", "a", 0, 1), get(2, "x", "", 2, 3_000_000));
 
     assertThat(failure.text())
@@ -269,7 +269,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aWriteThatItsOwnClientDoesNotSeeIsFoundThoughNoTimePassed() {
+  void clientThatMissesItsOwnWriteInTheSameMicrosecondFails() {
     NotLinearizable failure = failure(put(1, "x", "a", 0, 5), get(1, "x", "", 5, 9));
 
     assertThat(failure.subHistory()).hasSize(2);
@@ -293,7 +293,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void ofGetsCompletedInOneMicrosecondTheImpossibleOneIsNamed() {
+  void wrongGetIsIdentifiedAmongSimultaneousGets() {
     Operation right = get(2, "y", "a", 1, 1);
     Operation wrong = get(0, "y", "b", 0, 1);
     Operation put = put(0, "y", "a", 1, 3);
@@ -304,7 +304,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void concurrentWritesAreReadEitherWay() {
+  void concurrentWritesMayTakeEffectInEitherOrder() {
     assertLinearizable(put(1, "x", "a", 0, 10), put(2, "x", "b", 0, 10), get(3, "x", "a", 11, 12));
     assertLinearizable(put(1, "x", "a", 0, 10), put(2, "x", "b", 0, 10), get(3, "x", "b", 11, 12));
   }
@@ -315,7 +315,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aPendingWriteTookEffectOrDidNot() {
+  void pendingWriteMayOrMayNotTakeEffect() {
     assertLinearizable(put(1, "x", "a", 0, PENDING), get(2, "x", "a", 1, 2));
     assertLinearizable(put(1, "x", "a", 0, PENDING), get(2, "x", "", 1, 2));
   }
@@ -331,13 +331,13 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aClientGoesOnWhereNoAnswerCame() {
+  void clientMayContinueAfterAPendingOperation() {
     assertLinearizable(
         append(1, "x", "a", 0, PENDING), append(1, "x", "a", 1, 2), get(1, "x", "aa", 3, 4));
   }
 
   @Test
-  void theSameValueIsWrittenTwice() {
+  void writingTheSameValueTwiceIsLinearizable() {
     assertLinearizable(
         put(1, "x", "a", 0, 1),
         put(2, "x", "b", 2, 3),
@@ -348,7 +348,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void differentWritesGiveTheSameValue() {
+  void valueThatSeveralOrdersProduceIsLinearizable() {
     assertLinearizable(
         append(1, "x", "a", 0, 10),
         append(2, "x", "ba", 0, 10),
@@ -357,7 +357,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void readsThatOverlapEverythingSeeAnyMoment() {
+  void readConcurrentWithAllWritesMaySeeAnyIntermediateValue() {
     assertLinearizable(
         get(4, "x", "", 0, 100),
         get(5, "x", "a", 0, 100),
@@ -369,12 +369,12 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aPendingReadDemandsNothing() {
+  void pendingReadDoesNotConstrainTheOrder() {
     assertLinearizable(put(1, "x", "a", 0, 1), get(2, "x", "", 2, PENDING));
   }
 
   @Test
-  void theLongestPrefixIsAllThatWasAnsweredBefore() {
+  void prefixHasAllOperationsCompletedBeforeTheWrongResult() {
     Operation put = put(1, "x", "a", 0, 1);
     Operation append = append(2, "x", "b", 2, PENDING);
     Operation first = get(3, "x", "ab", 3, 4);
@@ -392,7 +392,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void theFirstGetThatFitsNowhereIsNamed() {
+  void firstWrongGetIsReported() {
     Operation wrong = get(3, "x", "z", 4, 5);
 
     NotLinearizable failure =
@@ -402,7 +402,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void whatIsTooMuchAtOnceIsUnknown() {
+  void tooManyConcurrentOperationsGiveAnUnknownVerdict() {
     List<Operation> operations = new ArrayList<>();
     for (int client = 0; client < 65; client++) {
       operations.add(put(client, "x", "a" + client, 1_000_000 + client, 2_000_000));
@@ -420,7 +420,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void whatTakesTooLongIsUnknown() {
+  void tooManyConfigurationsGiveAnUnknownVerdict() {
     List<Operation> operations = new ArrayList<>();
     for (int client = 0; client < 12; client++) {
       operations.add(put(client, "x", "a", 0, 100));
@@ -438,7 +438,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void equalWritesAtOnceAreTriedAsOneKind() {
+  void identicalConcurrentWritesAreTriedInOnlyOneOrder() {
     List<Operation> operations = new ArrayList<>();
     for (int client = 0; client < 20; client++) {
       operations.add(append(client, "x", "ab".substring(client % 2, client % 2 + 1), client, 100));
@@ -465,7 +465,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aPendingWriteThatNobodyCouldHaveSeenTakesNoRoom() {
+  void unobservedPendingWriteDoesNotCountAsConcurrent() {
     List<Operation> operations = new ArrayList<>();
     for (int client = 0; client < 200; client++) {
       operations.add(append(client, "x", "lost" + client, client, PENDING));
@@ -477,7 +477,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void aLongHistoryWithOneWrongAnswerIsExplainedByAFew() {
+  void wrongResultInALongHistoryIsProvedByFewOperations() {
     List<Operation> operations = new ArrayList<>();
     StringBuilder value = new StringBuilder();
     for (int i = 0; i < 1_000; i++) {
@@ -496,7 +496,7 @@ class LinearizabilityTest {
   }
 
   @Test
-  void progressIsToldKeyByKey() {
+  void progressIsReportedForEachKey() {
     List<String> told = new ArrayList<>();
 
     Linearizability.check(

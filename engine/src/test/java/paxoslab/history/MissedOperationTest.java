@@ -42,7 +42,7 @@ class MissedOperationTest {
   }
 
   @Test
-  void readOfAnEarlierStateIsStaleSinceTheFirstWriteThatItLacks() {
+  void staleReadNamesTheFirstWriteThatItMissed() {
     append("a", "a");
     Operation first = append("b", "ab");
     append("c", "abc");
@@ -51,7 +51,7 @@ class MissedOperationTest {
   }
 
   @Test
-  void readThatShowsALaterWriteHasLostTheEarlierOne() {
+  void writeIsLostIfAReadShowsOnlyALaterOne() {
     append("a", null);
     Operation lost = append("b", null);
     append("c", null);
@@ -60,7 +60,7 @@ class MissedOperationTest {
   }
 
   @Test
-  void writeThatBuildsOnAnEarlierStateHasLostAWrite() {
+  void writeIsLostIfALaterWriteBuildsOnTheStateBeforeIt() {
     append("a", "a");
     Operation lost = append("b", "ab");
 
@@ -68,7 +68,7 @@ class MissedOperationTest {
   }
 
   @Test
-  void repeatedAndReorderedWritesAreNeither() {
+  void repeatedOrReorderedWritesAreNeitherStaleNorLost() {
     append("a", null);
     append("b", null);
     assertThat(missedBy(append("", "abb"))).isEmpty();

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import paxoslab.history.KeyValueStore.Op;
 
-/** Small histories of a correct store, some of them spoilt. */
+/** Generates small histories of a correct store, and corrupts some of them. */
 final class RandomHistories {
   private static final int MOST_OPERATIONS = 8;
   private static final int TIMES = 14;
@@ -48,7 +48,7 @@ final class RandomHistories {
     return random.nextInt(3) == 0 ? answered : spoilt(answered);
   }
 
-  /** A history of clients that all go on in the same microsecond, with answers at random. */
+  /** A history of clients that all continue in the same microsecond, with random results. */
   List<Operation> crowded() {
     List<Operation> asked = new ArrayList<>();
     int clients = 2 + random.nextInt(2);
@@ -79,7 +79,7 @@ final class RandomHistories {
     return result;
   }
 
-  /** What a store answers where each operation takes effect at some moment that it may. */
+  /** Computes correct results, by letting each operation take effect at a permitted time. */
   private List<Operation> answered(List<Operation> asked) {
     double[] moments = new double[asked.size()];
     List<Integer> order = new ArrayList<>();
@@ -105,7 +105,7 @@ final class RandomHistories {
     return List.of(result);
   }
 
-  /** Another answer, or another write, here or there. */
+  /** Randomly changes some results or writes. */
   private List<Operation> spoilt(List<Operation> operations) {
     List<Operation> result = new ArrayList<>(operations);
     int i = random.nextInt(result.size());
