@@ -17,26 +17,35 @@ import paxoslab.trace.TraceEvent;
 public final class AnyOperations {
   private static final String SWARM = "swarm";
 
-  /** A scenario that no search runs, but whose traces can be replayed. */
+  /** The id of a simpler test. It is no longer explored, but its saved traces can be replayed. */
   private static final String PLAIN = "any";
 
-  private static final String CRASHES = "-crashes";
+  private static final String CRASHES_SUFFIX = "-crashes";
+
+  private enum Faults {
+    NETWORK_ONLY,
+    WITH_CRASHES
+  }
 
   private AnyOperations() {}
 
   /** The test in which no server crashes. */
   public static LessonMethod of(InstalledLab lab) {
-    return swarm(lab, false);
+    return swarm(lab, Faults.NETWORK_ONLY);
   }
 
   /** The test in which the lab's {@linkplain InstalledLab#crashing crashing} servers crash. */
   public static LessonMethod withCrashes(InstalledLab lab) {
-    return swarm(lab, true);
+    return swarm(lab, Faults.WITH_CRASHES);
   }
 
   /** Every test that a trace of {@code ./lab explore} may name. */
   public static List<LessonMethod> all(InstalledLab lab) {
-    return List.of(of(lab), withCrashes(lab), plain(lab, false), plain(lab, true));
+    return List.of(
+        of(lab),
+        withCrashes(lab),
+        plain(lab, Faults.NETWORK_ONLY),
+        plain(lab, Faults.WITH_CRASHES));
   }
 
   /** True if this is the id of one of {@link #all}, or the name of its trace. */
@@ -44,9 +53,9 @@ public final class AnyOperations {
     return id.startsWith(SWARM) || id.startsWith(PLAIN);
   }
 
-  /** True if servers crash in the one of {@link #all} that has this id. */
+  /** True if servers crash in the generated test with this id. */
   public static boolean hasCrashes(String id) {
-    return id.endsWith(CRASHES);
+    return id.endsWith(CRASHES_SUFFIX);
   }
 
   /**
@@ -71,40 +80,43 @@ public final class AnyOperations {
   }
 
   /** Uses the cluster sizes of the lab's first test that varies them, or else the largest size. */
-  private static LessonMethod swarm(InstalledLab lab, boolean crashes) {
+  private static LessonMethod swarm(InstalledLab lab, Faults faults) {
+    boolean crashes = faults == Faults.WITH_CRASHES;
     List<LessonMethod> lessons = LessonMethod.of(lab);
     List<Integer> sizes =
         lessons.stream()
             .map(LessonMethod::sizes)
-            .filter(some -> some.size() > 1)
+            .filter(testSizes -> testSizes.size() > 1)
             .findFirst()
-            .orElseGet(() -> List.of(most(lessons, LessonMethod::peers)));
-    int clients = most(lessons, LessonMethod::clients);
-    return test(lab, SWARM, crashes, sizes, clients, LessonInvocation.swarm(crashes));
+            .orElseGet(() -> List.of(maxOf(lessons, LessonMethod::peers)));
+    int clients = maxOf(lessons, LessonMethod::clients);
+    return createTest(lab, SWARM, crashes, sizes, clients, LessonInvocation.swarm(crashes));
   }
 
-  private static LessonMethod plain(InstalledLab lab, boolean crashes) {
-    List<LessonMethod> fixed =
+  private static LessonMethod plain(InstalledLab lab, Faults faults) {
+    boolean crashes = faults == Faults.WITH_CRASHES;
+    List<LessonMethod> fixedSizeTests =
         LessonMethod.of(lab).stream().filter(lesson -> lesson.sizes().size() == 1).toList();
-    List<Integer> size = List.of(most(fixed, LessonMethod::peers));
-    int clients = most(fixed, LessonMethod::clients);
-    return test(lab, PLAIN, crashes, size, clients, LessonInvocation.randomOperations(crashes));
+    List<Integer> size = List.of(maxOf(fixedSizeTests, LessonMethod::peers));
+    int clients = maxOf(fixedSizeTests, LessonMethod::clients);
+    return createTest(
+        lab, PLAIN, crashes, size, clients, LessonInvocation.randomOperations(crashes));
   }
 
-  private static int most(List<LessonMethod> lessons, ToIntFunction<LessonMethod> count) {
+  private static int maxOf(List<LessonMethod> lessons, ToIntFunction<LessonMethod> count) {
     return lessons.stream().mapToInt(count).max().orElse(1);
   }
 
-  private static LessonMethod test(
+  private static LessonMethod createTest(
       InstalledLab lab, String id, boolean crashes, List<Integer> sizes, int clients, Method body) {
     return new LessonMethod(
-        crashes ? id + CRASHES : id,
+        crashes ? id + CRASHES_SUFFIX : id,
         crashes ? "Any operations while servers crash" : "Any operations on any network",
         lab.title(),
-        1,
-        0,
-        1,
-        false,
+        /* stage= */ 1,
+        /* points= */ 0,
+        /* seeds= */ 1,
+        /* partial= */ false,
         sizes,
         clients,
         Bounds.USUAL,

@@ -10,55 +10,58 @@ import paxoslab.rules.HostRules;
  */
 final class Effort {
   /** The approximate cost of one event in a lab other than Paxos. */
-  private static final int LAB_EVENT = 6;
+  private static final int LAB_EVENT_COST = 6;
 
   /** The cost of constructing a run's nodes. */
-  private static final int START = 200;
+  private static final int STARTUP_COST = 200;
 
   /** The cost of a loop that runs until the simulator stops it as endless. */
-  private static final int BUSY_LOOP = 50_000;
+  private static final int BUSY_LOOP_COST = 50_000;
 
   /** The budget for failing runs, and separately for replays that explain a failure. */
-  private static final int ALLOWANCE = 150_000;
+  private static final int BUDGET = 150_000;
 
-  private long failing;
-  private long explaining;
+  private long failureCost;
+  private long explanationCost;
 
   /** The cost of a run with this number of events, or turns. */
   static long of(LessonMethod lesson, long events) {
-    return (START + events) * ofEvent(lesson);
+    return (STARTUP_COST + events) * ofEvent(lesson);
   }
 
   static int ofEvent(LessonMethod lesson) {
-    return lesson.lab() == null ? 1 : LAB_EVENT;
+    return lesson.lab() == null ? 1 : LAB_EVENT_COST;
   }
 
   static long of(LessonMethod lesson, SeedRun run) {
-    boolean spun = run.failure().filter(f -> f.rule().equals(HostRules.BUSY_LOOP.id())).isPresent();
+    boolean hadBusyLoop =
+        run.failure()
+            .filter(failure -> failure.rule().equals(HostRules.BUSY_LOOP.id()))
+            .isPresent();
     long events = Math.max(run.events(), Shrinker.price(run.trace()));
-    return of(lesson, events) + (spun ? BUSY_LOOP : 0);
+    return of(lesson, events) + (hadBusyLoop ? BUSY_LOOP_COST : 0);
   }
 
   void failed(long cost) {
-    failing += cost;
+    failureCost += cost;
   }
 
   void explained(long cost) {
-    explaining += cost;
+    explanationCost += cost;
   }
 
   /** The cost of all replays so far. */
   long explaining() {
-    return explaining;
+    return explanationCost;
   }
 
   /** True once failing runs have used their budget, and should do only what grading needs. */
   boolean hasFailedMuch() {
-    return failing > ALLOWANCE;
+    return failureCost > BUDGET;
   }
 
   /** True once replays have used their budget, and should explain only failures shown in full. */
   boolean hasExplainedMuch() {
-    return explaining > ALLOWANCE;
+    return explanationCost > BUDGET;
   }
 }

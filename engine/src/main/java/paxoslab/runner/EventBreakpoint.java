@@ -16,8 +16,9 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Stops a debugger once in a replay, where a node begins the step that contains a recorded event.
- * Added or removed output doesn't move it.
+ * Makes a Java debugger stop once during a replay, just before a node runs the code that led to a
+ * chosen event. That code is a <em>step</em>: the handling of one message, timer or call. The
+ * step's position is counted without output events, so adding a print statement doesn't move it.
  */
 public final class EventBreakpoint {
   /** The method on which the user sets the breakpoint. */
@@ -25,34 +26,37 @@ public final class EventBreakpoint {
 
   private final int event;
   private final int node;
-  private final String name;
-  private final String step;
+  private final String nodeName;
+  private final String stepDescription;
   private final TurnBreakpoint turn;
 
   private EventBreakpoint(Trace recorded, int event, int node) {
     TraceIndex index = new TraceIndex(recorded);
-    List<TraceEvent> before =
+    List<TraceEvent> eventsSoFar =
         recorded.events().stream()
-            .filter(one -> one.id() <= event && !(one instanceof TraceEvent.Log))
+            .filter(candidate -> candidate.id() <= event && !(candidate instanceof TraceEvent.Log))
             .toList();
-    int first = before.size() - 1;
-    while (first >= 0 && !beginsStep(before.get(first), node)) {
-      first--;
+    int stepStart = eventsSoFar.size() - 1;
+    while (stepStart >= 0 && !beginsStep(eventsSoFar.get(stepStart), node)) {
+      stepStart--;
     }
     this.event = event;
     this.node = node;
-    this.name = index.name(node);
-    this.step =
-        first < 0 ? name + " is constructed" : new EventText(index).sentence(before.get(first));
-    this.turn = new TurnBreakpoint(node, first, first < 0 ? 0 : before.get(first).t());
+    this.nodeName = index.name(node);
+    this.stepDescription =
+        stepStart < 0
+            ? nodeName + " is constructed"
+            : new EventText(index).sentence(eventsSoFar.get(stepStart));
+    this.turn =
+        new TurnBreakpoint(node, stepStart, stepStart < 0 ? 0 : eventsSoFar.get(stepStart).t());
   }
 
   /**
-   * The breakpoint of a recorded run; empty if no event is given and none has failed at a node.
+   * Creates the breakpoint for a recorded run; empty if no event is given and no node has failed.
    *
-   * @param event null for the failing one
-   * @param node null for the event's own, or the failing one; another node stops in its last step
-   *     before the event
+   * @param event the id of the event that the user chose; by default, that of the failure
+   * @param node the node that the user chose, which stops in its last step up to the event; by
+   *     default, the node of the event or of the failure
    * @throws IllegalArgumentException if the given event doesn't exist, or happens at no node
    */
   public static Optional<EventBreakpoint> in(
@@ -62,25 +66,25 @@ public final class EventBreakpoint {
     int id = event != null ? event : failure.map(Finding::at).orElse(TraceEvent.NONE);
     Optional<TraceEvent> found = index.event(id);
     int failingNode = failure.map(Finding::peer).orElse(TraceEvent.NONE);
-    int where;
+    int stoppingNode;
     if (node != null) {
-      where = node;
+      stoppingNode = node;
     } else if (event == null && failingNode != TraceEvent.NONE) {
-      where = failingNode;
+      stoppingNode = failingNode;
     } else {
-      where = found.map(TraceEvent::peer).orElse(TraceEvent.NONE);
+      stoppingNode = found.map(TraceEvent::peer).orElse(TraceEvent.NONE);
     }
     if (event != null && found.isEmpty()) {
       int last = recorded.events().stream().mapToInt(TraceEvent::id).max().orElse(0);
       throw new IllegalArgumentException(
           "no event %d; this run has events 0 to %d".formatted(id, last));
-    } else if (event != null && where == TraceEvent.NONE) {
+    } else if (event != null && stoppingNode == TraceEvent.NONE) {
       throw new IllegalArgumentException(
           "event %d happens in the network or the test; choose an event of a node".formatted(id));
     }
-    return where == TraceEvent.NONE || (id == TraceEvent.NONE && failure.isEmpty())
+    return stoppingNode == TraceEvent.NONE || (id == TraceEvent.NONE && failure.isEmpty())
         ? Optional.empty()
-        : Optional.of(new EventBreakpoint(recorded, id, where));
+        : Optional.of(new EventBreakpoint(recorded, id, stoppingNode));
   }
 
   /** True if this JVM was started for a debugger, by an editor or with {@code --debug}. */
@@ -91,8 +95,8 @@ public final class EventBreakpoint {
 
   private static boolean beginsStep(TraceEvent event, int node) {
     // A server's call of its own peer is part of a step.
-    boolean own = event instanceof TraceEvent.Call && event.cause() != TraceEvent.NONE;
-    return !own && SoloRun.isStimulus(event, node);
+    boolean isInternalCall = event instanceof TraceEvent.Call && event.cause() != TraceEvent.NONE;
+    return !isInternalCall && SoloRun.isStimulus(event, node);
   }
 
   /** The index of the node that stops. */
@@ -109,21 +113,21 @@ public final class EventBreakpoint {
   /** Says how to stop there, in several lines. */
   public String instructions() {
     return "To stop once in %s %s, set a breakpoint on\n  %s\nThat step begins: %s"
-        .formatted(name, when(), METHOD, step);
+        .formatted(nodeName, describePosition(), METHOD, stepDescription);
   }
 
-  private String when() {
+  private String describePosition() {
     return event == TraceEvent.NONE ? "at its start" : "at event " + event;
   }
 
   /** After the run: why the debugger didn't stop, if it didn't. */
   public Optional<String> missed() {
-    String why =
+    String reason =
         turn.wasReached()
             ? "none of your code runs in that step"
             : "this run doesn't have that step, or the test scripts the node";
     return turn.wasHit()
         ? Optional.empty()
-        : Optional.of("no stop in %s %s: %s".formatted(name, when(), why));
+        : Optional.of("no stop in %s %s: %s".formatted(nodeName, describePosition(), reason));
   }
 }

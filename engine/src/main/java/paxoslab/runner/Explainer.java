@@ -16,19 +16,20 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** Replays finished runs to find the cause or the source line of each violation. */
+/**
+ * Adds a cause and a source line to the violation of a failed run. The {@link FaultLocalizer} finds
+ * them by replaying the run many times, and this class limits the cost of that search. If a run is
+ * too long, or the search exhausts its budget, the violation is reported unchanged.
+ */
 final class Explainer {
-  /** The most events in a run that is searched for lost state, which takes about twenty replays. */
-  private static final int LONGEST_SEARCHED = 30_000;
+  /** The most events in a run that is explained at all. A search takes about twenty replays. */
+  private static final int MAX_EVENTS_FULL = 30_000;
 
-  /**
-   * Replaces {@link #LONGEST_SEARCHED} for a run that the report may only list; each failed test
-   * has one.
-   */
-  private static final int LONGEST_OF_MANY = 2_000;
+  /** The lower limit for {@link #briefly}, which may be called for every failed test. */
+  private static final int MAX_EVENTS_BRIEF = 2_000;
 
-  /** Ends a search, however deep in its replays it is. */
-  private static final class BudgetSpent extends RuntimeException {
+  /** Thrown before a replay, to abort a search that has exhausted its budget. */
+  private static final class BudgetSpentException extends RuntimeException {
     private static final long serialVersionUID = 1;
   }
 
@@ -36,8 +37,10 @@ final class Explainer {
   private final Effort effort;
   private final FaultLocalizer localizer;
 
-  /** Avoids repeated work: a run that can't be shortened is submitted for explanation twice. */
-  private final Set<Finding> explained = new HashSet<>();
+  /**
+   * The results of earlier searches. A run that can't be shrunk would otherwise be searched twice.
+   */
+  private final Set<Finding> alreadyExplained = new HashSet<>();
 
   Explainer(LessonRuns runs, Effort effort) {
     this.runs = runs;
@@ -45,9 +48,9 @@ final class Explainer {
     this.localizer = new FaultLocalizer(runs.solution());
   }
 
-  /** Explains a run that the report may only list, if that is cheap. */
+  /** Explains a short failed run, before it is known whether the report will show it in full. */
   SeedRun briefly(LessonMethod lesson, SeedRun run) {
-    return run.with(explained(lesson, run.trace(), LONGEST_OF_MANY));
+    return run.with(addCauseIfShort(lesson, run.trace(), MAX_EVENTS_BRIEF));
   }
 
   /** Attaches the text of each violation's source line, so that later edits can be detected. */
@@ -67,60 +70,69 @@ final class Explainer {
         .orElse(finding);
   }
 
-  /** Adds the cause, or the line that led to it, to the failure of a run within the limit. */
-  private Trace explained(LessonMethod lesson, Trace trace, int mostEvents) {
+  /** Adds the cause to the trace's failure, unless the trace has more than {@code maxEvents}. */
+  private Trace addCauseIfShort(LessonMethod lesson, Trace trace, int maxEvents) {
     return trace
         .failure()
-        .filter(failure -> trace.length() <= mostEvents)
-        .map(failure -> explained(lesson, trace, failure))
+        .filter(failure -> trace.length() <= maxEvents)
+        .map(failure -> addCause(lesson, trace, failure))
         .orElse(trace);
   }
 
-  private Trace explained(LessonMethod lesson, Trace trace, Finding finding) {
-    if (explained.contains(finding) || !canBeReplayedAlone(trace, finding)) {
+  private Trace addCause(LessonMethod lesson, Trace trace, Finding finding) {
+    if (alreadyExplained.contains(finding) || !canBeReplayedAlone(trace, finding)) {
       return trace;
     }
     Finding updated =
         withSource(
-            searched(finding, () -> localizer.explain(test(lesson, trace), trace, finding)),
+            searchOrKeep(
+                finding, () -> localizer.explain(budgetedTest(lesson, trace), trace, finding)),
             runs.solution());
-    explained.add(updated);
-    return replaced(trace, finding, updated);
+    alreadyExplained.add(updated);
+    return replaceFinding(trace, finding, updated);
   }
 
-  private static Trace replaced(Trace trace, Finding old, Finding updated) {
+  private static Trace replaceFinding(Trace trace, Finding old, Finding updated) {
     List<Finding> findings =
-        trace.findings().stream().map(one -> one == old ? updated : one).toList();
+        trace.findings().stream().map(finding -> finding == old ? updated : finding).toList();
     return new Trace(trace.header(), trace.choices(), trace.events(), findings);
   }
 
-  /** Explains a run that the report shows in full, including the line that an invariant blames. */
+  /**
+   * Explains a run that the report shows in full. If the violated invariant blames a particular
+   * event, this also searches for the source line behind that event.
+   */
   Trace inFull(LessonMethod lesson, Trace run) {
-    Trace trace = explained(lesson, run, LONGEST_SEARCHED);
-    Finding failure = trace.failure().filter(one -> one.blamed().isPresent()).orElse(null);
+    Trace trace = addCauseIfShort(lesson, run, MAX_EVENTS_FULL);
+    Finding failure = trace.failure().filter(finding -> finding.blamed().isPresent()).orElse(null);
     if (failure == null || !canBeReplayedAlone(trace, failure)) {
       return trace;
     }
-    Finding blamed = searched(failure, () -> localizer.blame(test(lesson, trace), trace, failure));
-    return replaced(trace, failure, withSource(blamed, runs.solution()));
+    Finding blamed =
+        searchOrKeep(failure, () -> localizer.blame(budgetedTest(lesson, trace), trace, failure));
+    return replaceFinding(trace, failure, withSource(blamed, runs.solution()));
   }
 
-  /** The violation stands if its replays cost too much, or need more threads than the run did. */
-  private Finding searched(Finding unexplained, Supplier<Finding> search) {
+  /** Returns the search's result, or the unexplained violation if budget or threads run out. */
+  private Finding searchOrKeep(Finding unexplained, Supplier<Finding> search) {
     try {
       return runs.quietly(search);
-    } catch (BudgetSpent | ThreadRefusedException e) {
+    } catch (BudgetSpentException | ThreadRefusedException e) {
       return unexplained;
     }
   }
 
+  /**
+   * True if the violation names a node and an event, so that this node can be replayed up to it.
+   */
   private static boolean canBeReplayedAlone(Trace trace, Finding finding) {
-    return trace.length() <= LONGEST_SEARCHED
+    return trace.length() <= MAX_EVENTS_FULL
         && finding.peer() != TraceEvent.NONE
         && trace.events().stream().anyMatch(event -> event.id() == finding.at());
   }
 
-  private ReplayableTest test(LessonMethod lesson, Trace trace) {
+  /** Wraps the test for the localizer, so that its replays share a new budget. */
+  private ReplayableTest budgetedTest(LessonMethod lesson, Trace trace) {
     Budget budget =
         new Budget(
             Shrinker.MOST_EVENTS,
@@ -129,7 +141,7 @@ final class Explainer {
         () -> {
           runs.checkpoint().run();
           if (budget.isSpent()) {
-            throw new BudgetSpent();
+            throw new BudgetSpentException();
           }
         };
     LessonRuns limited = new LessonRuns(runs.solution(), runs.pool(), runs.factory(), checkpoint);

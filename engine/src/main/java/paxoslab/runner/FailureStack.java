@@ -16,8 +16,8 @@ import paxoslab.solution.bytecode.StackFrames;
  * Where the student's code and the test were when a run failed. They run in different tasks, so no
  * real stack trace has both.
  *
- * @param student the places of the student's calls, innermost first, if their code threw an
- *     exception or got stuck; else empty
+ * @param student the source locations of the student's calls, innermost first, if their code threw
+ *     an exception or got stuck; else empty
  * @param test the test's frames, innermost first; empty if the run failed outside the test method
  */
 public record FailureStack(List<String> student, List<StackTraceElement> test) {
@@ -27,11 +27,11 @@ public record FailureStack(List<String> student, List<StackTraceElement> test) {
   static FailureStack of(Throwable thrown, Method test, @Nullable PeerFault fault) {
     Class<?> type = test.getDeclaringClass();
     List<StackTraceElement> frames = List.of(thrown.getStackTrace());
-    int end =
+    int outermostTestFrame =
         frames.stream().map(StackTraceElement::getClassName).toList().lastIndexOf(type.getName());
     return new FailureStack(
         fault == null ? List.of() : fault.fault().stack(),
-        frames.subList(0, end + 1).stream()
+        frames.subList(0, outermostTestFrame + 1).stream()
             .filter(frame -> packageOf(frame).equals(type.getPackageName()))
             .map(FailureStack::withoutLoader)
             .toList());
@@ -46,9 +46,9 @@ public record FailureStack(List<String> student, List<StackTraceElement> test) {
         frame.getClassName(), frame.getMethodName(), frame.getFileName(), frame.getLineNumber());
   }
 
-  /** The student's places from this one outwards, as far as its callers are known. */
-  public List<String> from(String place) {
-    return student.indexOf(place) == 0 ? student : List.of(place);
+  /** The student's whole stack if this location is its innermost frame; else only this location. */
+  public List<String> from(String location) {
+    return student.indexOf(location) == 0 ? student : List.of(location);
   }
 
   /** The test's frames, or the start of its method if the run failed before or after it. */

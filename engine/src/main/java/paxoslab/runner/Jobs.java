@@ -20,8 +20,12 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Executes test runs on parallel threads (jobs), before {@link LessonRunner} asks for them. The
- * results don't depend on the number of jobs, for three reasons:
+ * Executes test runs on parallel threads (jobs), before {@link LessonRunner} asks for them. When
+ * the runner asks for a run that isn't done, the jobs execute a batch: that run, and those that the
+ * {@link RunPlan} predicts after it. The runner's next requests are answered from the batch's
+ * results.
+ *
+ * <p>The results don't depend on the number of jobs, for three reasons:
  *
  * <ul>
  *   <li>A run depends only on its test and its seed, and the runner still makes every decision, in
@@ -34,92 +38,95 @@ import paxoslab.trace.TraceEvent;
  */
 final class Jobs {
   /**
-   * The {@link Effort} of the runs that must pass before a batch begins, at first and after each
-   * failure. Each job loads its own classes, so jobs only add to the cost of a short command, and
-   * of a solution that fails most tests.
+   * A batch begins only once consecutive passing runs have cost this much {@link Effort}. Each job
+   * loads its own classes, so jobs would slow down a short command, or a solution that fails most
+   * tests.
    */
-  private static final long WARM_UP = 20_000;
+  private static final long MIN_PASSED_EFFORT = 20_000;
 
   /**
    * A batch starts no new run after this time, so that results are reported and saved regularly.
    */
-  private static final Duration BATCH = Duration.ofSeconds(3);
+  private static final Duration MAX_BATCH_DURATION = Duration.ofSeconds(3);
 
-  private record Seed(String test, long seed) {}
+  private record RunKey(String test, long seed) {}
 
-  private final LessonRuns runner;
-  private final int count;
+  /** Creates the runs that are executed on the runner's own thread. */
+  private final LessonRuns mainRuns;
+
+  private final int jobCount;
   private final RunPlan plan;
 
-  /** One per job, because a run and its repetition need different idle copies of the classes. */
+  /** One solution per job, each with its own loaded copies of the student's classes. */
   private final List<Solution> solutions = new ArrayList<>();
 
   // During a batch, the jobs use the following fields under this object's lock.
-  private final Map<Seed, MeasuredRun> passed = new HashMap<>();
-  private final Set<Seed> failed = new HashSet<>();
+  private final Map<RunKey, MeasuredRun> passedRuns = new HashMap<>();
+  private final Set<RunKey> failedOrRunning = new HashSet<>();
   private Iterator<RunPlan.Run> upcoming = Collections.emptyIterator();
-  private long batchEnd;
+  private long batchDeadlineNanos;
+
+  /** The cost of the runs that have passed since the last failure. */
   private long passedEffort;
 
   /** True once a job has abandoned a stuck thread, which may occupy a processor forever. */
-  private boolean stuck;
+  private boolean hasStuckThread;
 
-  Jobs(LessonRuns runner, int count, RunPlan plan) {
-    this.runner = runner;
-    this.count = count;
+  Jobs(LessonRuns mainRuns, int jobCount, RunPlan plan) {
+    this.mainRuns = mainRuns;
+    this.jobCount = jobCount;
     this.plan = plan;
-    solutions.add(runner.solution());
-    while (solutions.size() < count) {
-      solutions.add(runner.solution().withOwnClasses());
+    solutions.add(mainRuns.solution());
+    while (solutions.size() < jobCount) {
+      solutions.add(mainRuns.solution().withOwnClasses());
     }
   }
 
-  /** The run that counts: a job's if it passed there, or else one on this thread. */
+  /** Returns a job's result if the run passed there; otherwise executes the run on this thread. */
   MeasuredRun run(LessonMethod test, long seed) {
-    prepare(test, seed);
-    MeasuredRun done = passed.remove(new Seed(test.id(), seed));
-    if (done == null) {
-      done = Shortcuts.confirmed(runner, test, seed);
+    runBatchIfUseful(test, seed);
+    MeasuredRun result = passedRuns.remove(new RunKey(test.id(), seed));
+    if (result == null) {
+      result = Shortcuts.confirmed(mainRuns, test, seed);
     }
-    passedEffort = done.run().passed() ? passedEffort + Effort.of(test, done.run().events()) : 0;
-    return done;
+    passedEffort =
+        result.run().passed() ? passedEffort + Effort.of(test, result.run().events()) : 0;
+    return result;
   }
 
-  /** Runs a batch that begins with this run, unless the run is done or the runner should do it. */
-  private void prepare(LessonMethod test, long seed) {
-    Seed wanted = new Seed(test.id(), seed);
-    if (failed.remove(wanted)) {
+  /** Runs a batch that begins with this run, unless the run is done or jobs wouldn't help now. */
+  private void runBatchIfUseful(LessonMethod test, long seed) {
+    RunKey key = new RunKey(test.id(), seed);
+    if (failedOrRunning.remove(key)) {
       passedEffort = 0;
     }
-    if (passedEffort < WARM_UP
-        || stuck
-        || runner.pool().wasOverloaded()
-        || passed.containsKey(wanted)) {
+    boolean shortOfResources = hasStuckThread || mainRuns.pool().wasOverloaded();
+    if (passedEffort < MIN_PASSED_EFFORT || shortOfResources || passedRuns.containsKey(key)) {
       return;
     }
     upcoming = plan.from(test, seed).iterator();
     if (upcoming.hasNext()) {
-      passed.clear();
-      failed.clear();
-      batchEnd = System.nanoTime() + BATCH.toNanos();
+      passedRuns.clear();
+      failedOrRunning.clear();
+      batchDeadlineNanos = System.nanoTime() + MAX_BATCH_DURATION.toNanos();
       runBatch();
     }
   }
 
   /** True if a job has done this run. */
   boolean hasDone(LessonMethod test, long seed) {
-    Seed wanted = new Seed(test.id(), seed);
-    return failed.contains(wanted) || passed.containsKey(wanted);
+    RunKey key = new RunKey(test.id(), seed);
+    return failedOrRunning.contains(key) || passedRuns.containsKey(key);
   }
 
   private void runBatch() {
-    List<Thread> threads = new ArrayList<>(count);
+    List<Thread> threads = new ArrayList<>(jobCount);
     // No job takes a run until all have started, so this thread needs no memory while they work.
     synchronized (this) {
       try {
-        while (threads.size() < count) {
+        while (threads.size() < jobCount) {
           int job = threads.size();
-          Thread thread = new Thread(() -> work(job), "paxoslab-job-" + job);
+          Thread thread = new Thread(() -> runJob(job), "paxoslab-job-" + job);
           thread.setDaemon(true);
           thread.start();
           threads.add(thread);
@@ -129,11 +136,11 @@ final class Jobs {
       }
     }
     for (int i = 0; i < threads.size(); i++) {
-      join(threads.get(i));
+      joinUninterruptibly(threads.get(i));
     }
   }
 
-  private void join(Thread job) {
+  private void joinUninterruptibly(Thread job) {
     boolean interrupted = false;
     while (job.isAlive()) {
       try {
@@ -148,68 +155,70 @@ final class Jobs {
     }
   }
 
-  private void work(int job) {
+  private void runJob(int job) {
     Processors.pin(job);
     Solution solution = solutions.get(job);
-    // A new pool for each batch, because idle carriers count against the system's limit.
-    CarrierPool pool = CarrierPool.oneOf(count);
+    // Each batch has a new pool, because idle threads count against the system's limit.
+    CarrierPool pool = CarrierPool.oneOf(jobCount);
     try (pool) {
       LessonRuns runs =
-          new LessonRuns(solution, pool, new LocalHosts(solution), runner.checkpoint());
-      for (RunPlan.Run run = next(); run != null; run = next()) {
-        handOver(run, attempt(runs, run));
+          new LessonRuns(solution, pool, new LocalHosts(solution), mainRuns.checkpoint());
+      for (RunPlan.Run run = takeNextRun(); run != null; run = takeNextRun()) {
+        recordResult(run, execute(runs, run));
       }
     } catch (RuntimeException | Error e) {
-      // The runner repeats the run alone, and throws this itself unless another job caused it.
+      // The runner will repeat the run alone. If the error is the run's own, it recurs there.
       endBatch();
     }
     synchronized (this) {
-      stuck |= pool.abandoned() > 0;
+      hasStuckThread |= pool.abandoned() > 0;
     }
   }
 
-  private synchronized RunPlan.@Nullable Run next() {
-    if (System.nanoTime() - batchEnd > 0 || !upcoming.hasNext()) {
+  private synchronized RunPlan.@Nullable Run takeNextRun() {
+    if (System.nanoTime() - batchDeadlineNanos > 0 || !upcoming.hasNext()) {
       return null;
     }
     RunPlan.Run run = upcoming.next();
-    failed.add(new Seed(run.test().id(), run.seed())); // until it has passed
+    failedOrRunning.add(new RunKey(run.test().id(), run.seed()));
     plan.begins(run);
     return run;
   }
 
-  private synchronized void handOver(RunPlan.Run run, MeasuredRun result) {
+  private synchronized void recordResult(RunPlan.Run run, MeasuredRun result) {
     if (!result.run().passed()) {
       endBatch();
       return;
     }
-    Seed seed = new Seed(run.test().id(), run.seed());
-    passed.put(seed, result);
-    failed.remove(seed);
+    RunKey key = new RunKey(run.test().id(), run.seed());
+    passedRuns.put(key, result);
+    failedOrRunning.remove(key);
   }
 
   private synchronized void endBatch() {
     upcoming = Collections.emptyIterator();
   }
 
-  private MeasuredRun attempt(LessonRuns runs, RunPlan.Run planned) {
+  private MeasuredRun execute(LessonRuns runs, RunPlan.Run planned) {
     MeasuredRun measured = Shortcuts.unconfirmed(runs, planned.test(), planned.seed());
     SeedRun run = measured.run();
-    // The runner can't compare a run whose events are dropped, so the job does.
+    // The job checks determinism itself, because it drops the events that the runner would need.
     if (run.passed() && planned.twice()) {
       run = SecondRun.checked(runs, planned.test(), run);
     }
-    return measured.with(trimmed(run));
+    return measured.with(trimTrace(run));
   }
 
   /**
    * Drops the events and choices that nobody reads, because a batch's traces would fill the heap.
    */
-  private SeedRun trimmed(SeedRun run) {
-    Trace whole = run.trace();
+  private SeedRun trimTrace(SeedRun run) {
+    Trace trace = run.trace();
     List<Choice> shortcuts =
-        whole.choices().stream().filter(it -> Shortcut.withKey(it.key()).isPresent()).toList();
-    List<TraceEvent> kept = whole.events().stream().filter(plan::keeps).toList();
-    return run.with(new Trace(whole.header(), shortcuts, kept, whole.findings()));
+        trace.choices().stream()
+            .filter(choice -> Shortcut.withKey(choice.key()).isPresent())
+            .toList();
+    List<TraceEvent> keptEvents = trace.events().stream().filter(plan::keeps).toList();
+    return run.with(new Trace(trace.header(), shortcuts, keptEvents, trace.findings()));
   }
 }

@@ -4,16 +4,13 @@ import java.lang.ref.Reference;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +41,6 @@ import paxoslab.sim.Choices;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.sim.World;
-import paxoslab.solution.LabKit;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Facts;
@@ -55,76 +51,100 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
 
-/** Executes one run of a test: creates the nodes, runs the test method, and releases the nodes. */
+/**
+ * One run of a graded test (a "lesson") against a solution, with one seed.
+ *
+ * <p>{@link #play()} creates a {@link Host} for each node, connects the hosts in a simulated {@link
+ * World}, and invokes the test method, while a {@link Supervisor} checks every event. An exception
+ * that ends the test is converted to a violation (a {@link Finding}). The result holds the trace
+ * with all violations and warnings.
+ *
+ * <p>The other entry points serve the search for a bug's source line. They record the inputs
+ * (stimuli) of one node, replay that node alone, or run with mutated code.
+ */
 final class LessonRun implements ReplayableRun {
   private final Solution solution;
+
+  /** The threads on which the student's code runs. */
   private final CarrierPool pool;
+
   private final HostFactory factory;
+
+  /** Throws if the run has been cancelled. */
   private final Runnable checkpoint;
+
   private final LessonMethod lesson;
   private final Header header;
-  private final Choices choices;
-  private final int mostEvents;
-  private final ClassCopy copy;
 
+  /** The source of the run's random decisions, which are drawn from a seed or replayed. */
+  private final Choices choices;
+
+  private final int maxEvents;
+  private final ClassCopy classCopy;
+
+  // Options, which are set before the run.
   private @Nullable ObjIntConsumer<RecordedStimulus> listener;
-  private final List<Stimulus> changes = new ArrayList<>();
+  private final List<Stimulus> mutations = new ArrayList<>();
+  private LongConsumer effortMeter = cost -> {};
+
+  // Observations, which are available after the run.
   private @Nullable LessonInvocation invocation;
   private List<String> steps = List.of();
   private List<List<String>> parts = List.of();
   private boolean randomized;
   private boolean longSleepNoticed;
   private FailureStack stack = FailureStack.NONE;
-  private LongConsumer meter = cost -> {};
 
   /**
    * Prepares a run.
    *
-   * @param mostEvents the run is abandoned when it has more
-   * @param copy the classes that the peers get
+   * @param maxEvents the number of events at which the run is abandoned
+   * @param classCopy which loaded copy of the solution's classes the nodes use
    */
   LessonRun(
       LessonRuns runs,
       LessonMethod lesson,
       long seed,
       Choices choices,
-      int mostEvents,
-      ClassCopy copy) {
+      int maxEvents,
+      ClassCopy classCopy) {
     this.solution = runs.solution();
     this.pool = runs.pool();
     this.factory = runs.factory();
     this.checkpoint = runs.checkpoint();
     this.lesson = lesson.under(seed);
-    this.header = header(solution, this.lesson, seed);
+    this.header = RunHeaders.create(solution, this.lesson, seed);
     this.choices = choices;
-    this.mostEvents = mostEvents;
-    this.copy = copy;
+    this.maxEvents = maxEvents;
+    this.classCopy = classCopy;
   }
 
-  /** As {@link LessonInvocation#hasWorked}. */
+  /**
+   * True if the run showed that a lab's service does something, such as completing an operation.
+   */
   boolean hasWorked() {
     return invocation != null && invocation.hasWorked();
   }
 
-  /** Executes the run for the shrinker, which needs its steps and parts. */
+  /** Executes the run, and also returns the test's steps and parts, which the shrinker may omit. */
   RunResult playToShrink() {
     Trace trace = play().trace();
     return new RunResult(trace, steps, parts, null);
   }
 
-  /** As {@link ScriptPlayer#isRandomized}. */
+  /** True if the test generates a different scenario for each seed. */
   boolean isRandomized() {
     return randomized;
   }
 
-  /** As {@link World#wasLongSleepNoticed}. */
+  /** True if the simulator lengthened an idle task's sleep, and that may have changed the run. */
   boolean wasLongSleepNoticed() {
     return longSleepNoticed;
   }
 
   /** Makes this run report the {@link Effort} of each execution to the consumer. */
-  LessonRun counted(LongConsumer to) {
-    meter = to;
+  LessonRun counted(LongConsumer meter) {
+    effortMeter = meter;
     return this;
   }
 
@@ -132,32 +152,35 @@ final class LessonRun implements ReplayableRun {
   public List<RecordedStimulus> record(int node) {
     List<RecordedStimulus> received = new ArrayList<>();
     play(
-        (stimulus, nextEvent) ->
-            Stream.of(stimulus).filter(t -> t.node() == node).forEach(received::add));
+        (stimulus, nextEvent) -> {
+          if (stimulus.node() == node) {
+            received.add(stimulus);
+          }
+        });
     return received;
   }
 
   /** Executes the run; the listener gets each stimulus, with the id of the next event. */
-  SeedRun play(ObjIntConsumer<RecordedStimulus> to) {
-    listener = to;
+  SeedRun play(ObjIntConsumer<RecordedStimulus> stimulusListener) {
+    listener = stimulusListener;
     return play();
   }
 
-  /** Executes the run with one step of the peers' code mutated. */
+  /** Executes the run with one mutation of the student's code, such as an inverted condition. */
   SeedRun runMutated(int step) {
-    changes.add(new Stimulus.Change(step));
+    mutations.add(new Stimulus.Change(step));
     return play();
   }
 
   @Override
   public List<List<Effect>> replayAlone(
-      int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
+      int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> turnSource) {
     checkpoint.run();
     Stage stage = new Stage(pool);
-    List<Host> hosts = hosts(stage, ClassCopy.STOPPING);
+    List<Host> hosts = createHosts(stage, ClassCopy.STOPPING);
     try {
-      List<List<Effect>> turns = IsolatedPeer.play(stage, hosts.get(node), world);
-      meter.accept(Effort.of(lesson, turns.size()));
+      List<List<Effect>> turns = IsolatedPeer.play(stage, hosts.get(node), turnSource);
+      effortMeter.accept(Effort.of(lesson, turns.size()));
       return turns;
     } finally {
       stage.stop(hosts);
@@ -165,14 +188,14 @@ final class LessonRun implements ReplayableRun {
     }
   }
 
-  private List<Host> hosts(Stage stage, ClassCopy classes) {
-    NodeList cast = lesson.cast();
+  private List<Host> createHosts(Stage stage, ClassCopy classes) {
+    NodeList nodes = lesson.cast();
     List<Long> seeds =
-        IntStream.range(0, cast.size())
+        IntStream.range(0, nodes.size())
             .mapToObj(peer -> PeerSeeds.of(header.seed(), peer))
             .toList();
     factory.newRun(lesson.id(), header.seed());
-    return factory.hosts(stage, cast, seeds, classes);
+    return factory.hosts(stage, nodes, seeds, classes);
   }
 
   /** The result of a run that is skipped for this reason. */
@@ -180,75 +203,92 @@ final class LessonRun implements ReplayableRun {
     return new SeedRun(new Trace(header, List.of(), List.of(), List.of(reason)), 0, 0);
   }
 
+  /** Executes the run, or fails it immediately if the solution can't run this test. */
   SeedRun play() {
-    if (!solution.kit().lab().equals(labOf(lesson))) {
-      return without(
-          Finding.of(
-              HostRules.NOT_IMPLEMENTED,
-              "not implemented yet: %s is no solution of this lab".formatted(solution.name())));
-    } else if (lesson.isStore() && !solution.hasStore()) {
-      String missing = String.join(", and no class ", solution.missing());
-      return without(
-          Finding.of(
-              HostRules.NOT_IMPLEMENTED, "not implemented yet: there is no class " + missing));
-    } else if (!solution.refusals().isEmpty()) {
-      List<String> each = solution.refusals().stream().map(Object::toString).toList();
-      return without(
-          Finding.of(HostRules.REFUSED, String.join("; ", each))
-              .with(Facts.NONE.withValues(each, List.of()))
-              .shownBy(List.of(), solution.refusals().get(0).at()));
+    Finding reasonToSkip = reasonToSkip();
+    if (reasonToSkip != null) {
+      return without(reasonToSkip);
     }
     Stage stage = new Stage(pool);
-    List<Host> hosts = hosts(stage, copy);
+    List<Host> hosts = createHosts(stage, classCopy);
     Supervisor supervisor =
         new Supervisor(
-            header, hosts, mostEvents, factory.keepsPeersApart(), lesson.noted(), lesson.lab());
+            header, hosts, maxEvents, factory.keepsPeersApart(), lesson.noted(), lesson.lab());
     int peers = lesson.cast().names().size();
-    for (Stimulus change : changes) {
+    for (Stimulus mutation : mutations) {
       hosts.forEach(
-          host -> IsolatedPeer.play(stage, host, List.of(new IsolatedPeer.Turn(0, change))));
+          host -> IsolatedPeer.play(stage, host, List.of(new IsolatedPeer.Turn(0, mutation))));
     }
-    try (World world = new World(stage, hosts, peers, choices, supervisor, null)) {
+    try (World world = new World(stage, hosts, peers, choices, supervisor, /* picker= */ null)) {
       supervisor.watch(world);
       if (lesson.points() == 0) {
-        supervisor.failOnClaims();
+        supervisor.failOnClaims(); // A student's own invariants must never cost points.
       }
-      ObjIntConsumer<RecordedStimulus> to = listener;
-      if (to != null) {
-        world.listen(received -> to.accept(received, world.nextEvent()));
+      ObjIntConsumer<RecordedStimulus> stimulusListener = listener;
+      if (stimulusListener != null) {
+        world.listen(received -> stimulusListener.accept(received, world.nextEvent()));
       }
-      Finding failure = failure(world, supervisor, hosts);
+      Finding failure = runAndCatchFailure(world, supervisor, hosts);
       longSleepNoticed = world.wasLongSleepNoticed();
-      List<Finding> findings = new ArrayList<>(supervisor.findings());
-      if (failure != null && !findings.contains(failure)) {
-        findings.remove(failure.asAdvice());
-        findings.add(failure);
-      }
-      if (lesson.lab() != null) {
-        findings = lesson.lab().explained(findings, header, supervisor.events());
-      }
-      // Add the evidence last, so that it can't affect which invariant explains a failure.
-      findings =
-          findings.stream()
-              .map(one -> supervisor.lastRead().addedTo(one, world))
-              .map(supervisor::withTasks)
-              .toList();
-      Trace trace = new Trace(header, choices.made(), supervisor.events(), findings);
-      int printed = world.nextEvent() == world.length() ? 0 : printedLines(supervisor.events());
-      SeedRun run =
-          new SeedRun(
-              Explainer.withSources(TruncatedTrace.of(trace), solution),
-              world.length(),
-              printed,
-              world.remoteCalls(),
-              stack,
-              List.copyOf(supervisor.measurements()));
-      meter.accept(Effort.of(lesson, run));
+      SeedRun run = buildResult(world, supervisor, collectFindings(world, supervisor, failure));
+      effortMeter.accept(Effort.of(lesson, run));
       pool.work().addChecks(supervisor.configurations());
       return run;
     } finally {
       hosts.forEach(Host::release);
     }
+  }
+
+  /** The violation if the solution is for another lab, lacks classes or uses forbidden code. */
+  private @Nullable Finding reasonToSkip() {
+    if (!solution.kit().lab().equals(labOf(lesson))) {
+      return Finding.of(
+          HostRules.NOT_IMPLEMENTED,
+          "not implemented yet: %s is no solution of this lab".formatted(solution.name()));
+    }
+    if (lesson.isStore() && !solution.hasStore()) {
+      String missing = String.join(", and no class ", solution.missing());
+      return Finding.of(
+          HostRules.NOT_IMPLEMENTED, "not implemented yet: there is no class " + missing);
+    }
+    if (!solution.refusals().isEmpty()) {
+      List<String> reasons = solution.refusals().stream().map(Object::toString).toList();
+      return Finding.of(HostRules.REFUSED, String.join("; ", reasons))
+          .with(Facts.NONE.withValues(reasons, List.of()))
+          .shownBy(List.of(), solution.refusals().get(0).at());
+    }
+    return null;
+  }
+
+  /** Merges the supervisor's findings with the failure that ended the test, and explains them. */
+  private List<Finding> collectFindings(
+      World world, Supervisor supervisor, @Nullable Finding failure) {
+    List<Finding> findings = new ArrayList<>(supervisor.findings());
+    if (failure != null && !findings.contains(failure)) {
+      findings.remove(failure.asAdvice()); // It may have been recorded as a warning at first.
+      findings.add(failure);
+    }
+    if (lesson.lab() != null) {
+      findings = lesson.lab().explained(findings, header, supervisor.events());
+    }
+    // Add the evidence last, so that it can't affect which invariant explains a failure.
+    return findings.stream()
+        .map(finding -> supervisor.lastRead().addedTo(finding, world))
+        .map(supervisor::withTasks)
+        .toList();
+  }
+
+  private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> findings) {
+    Trace trace = new Trace(header, choices.made(), supervisor.events(), findings);
+    boolean hasOutput = world.nextEvent() != world.length();
+    int printed = hasOutput ? printedLines(supervisor.events()) : 0;
+    return new SeedRun(
+        Explainer.withSources(TruncatedTrace.of(trace), solution),
+        world.length(),
+        printed,
+        world.remoteCalls(),
+        stack,
+        List.copyOf(supervisor.measurements()));
   }
 
   private static int printedLines(List<TraceEvent> run) {
@@ -258,34 +298,41 @@ final class LessonRun implements ReplayableRun {
   /** Runs the test to its end, and keeps the stack of whatever stops it. */
   private void runTest(World world, Supervisor supervisor) {
     ScriptPlayer player = new ScriptPlayer(world, supervisor, lesson.bounds(), lesson.isOwn());
-    TestLoopLimit loops = new TestLoopLimit(lesson, world, checkpoint);
-    pool.testLoops().set(loops);
+    TestLoopLimit loopLimit = new TestLoopLimit(lesson, world, checkpoint);
+    pool.testLoops().set(loopLimit);
     try {
       world.begin();
       supervisor.check();
       invocation = new LessonInvocation(world, supervisor, player);
       invocation.invoke(lesson.method(), lesson.lab(), solution);
-      long more = choices.lastsUntil() - world.now();
-      if (more > 0) {
-        player.step("run", () -> world.run(more));
+      // A replay may have to outlast the test, so that a delayed message still arrives.
+      long remainingMicros = choices.lastsUntil() - world.now();
+      if (remainingMicros > 0) {
+        player.step("run", () -> world.run(remainingMicros));
       }
       supervisor.end();
     } catch (RuntimeException | AssertionError e) {
       stack = FailureStack.of(e, lesson.method(), world.fault());
       if (e instanceof LessonFailed failed) {
+        // Throws the same failure, or the bug in a server's snapshots that may have caused it.
         supervisor.fail(new TwinCheck(world, supervisor).causeOf(failed.finding()));
       }
       throw e;
     } finally {
       pool.testLoops().set(null);
-      Reference.reachabilityFence(loops);
+      Reference.reachabilityFence(loopLimit);
       steps = player.taken();
       parts = player.parts();
       randomized = player.isRandomized();
     }
   }
 
-  private @Nullable Finding failure(World world, Supervisor supervisor, List<Host> hosts) {
+  /**
+   * Runs the test, and returns the violation that ended it, or null. Problems of this machine or of
+   * a built-in Paxos test are thrown instead, because the solution isn't to blame for them.
+   */
+  private @Nullable Finding runAndCatchFailure(
+      World world, Supervisor supervisor, List<Host> hosts) {
     try {
       runTest(world, supervisor);
       return null;
@@ -312,10 +359,13 @@ final class LessonRun implements ReplayableRun {
     } catch (LostHostException e) {
       return supervisor.finding(
           HostRules.PEER_PROCESS.id(), String.valueOf(e.getMessage()), e.peer());
-    } catch (AssertionError | RunAbandoned e) {
-      return choices.isPartial() || e instanceof RunAbandoned
+    } catch (RunAbandoned e) {
+      return null;
+    } catch (AssertionError e) {
+      // A partial run omits steps or messages, so the test's own expectations need not hold.
+      return choices.isPartial()
           ? null
-          : supervisor.expectationFailed(failed(e, "it failed"));
+          : supervisor.expectationFailed(describeException(e, "it failed"));
     } catch (RuntimeException | Error e) {
       checkpoint.run(); // A cancelled test has not failed.
       // The test may expect an effect of a step that was left out.
@@ -328,29 +378,31 @@ final class LessonRun implements ReplayableRun {
       return supervisor.expectationFailed(
           e instanceof SolutionException
               ? String.valueOf(e.getMessage())
-              : "the test itself ended with " + failed(e, ""));
+              : "the test itself ended with " + describeException(e, /* defaultMessage= */ ""));
     }
   }
 
-  /** The name of the test's lab, as a {@link Header} stores it. */
+  /** The name of the test's lab as a {@link Header} stores it, which is empty for Paxos. */
   private static String labOf(LessonMethod lesson) {
     return lesson.lab() == null ? "" : lesson.lab().name();
   }
 
+  /** True for a test by a student, an instructor or a lab's author. */
   private boolean isWrittenByUser() {
     return lesson.isOwn() || lesson.lab() != null;
   }
 
-  /** The test's failure message; for a test that the user wrote, also the line. */
-  private String failed(Throwable thrown, String otherwise) {
+  /** Describes an exception in one line, with its position if the user wrote the test. */
+  private String describeException(Throwable thrown, String defaultMessage) {
     Throwable cause = thrown.getCause();
     Throwable e = thrown instanceof UndeclaredThrowableException && cause != null ? cause : thrown;
-    String message = Objects.toString(e.getMessage(), otherwise).strip();
+    String message = Objects.toString(e.getMessage(), defaultMessage).strip();
     String text = e instanceof AssertionError ? "" : e.getClass().getSimpleName();
     text += (text.isEmpty() || message.isEmpty() ? "" : ": ") + message;
     return text.replaceAll("\\s*\\R\\s*", "; ") + lineOfTest(e);
   }
 
+  /** A suffix such as {@code " (MyTest.java:12)"}; empty unless the stack shows a user's test. */
   private String lineOfTest(Throwable e) {
     String type = lesson.method().getDeclaringClass().getName();
     Optional<StackTraceElement> line =
@@ -358,42 +410,5 @@ final class LessonRun implements ReplayableRun {
             .filter(frame -> isWrittenByUser() && frame.getClassName().startsWith(type))
             .findFirst();
     return line.map(at -> " (%s:%d)".formatted(at.getFileName(), at.getLineNumber())).orElse("");
-  }
-
-  private static Header header(Solution solution, LessonMethod lesson, long seed) {
-    List<Header.Node> nodes = new ArrayList<>();
-    Map<String, String> params = new LinkedHashMap<>();
-    NodeList cast = lesson.cast();
-    String role = cast.isStore() ? Header.Node.SERVER : Header.Node.PEER;
-    cast.names().forEach(name -> nodes.add(new Header.Node(name, role)));
-    cast.clients().forEach(name -> nodes.add(new Header.Node(name, Header.Node.CLIENT)));
-    params.put(role + "s", String.valueOf(lesson.peers()));
-    if (cast.isStore()) {
-      params.put("clients", String.valueOf(lesson.clients()));
-    }
-    if (lesson.lab() != null) {
-      params.put(Header.LAB, lesson.lab().name());
-      LabKit kit = lesson.lab().kit();
-      if (lesson.lab().below() != null) {
-        params.put(Header.ON, lesson.lab().below().name());
-      }
-      if (kit.needsPeers()) {
-        params.put(
-            Header.GROUPS,
-            kit.groups(lesson.peers()).stream()
-                .map(group -> group.stream().map(cast.names()::get))
-                .map(names -> names.collect(Collectors.joining(" ")))
-                .collect(Collectors.joining(" | ")));
-      }
-    }
-    return new Header(
-        lesson.id(),
-        lesson.title(),
-        seed,
-        params,
-        nodes,
-        solution.name(),
-        solution.sha256(),
-        Header.RPC_TIMEOUT_MICROS);
   }
 }

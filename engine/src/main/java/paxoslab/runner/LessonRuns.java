@@ -22,47 +22,47 @@ record LessonRuns(Solution solution, CarrierPool pool, HostFactory factory, Runn
     return of(lesson, seed, Choices.seeded(seed, shortcuts), Integer.MAX_VALUE, copy);
   }
 
-  /** Executes such a run. */
+  /** Creates a {@link #seeded} run and executes it. */
   MeasuredRun measured(LessonMethod lesson, long seed, Map<Shortcut, Long> shortcuts) {
     LessonRun run = seeded(lesson, seed, shortcuts, ClassCopy.ANY);
     return new MeasuredRun(
         run.play(), run.wasLongSleepNoticed(), run.hasWorked(), run.isRandomized());
   }
 
-  /** A run with these choices, which is abandoned after {@code mostEvents} events. */
-  LessonRun recorded(LessonMethod lesson, long seed, Map<String, Long> values, int mostEvents) {
-    return of(lesson, seed, Choices.recorded(values), mostEvents, ClassCopy.ANY);
+  /** A run with these choices, which is abandoned after {@code maxEvents} events. */
+  LessonRun recorded(LessonMethod lesson, long seed, Map<String, Long> values, int maxEvents) {
+    return of(lesson, seed, Choices.recorded(values), maxEvents, ClassCopy.ANY);
   }
 
-  LessonRun of(LessonMethod lesson, long seed, Choices choices, int mostEvents, ClassCopy copy) {
+  LessonRun of(LessonMethod lesson, long seed, Choices choices, int maxEvents, ClassCopy copy) {
     checkpoint.run();
-    return new LessonRun(this, lesson, seed, choices, mostEvents, copy);
+    return new LessonRun(this, lesson, seed, choices, maxEvents, copy);
   }
 
-  /** The runs of one seed with other choices. */
+  /** Lets the shrinker rerun one seed of a test with different choices. */
   Experiment experiment(LessonMethod lesson, long seed) {
     return new Experiment() {
       @Override
-      public RunResult play(Map<String, Long> choices, int mostEvents) {
-        return recorded(lesson, seed, choices, mostEvents).playToShrink();
+      public RunResult play(Map<String, Long> choices, int maxEvents) {
+        return recorded(lesson, seed, choices, maxEvents).playToShrink();
       }
 
       @Override
-      public RunResult redraw(Map<String, Long> choices, int mostEvents) {
+      public RunResult redraw(Map<String, Long> choices, int maxEvents) {
         Choices redrawn = Choices.redrawn(seed, choices);
-        return of(lesson, seed, redrawn, mostEvents, ClassCopy.ANY).playToShrink();
+        return of(lesson, seed, redrawn, maxEvents, ClassCopy.ANY).playToShrink();
       }
     };
   }
 
   /** Executes a replay without showing the peers' output, which the first run has printed. */
   <T> T quietly(Supplier<T> replay) {
-    boolean before = pool.isQuiet();
+    boolean wasQuiet = pool.isQuiet();
     pool.quiet(true);
     try {
       return replay.get();
     } finally {
-      pool.quiet(before);
+      pool.quiet(wasQuiet);
     }
   }
 }

@@ -13,15 +13,17 @@ import paxoslab.trace.Finding;
  * must know nothing of the tests that ran before.
  */
 final class LessonScorer {
-  /** The violation of a test that only forbids something, and passes because nothing happens. */
-  private static final Finding IDLE =
+  /** Fails a test that only forbids something, and that passed only because nothing happened. */
+  private static final Finding SERVICE_DOES_NOTHING =
       Finding.of(
           HostRules.NOT_IMPLEMENTED,
           "not implemented yet: this passes, but no test has shown that the servers work");
 
   /** The decisions that are left to the caller, because they can't change the points. */
   interface Schedule {
-    /** The result of {@link Shortcuts#confirmed}, whichever thread computes it. */
+    /**
+     * Returns the run with this seed, as {@link Shortcuts#confirmed} does, computed on any thread.
+     */
     MeasuredRun run(long seed);
 
     /** Whether to skip the other seeds; asked only once the test has lost all its points. */
@@ -30,39 +32,44 @@ final class LessonScorer {
 
   private final LessonRuns runs;
 
-  /** Caches {@link #showsWork} by the lab's name. */
-  private final Map<String, Boolean> working = new HashMap<>();
+  /** Caches {@link #serviceWorks} by the lab's name. */
+  private final Map<String, Boolean> serviceWorksByLab = new HashMap<>();
 
   LessonScorer(LessonRuns runs) {
     this.runs = runs;
   }
 
   LessonResult score(LessonMethod test, RunOptions options, Schedule schedule) {
-    List<SeedRun> done = new ArrayList<>();
+    List<SeedRun> finishedRuns = new ArrayList<>();
     boolean worked = false;
     for (long seed : options.seedsOf(test)) {
       MeasuredRun measured = schedule.run(seed);
       worked |= measured.worked();
       SeedRun run = measured.run();
-      run = alone(done.isEmpty() && run.passed() ? SecondRun.checked(runs, test, run) : run);
-      done.add(run);
-      LessonResult soFar = new LessonResult(test, done);
+      if (finishedRuns.isEmpty() && run.passed()) {
+        run = SecondRun.checked(runs, test, run);
+      }
+      run = checkSoloReplay(run);
+      finishedRuns.add(run);
+      LessonResult soFar = new LessonResult(test, finishedRuns);
       if (!options.keepTraces()) {
         // The report shows one failing run; the events of a thousand others would fill the memory.
         SeedRun shown = soFar.firstFailure().orElse(null);
-        done.replaceAll(one -> one == shown ? one : one.withoutEvents());
+        finishedRuns.replaceAll(
+            finished -> finished == shown ? finished : finished.withoutEvents());
       }
       if (soFar.isLost() && schedule.endsAfter(run)) {
         break;
       }
     }
-    LessonResult result = new LessonResult(test, done);
+    LessonResult result = new LessonResult(test, finishedRuns);
     InstalledLab lab = test.lab();
     if (lab != null
         && result.passed()
         && !worked
-        && !working.computeIfAbsent(lab.name(), name -> showsWork(lab))) {
-      return new LessonResult(test, done.stream().map(run -> run.with(IDLE)).toList());
+        && !serviceWorksByLab.computeIfAbsent(lab.name(), name -> serviceWorks(lab))) {
+      return new LessonResult(
+          test, finishedRuns.stream().map(run -> run.with(SERVICE_DOES_NOTHING)).toList());
     }
     // A failure that can't be reproduced costs the partial credit.
     return result.isLost()
@@ -71,7 +78,7 @@ final class LessonScorer {
   }
 
   /** True if the first seed of any of the lab's tests shows that the service works. */
-  private boolean showsWork(InstalledLab lab) {
+  private boolean serviceWorks(InstalledLab lab) {
     for (LessonMethod test : LessonMethod.of(lab)) {
       if (runs.quietly(() -> Shortcuts.confirmed(runs, test, 1)).worked()) {
         return true;
@@ -80,8 +87,8 @@ final class LessonScorer {
     return false;
   }
 
-  /** The run, with a violation in front if a peer behaves differently without the others. */
-  private SeedRun alone(SeedRun run) {
+  /** Fails a passing run if a peer behaves differently when it is replayed without the others. */
+  private SeedRun checkSoloReplay(SeedRun run) {
     if (!run.passed()) {
       return run;
     }

@@ -12,7 +12,7 @@ import paxoslab.junit.Service;
 /**
  * The numbers of nodes in a test, read from the annotation on its method's parameter.
  *
- * @param sizes the numbers of peers, or servers
+ * @param sizes the numbers of peers or servers, of which each seed uses one
  * @param clients the number of clients; 0 if there is no store
  */
 record LessonSetup(List<Integer> sizes, int clients) {
@@ -21,22 +21,22 @@ record LessonSetup(List<Integer> sizes, int clients) {
     Peers peers = parameter.getAnnotation(Peers.class);
     Servers servers = parameter.getAnnotation(Servers.class);
     if (parameter.getType() == Cluster.class && peers != null) {
-      return of(peers.value(), peers.or(), 1, 0);
+      return ifValid(peers.value(), peers.or(), /* minSize= */ 1, /* clients= */ 0);
     }
     // A lab other than Paxos declares how many servers it needs.
-    int fewest = parameter.getType() == Service.class ? 0 : 1;
+    int minSize = parameter.getType() == Service.class ? 0 : 1;
     if (Service.class.isAssignableFrom(parameter.getType())
         && servers != null
         && servers.clients() > 0) {
-      return of(servers.value(), servers.or(), fewest, servers.clients());
+      return ifValid(servers.value(), servers.or(), minSize, servers.clients());
     }
     return Optional.empty();
   }
 
-  private static Optional<LessonSetup> of(int first, int[] others, int fewest, int clients) {
+  private static Optional<LessonSetup> ifValid(int first, int[] others, int minSize, int clients) {
     List<Integer> sizes =
         IntStream.concat(IntStream.of(first), IntStream.of(others)).boxed().toList();
-    return sizes.stream().allMatch(size -> size >= fewest)
+    return sizes.stream().allMatch(size -> size >= minSize)
         ? Optional.of(new LessonSetup(sizes, clients))
         : Optional.empty();
   }

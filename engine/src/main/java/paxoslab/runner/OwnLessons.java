@@ -42,24 +42,25 @@ public final class OwnLessons {
     return of(root, Labs.courseFile(root));
   }
 
-  /** As {@link #of(Path)}, with the labs on the bases that this course file gives them. */
+  /** As {@link #of(Path)}, with a course file that says which lab builds on which. */
   public static List<LessonMethod> of(Path root, Path course) {
     Path folder = root.resolve(SOURCES);
     List<Path> sources = HarnessCompiler.sources(folder);
     if (sources.isEmpty()) {
       return List.of();
     }
-    Map<String, InstalledLab> labs = labs(sources, root, course);
+    Map<String, InstalledLab> labs = importedLabs(sources, root, course);
     List<Path> all = new ArrayList<>(sources);
     labs.values()
         .forEach(
             lab -> all.addAll(HarnessCompiler.sources(lab.folder().resolve(InstalledLab.API))));
     Map<String, byte[]> classes = HarnessCompiler.compile(SOURCES, folder, all);
+    // The labs' APIs were compiled only to resolve the imports; the labs load these classes.
     classes.keySet().removeIf(name -> labs.keySet().stream().anyMatch(name::startsWith));
     try {
       List<LessonMethod> lessons =
           LessonMethod.in(new OwnLoader(classes, labs).all()).stream()
-              .map(lesson -> inItsLab(lesson, labs))
+              .map(lesson -> assignToLab(lesson, labs))
               .toList();
       LessonMethod.requireDistinct(SOURCES, lessons);
       return lessons;
@@ -74,27 +75,33 @@ public final class OwnLessons {
   }
 
   /**
-   * Built-in tests followed by own ones. An own test replaces a built-in one with its id, because a
-   * later version may have added that.
+   * Returns the built-in tests followed by the user's. If two have the same id, the user's test
+   * wins, because an upgrade may have added the built-in test after the user chose that id.
    */
   public static List<LessonMethod> after(List<LessonMethod> builtIn, List<LessonMethod> own) {
     List<LessonMethod> all =
         without(
-            builtIn, test -> own.stream().anyMatch(one -> one.id().equalsIgnoreCase(test.id())));
+            builtIn,
+            test -> own.stream().anyMatch(other -> other.id().equalsIgnoreCase(test.id())));
     all.addAll(own);
     return List.copyOf(all);
   }
 
-  /** A lab's tests, without those whose id a course had already used in the lab's folder. */
+  /** A lab's tests, without the shipped tests whose ids a course uses in the lab's folder. */
   static List<LessonMethod> withoutReplaced(List<LessonMethod> tests) {
-    return List.copyOf(without(tests, test -> tests.stream().anyMatch(one -> replaces(one, test))));
+    return List.copyOf(
+        without(tests, test -> tests.stream().anyMatch(other -> replaces(other, test))));
   }
 
-  /** A lab keeps its total, so each test that a later version adds is split from an older one. */
-  private static boolean replaces(LessonMethod own, LessonMethod later) {
-    return own.id().equals(later.id())
-        && !later.splitFrom().isEmpty()
-        && !isHidden(later)
+  /**
+   * True if a course's test has the id of a test that an upgrade added. An added test is recognized
+   * by its {@code splitFrom}, which names the older test whose points it shares. Hidden tests
+   * always belong to the course.
+   */
+  private static boolean replaces(LessonMethod own, LessonMethod shipped) {
+    return own.id().equals(shipped.id())
+        && !shipped.splitFrom().isEmpty()
+        && !isHidden(shipped)
         && (own.splitFrom().isEmpty() || isHidden(own));
   }
 
@@ -102,7 +109,7 @@ public final class OwnLessons {
     return test.method().getDeclaringClass().getName().contains(".hidden.");
   }
 
-  /** A removed test returns its points to the test that it was split from. */
+  /** Removes tests, and gives their points back to the tests that they were split from. */
   private static List<LessonMethod> without(
       List<LessonMethod> tests, Predicate<LessonMethod> isRemoved) {
     List<LessonMethod> removed = tests.stream().filter(isRemoved).toList();
@@ -124,7 +131,8 @@ public final class OwnLessons {
   }
 
   /** The labs whose API the sources import, by the API's package prefix. */
-  private static Map<String, InstalledLab> labs(List<Path> sources, Path root, Path course) {
+  private static Map<String, InstalledLab> importedLabs(
+      List<Path> sources, Path root, Path course) {
     Map<String, InstalledLab> labs = new TreeMap<>();
     for (String name : Labs.names(root)) {
       String api = name + "." + InstalledLab.API + ".";
@@ -146,7 +154,7 @@ public final class OwnLessons {
   /**
    * Assigns a test with a {@code Service<Adder>} parameter to the lab that has this client type.
    */
-  private static LessonMethod inItsLab(LessonMethod lesson, Map<String, InstalledLab> labs) {
+  private static LessonMethod assignToLab(LessonMethod lesson, Map<String, InstalledLab> labs) {
     Type parameterType = lesson.method().getGenericParameterTypes()[0];
     if (lesson.method().getParameterTypes()[0] != Service.class) {
       return lesson;

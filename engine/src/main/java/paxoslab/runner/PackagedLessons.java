@@ -17,14 +17,14 @@ final class PackagedLessons extends URLClassLoader {
   /** One loader for each suite, so that repeated lookups return equal tests. */
   private static final Map<Class<?>, PackagedLessons> LOADERS = new ConcurrentHashMap<>();
 
-  private final String prefix;
+  private final String packagePrefix;
 
   private PackagedLessons(URL harness, Class<?> first) {
     super(new URL[] {harness}, first.getClassLoader());
-    prefix = first.getPackageName() + ".";
+    packagePrefix = first.getPackageName() + ".";
   }
 
-  /** The harness's versions of these classes of one package, where it has any. */
+  /** Replaces each class by its version in the jar, if there is one. All must be in one package. */
   static List<Class<?>> of(List<Class<?>> classes) {
     return of(HARNESS, classes);
   }
@@ -35,14 +35,14 @@ final class PackagedLessons extends URLClassLoader {
     }
     PackagedLessons loader =
         LOADERS.computeIfAbsent(classes.get(0), first -> new PackagedLessons(harness, first));
-    return classes.stream().<Class<?>>map(loader::original).toList();
+    return classes.stream().<Class<?>>map(loader::loadFromJar).toList();
   }
 
   private static URL location(Class<?> type) {
     return type.getProtectionDomain().getCodeSource().getLocation();
   }
 
-  private Class<?> original(Class<?> type) {
+  private Class<?> loadFromJar(Class<?> type) {
     try {
       return loadClass(type.getName());
     } catch (ClassNotFoundException e) {
@@ -54,7 +54,8 @@ final class PackagedLessons extends URLClassLoader {
   @Override
   protected synchronized Class<?> loadClass(String name, boolean resolve)
       throws ClassNotFoundException {
-    if (!name.startsWith(prefix) || findResource(name.replace('.', '/') + ".class") == null) {
+    if (!name.startsWith(packagePrefix)
+        || findResource(name.replace('.', '/') + ".class") == null) {
       return super.loadClass(name, resolve);
     }
     Class<?> loaded = findLoadedClass(name);

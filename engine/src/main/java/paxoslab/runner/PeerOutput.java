@@ -17,48 +17,50 @@ public final class PeerOutput {
 
   private record Run(LessonMethod test, long seed) {}
 
-  private int tests;
-  private boolean failed;
-  private long lines;
-  private @Nullable Run first;
+  private int testCount;
+  private boolean anyFailed;
+  private long lineCount;
+  private @Nullable Run firstRunWithOutput;
 
   public void add(LessonResult result) {
-    tests++;
-    failed |= !result.passed();
+    testCount++;
+    anyFailed |= !result.passed();
     for (SeedRun run : result.runs()) {
-      lines += run.printed();
-      if (first == null && run.printed() > 0) {
-        first = new Run(result.lesson(), run.seed());
+      lineCount += run.printed();
+      if (firstRunWithOutput == null && run.printed() > 0) {
+        firstRunWithOutput = new Run(result.lesson(), run.seed());
       }
     }
   }
 
   /**
-   * Lines that each end with a line feed; empty if there is nothing to add to the report.
+   * Returns the text to append to the report, which is empty or ends with a line feed.
    *
    * @param runner repeats a passing run, whose events were not kept
    * @param command gives the command that runs only the test with this id
    */
   public String text(Supplier<LessonRunner> runner, UnaryOperator<String> command) {
-    if (first == null || (tests == 1 && failed)) {
+    if (firstRunWithOutput == null || (testCount == 1 && anyFailed)) {
       return "";
-    } else if (tests > 1) {
+    } else if (testCount > 1) {
       String hint = "\nYour code printed %,d line%s, first in %s. To see those of one test:\n%s\n";
       return String.format(
           Locale.ROOT,
           hint,
-          lines,
-          lines == 1 ? "" : "s",
-          first.test.id(),
-          command.apply(first.test.id()));
+          lineCount,
+          lineCount == 1 ? "" : "s",
+          firstRunWithOutput.test.id(),
+          command.apply(firstRunWithOutput.test.id()));
     }
-    List<String> all = new Output(runner.get().run(first.test, first.seed).trace()).lines();
-    int more = all.size() - MAX_LINES;
-    return "\nOutput with seed %d\n".formatted(first.seed)
-        + all.stream().limit(MAX_LINES).map(line -> line + "\n").collect(Collectors.joining())
-        + (more > 0
+    List<String> lines =
+        new Output(runner.get().run(firstRunWithOutput.test, firstRunWithOutput.seed).trace())
+            .lines();
+    int omitted = lines.size() - MAX_LINES;
+    return "\nOutput with seed %d\n".formatted(firstRunWithOutput.seed)
+        + lines.stream().limit(MAX_LINES).map(line -> line + "\n").collect(Collectors.joining())
+        + (omitted > 0
             ? String.format(
-                Locale.ROOT, "and %,d more lines; add --trace-all, and replay the trace\n", more)
+                Locale.ROOT, "and %,d more lines; add --trace-all, and replay the trace\n", omitted)
             : "");
   }
 }

@@ -28,7 +28,7 @@ public interface RunPlan {
   }
 
   /**
-   * The plan of a grading.
+   * Creates the plan that runs these tests in order, each with all its seeds.
    *
    * @param progress gets the index of the test that the jobs have reached
    * @param urgent selects the tests whose results must not wait for later tests

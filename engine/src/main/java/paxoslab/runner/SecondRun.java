@@ -21,21 +21,25 @@ import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceDiff.Difference;
 import paxoslab.trace.TraceEvent;
 
-/** Compares two runs under one seed, and decides whether a second run is worthwhile. */
+/**
+ * Checks that a solution is deterministic, by repeating a run with the same seed and comparing the
+ * traces. The second run uses another copy of the classes, so that identity hash codes differ. Runs
+ * that would be expensive to repeat aren't checked.
+ */
 final class SecondRun {
   /**
    * The most events in a passing run that is repeated. On the reference, that covers two tests in
    * three, and takes a thirtieth of the suite's time.
    */
-  private static final int CHEAP_EVENTS = 1_000;
+  private static final int MAX_PASSING_EVENTS = 1_000;
 
-  /** A failed run may be longer: only a second run shows whether it can be reproduced. */
-  private static final int BEARABLE_EVENTS = 20_000;
+  /** The limit for a failed run is higher, because a reported failure must be reproducible. */
+  private static final int MAX_FAILING_EVENTS = 20_000;
 
   /** The most characters of values in a repeated run, because long values are slow to copy. */
-  private static final int CHEAP_LETTERS = 100_000;
+  private static final int MAX_VALUE_CHARACTERS = 100_000;
 
-  /** Rules whose failure a second run can't change, or could only take as long to reach. */
+  /** A run that violates one of these rules isn't repeated, because that would show nothing new. */
   private static final Set<String> CONCLUSIVE_RULES =
       Set.of(
           HostRules.NOT_IMPLEMENTED.id(),
@@ -46,22 +50,23 @@ final class SecondRun {
           HostRules.PEER_PROCESS.id(),
           HostRules.SOLO_REPLAY.id());
 
+  /** The most places in the student's code that the message names as likely causes. */
   private static final int MAX_SUSPECTS = 2;
 
   private SecondRun() {}
 
-  /** The run, with a violation in front if repeating it is worthwhile and gives another run. */
+  /** Returns the run, with a violation added as its first if a repetition behaves differently. */
   static SeedRun checked(LessonRuns runs, LessonMethod test, SeedRun run) {
     if (!isWorthwhile(run)) {
       return run;
     }
-    SeedRun again =
+    SeedRun rerun =
         runs.quietly(
             () -> runs.seeded(test, run.seed(), Shortcuts.in(run), ClassCopy.OTHER).play());
-    return again
+    return rerun
         .failure()
         .filter(failure -> failure.rule().equals(HostRules.PEER_PROCESS.id()))
-        .or(() -> finding(run.trace(), again.trace(), runs.solution().suspects()))
+        .or(() -> finding(run.trace(), rerun.trace(), runs.solution().suspects()))
         .map(run::with)
         .orElse(run);
   }
@@ -70,62 +75,64 @@ final class SecondRun {
     boolean conclusive =
         run.failure()
             .filter(
-                f ->
-                    CONCLUSIVE_RULES.contains(f.rule())
-                        || StuckTaskException.isCause(f.cause())
-                        || Cause.TOO_MANY_WAIT.id().equals(f.cause()))
+                failure ->
+                    CONCLUSIVE_RULES.contains(failure.rule())
+                        || StuckTaskException.isCause(failure.cause())
+                        || Cause.TOO_MANY_WAIT.id().equals(failure.cause()))
             .isPresent();
-    int bound = run.passed() ? CHEAP_EVENTS : BEARABLE_EVENTS;
+    int maxEvents = run.passed() ? MAX_PASSING_EVENTS : MAX_FAILING_EVENTS;
     return !conclusive
         && run.trace().length() == run.events()
-        && run.events() <= bound
-        && Shrinker.letters(run.trace()) <= CHEAP_LETTERS;
+        && run.events() <= maxEvents
+        && Shrinker.letters(run.trace()) <= MAX_VALUE_CHARACTERS;
   }
 
   /** The violation of the rule "deterministic"; empty if both runs are the same. */
   static Optional<Finding> finding(Trace first, Trace second, List<Suspect> suspects) {
-    return TraceDiff.first(first, second).map(d -> finding(d, first, second, suspects));
+    return TraceDiff.first(first, second)
+        .map(difference -> finding(difference, first, second, suspects));
   }
 
   private static Finding finding(
       Difference difference, Trace first, Trace second, List<Suspect> suspects) {
-    TraceIndex one = new TraceIndex(first);
-    TraceIndex two = new TraceIndex(second);
-    Optional<TraceEvent> was = one.event(difference.leftId());
-    Optional<TraceEvent> is = two.event(difference.rightId());
-    String left = was.map(new EventText(one)::sentence).orElse("the end");
-    String right = is.map(new EventText(two)::sentence).orElse("the end");
-    if (left.equals(right)) {
-      left += was.map(SecondRun::time).orElse("");
-      right += is.map(SecondRun::time).orElse("");
+    TraceIndex firstIndex = new TraceIndex(first);
+    TraceIndex secondIndex = new TraceIndex(second);
+    Optional<TraceEvent> firstEvent = firstIndex.event(difference.leftId());
+    Optional<TraceEvent> secondEvent = secondIndex.event(difference.rightId());
+    String firstText = firstEvent.map(new EventText(firstIndex)::sentence).orElse("the end");
+    String secondText = secondEvent.map(new EventText(secondIndex)::sentence).orElse("the end");
+    // Add detail until the two descriptions differ.
+    if (firstText.equals(secondText)) {
+      firstText += firstEvent.map(SecondRun::describeTime).orElse("");
+      secondText += secondEvent.map(SecondRun::describeTime).orElse("");
     }
-    if (left.equals(right)) {
-      left = difference.left();
-      right = difference.right();
+    if (firstText.equals(secondText)) {
+      firstText = difference.left();
+      secondText = difference.right();
     }
-    Integer number = was.or(() -> is).map(TraceEvent::id).orElse(TraceEvent.NONE);
+    Integer eventId = firstEvent.or(() -> secondEvent).map(TraceEvent::id).orElse(TraceEvent.NONE);
     String text =
         "rerun with the same seed, event %d was \"%s\", now \"%s\"%s"
-            .formatted(number, left, right, causes(suspects));
+            .formatted(eventId, firstText, secondText, describeSuspects(suspects));
     String where =
-        Stream.of(was, is)
+        Stream.of(firstEvent, secondEvent)
             .flatMap(Optional::stream)
             .map(TraceEvent::at)
             .filter(Objects::nonNull)
             .findFirst()
             .orElse(suspects.isEmpty() ? null : suspects.get(0).at());
-    List<Integer> evidence = was.map(e -> List.of(e.id())).orElse(List.of());
-    int peer = was.or(() -> is).map(TraceEvent::peer).orElse(TraceEvent.NONE);
+    List<Integer> evidence = firstEvent.map(event -> List.of(event.id())).orElse(List.of());
+    int peer = firstEvent.or(() -> secondEvent).map(TraceEvent::peer).orElse(TraceEvent.NONE);
     return Finding.of(HostRules.DETERMINISTIC, text)
-        .at(evidence.isEmpty() ? TraceEvent.NONE : number, peer)
+        .at(evidence.isEmpty() ? TraceEvent.NONE : eventId, peer)
         .shownBy(evidence, where);
   }
 
-  private static String time(TraceEvent event) {
+  private static String describeTime(TraceEvent event) {
     return String.format(Locale.ROOT, ", at %.3f ms", event.t() / 1_000.0);
   }
 
-  private static String causes(List<Suspect> suspects) {
+  private static String describeSuspects(List<Suspect> suspects) {
     if (suspects.isEmpty()) {
       return "; look for what a JVM is free to choose, such as hash codes of objects";
     }

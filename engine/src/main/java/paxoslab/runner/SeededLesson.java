@@ -28,8 +28,8 @@ record SeededLesson(LessonRuns runs, Effort effort, LessonMethod lesson, long se
   }
 
   @Override
-  public Outcome mutated(int step, int mostEvents) {
-    SeedRun run = run(mostEvents).runMutated(step);
+  public Outcome mutated(int step, int maxEvents) {
+    SeedRun run = run(maxEvents).runMutated(step);
     return new Outcome(run.failure().map(Finding::rule).orElse(null), run.events());
   }
 
@@ -41,7 +41,7 @@ record SeededLesson(LessonRuns runs, Effort effort, LessonMethod lesson, long se
         .toList();
   }
 
-  private LessonRun run(int mostEvents) {
-    return runs.of(lesson, seed, Choices.seeded(seed), mostEvents, ClassCopy.STOPPING);
+  private LessonRun run(int maxEvents) {
+    return runs.of(lesson, seed, Choices.seeded(seed), maxEvents, ClassCopy.STOPPING);
   }
 }

@@ -23,7 +23,7 @@ public final class Shortener {
   public static final int MOST = 5;
 
   /** Another test's run of the same bug is also shrunk if it is shorter by this factor. */
-  private static final int CLEARER = 10;
+  private static final int MIN_IMPROVEMENT_FACTOR = 10;
 
   /** The budget in events for all failures of a grading; it takes about as long as the tests. */
   private static final long MAX_EVENTS = 1_000_000;
@@ -34,11 +34,14 @@ public final class Shortener {
    */
   private static final int BUDGET_PER_LAB_EVENT = 40;
 
-  /** That budget if a randomized test timed out, because only its earlier parts can be removed. */
+  /** The budget per event if a randomized test timed out; only its earlier parts can be removed. */
   private static final int BUDGET_PER_SWARM_TIMEOUT_EVENT = 6;
 
+  /** The budget per event if any other test timed out. */
+  private static final int BUDGET_PER_TIMEOUT_EVENT = 2;
+
   /** The largest budget for one failure in those labs. */
-  private static final int LARGEST_LAB_BUDGET = 100_000;
+  private static final int MAX_LAB_BUDGET = 100_000;
 
   /** A run that times out hardly shrinks, so one with more events is left unchanged. */
   private static final int MAX_TIMEOUT_EVENTS = 30_000;
@@ -53,9 +56,9 @@ public final class Shortener {
           HostRules.SOLO_REPLAY.id());
 
   /** By bug: the number of events in the run that the report shows. */
-  private final Map<List<String>, Integer> done = new HashMap<>();
+  private final Map<List<String>, Integer> shownLengthByBug = new HashMap<>();
 
-  private long left = MAX_EVENTS;
+  private long remainingBudget = MAX_EVENTS;
 
   /** Adds a shrunk run to the result if the report will show its failure in full. */
   public LessonResult shorten(LessonRunner runner, LessonResult result) {
@@ -65,21 +68,23 @@ public final class Shortener {
     }
     Finding finding = failing.failure().orElseThrow();
     List<String> bug = BugKey.of(finding);
-    Integer before = done.get(bug);
+    Integer shownLength = shownLengthByBug.get(bug);
     boolean worthShrinking =
         isShrinkable(finding)
             && !failing.trace().events().isEmpty()
-            && (before == null ? done.size() < MOST : CLEARER * (long) failing.events() < before);
+            && (shownLength == null
+                ? shownLengthByBug.size() < MOST
+                : MIN_IMPROVEMENT_FACTOR * (long) failing.events() < shownLength);
     if (!worthShrinking) {
       return result;
     }
     LessonResult shortened;
     try {
-      shortened = runner.quietly(() -> withShortest(runner, result, failing));
+      shortened = runner.quietly(() -> shrink(runner, result, failing));
     } catch (OutOfMemoryError | ThreadRefusedException e) {
       shortened = result; // The original run shows the bug too.
     }
-    done.put(bug, shortened.told().orElseThrow().length());
+    shownLengthByBug.put(bug, shortened.told().orElseThrow().length());
     return shortened;
   }
 
@@ -90,20 +95,24 @@ public final class Shortener {
         && !Cause.TOO_MANY_WAIT.id().equals(finding.cause());
   }
 
-  private LessonResult withShortest(LessonRunner runner, LessonResult result, SeedRun failing) {
-    Finding found = failing.failure().orElseThrow();
-    long share = share(runner, result.lesson(), failing, found);
-    if (failing.events()
-        > (found.severity() == Severity.HARD ? share : Math.min(share, MAX_TIMEOUT_EVENTS))) {
+  private LessonResult shrink(LessonRunner runner, LessonResult result, SeedRun failing) {
+    Finding failure = failing.failure().orElseThrow();
+    long eventBudget = eventBudget(runner, result.lesson(), failing, failure);
+    long maxEvents =
+        failure.severity() == Severity.HARD
+            ? eventBudget
+            : Math.min(eventBudget, MAX_TIMEOUT_EVENTS);
+    if (failing.events() > maxEvents) {
       return result; // A few attempts would use up the budget.
     }
-    Budget budget = runner.budget(result.lesson(), share);
+    Budget budget = runner.budget(result.lesson(), eventBudget);
     ShrinkResult shortest = runner.shrink(result.lesson(), failing, budget);
-    left -= (share - budget.left()) * Effort.ofEvent(result.lesson());
-    Finding shortened = shortest.trace().failure().orElseThrow();
-    boolean located =
-        Cause.STATE_LOST.id().equals(found.cause()) || Cause.VOTE_SWAYED.id().equals(found.cause());
-    if (located && !BugKey.of(shortened).equals(BugKey.of(found))) {
+    remainingBudget -= (eventBudget - budget.left()) * Effort.ofEvent(result.lesson());
+    Finding shortenedFailure = shortest.trace().failure().orElseThrow();
+    boolean causeWasLocated =
+        Cause.STATE_LOST.id().equals(failure.cause())
+            || Cause.VOTE_SWAYED.id().equals(failure.cause());
+    if (causeWasLocated && !BugKey.of(shortenedFailure).equals(BugKey.of(failure))) {
       // The shorter run violates the same rule, but has another cause.
       shortest = new ShrinkResult(failing.trace(), shortest.runs(), false);
     }
@@ -114,14 +123,16 @@ public final class Shortener {
    * The budget in events for shrinking one run. It leaves a reserve for later bugs, and is smaller
    * for a timeout, which hardly shrinks.
    */
-  private long share(LessonRunner runner, LessonMethod lesson, SeedRun failing, Finding found) {
-    boolean isHard = found.severity() == Severity.HARD;
-    long fairShare = left / (isHard ? 2 : 8) / Effort.ofEvent(lesson);
+  private long eventBudget(
+      LessonRunner runner, LessonMethod lesson, SeedRun failing, Finding failure) {
+    boolean isSafetyViolation = failure.severity() == Severity.HARD;
+    long fairShare = remainingBudget / (isSafetyViolation ? 2 : 8) / Effort.ofEvent(lesson);
     if (lesson.lab() == null) {
       return fairShare;
     }
-    int ifTimeout = runner.isRandomized(lesson) ? BUDGET_PER_SWARM_TIMEOUT_EVENT : 2;
-    long perEvent = isHard ? BUDGET_PER_LAB_EVENT : ifTimeout;
-    return Math.min(fairShare, Math.min(LARGEST_LAB_BUDGET, perEvent * failing.events()));
+    int ifTimeout =
+        runner.isRandomized(lesson) ? BUDGET_PER_SWARM_TIMEOUT_EVENT : BUDGET_PER_TIMEOUT_EVENT;
+    long perEvent = isSafetyViolation ? BUDGET_PER_LAB_EVENT : ifTimeout;
+    return Math.min(fairShare, Math.min(MAX_LAB_BUDGET, perEvent * failing.events()));
   }
 }

@@ -13,9 +13,12 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Brief;
 
-/** Describes a peer that behaved differently when it was replayed alone with the same input. */
+/**
+ * Describes a peer that behaved differently when it was replayed alone with the same inputs
+ * (stimuli). Such a peer must have used information that didn't reach it through the simulator.
+ */
 final class SoloRun {
-  private static final int LONGEST = 120;
+  private static final int MAX_DESCRIPTION_LENGTH = 120;
 
   private SoloRun() {}
 
@@ -24,33 +27,39 @@ final class SoloRun {
     TraceIndex index = new TraceIndex(trace);
     EventText eventText = new EventText(index);
     int peer = difference.peer();
-    Optional<TraceEvent> event = heard(trace, peer, difference.heard());
+    Optional<TraceEvent> event = stimulusEvent(trace, peer, difference.heard());
     String at =
         event
-            .map(e -> "at event %d (%s)".formatted(e.id(), eventText.sentence(e)))
+            .map(
+                stimulus ->
+                    "at event %d (%s)".formatted(stimulus.id(), eventText.sentence(stimulus)))
             .orElse("before the first event");
     String text =
         "replayed alone with the same input, %s behaved differently %s: it was \"%s\", and is \"%s\""
             .formatted(
                 trace.header().nodes().get(peer).name(),
                 at,
-                brief(sentence(eventText, trace, peer, difference.was())),
-                brief(sentence(eventText, trace, peer, difference.is())));
-    String where = Optional.ofNullable(line(difference.was())).orElse(line(difference.is()));
+                abbreviate(describeEffect(eventText, trace, peer, difference.was())),
+                abbreviate(describeEffect(eventText, trace, peer, difference.is())));
+    String where =
+        Optional.ofNullable(sourceLine(difference.was())).orElse(sourceLine(difference.is()));
     return Finding.of(HostRules.SOLO_REPLAY, text)
         .at(event.map(TraceEvent::id).orElse(TraceEvent.NONE), peer)
-        .shownBy(event.map(e -> List.of(e.id())).orElse(List.of()), where);
+        .shownBy(event.map(stimulus -> List.of(stimulus.id())).orElse(List.of()), where);
   }
 
-  private static String brief(String sentence) {
+  private static String abbreviate(String sentence) {
     String line = Brief.oneLine(sentence);
-    return line.length() <= LONGEST ? line : line.substring(0, LONGEST) + "…";
+    return line.length() <= MAX_DESCRIPTION_LENGTH
+        ? line
+        : line.substring(0, MAX_DESCRIPTION_LENGTH) + "…";
   }
 
   /**
-   * The event of the peer's latest stimulus: a stimulus without an event follows one that has one.
+   * The event of the peer's stimulus number {@code count}, counting from 1; empty for 0. Only
+   * stimuli that appear in the trace are counted.
    */
-  private static Optional<TraceEvent> heard(Trace trace, int peer, int count) {
+  private static Optional<TraceEvent> stimulusEvent(Trace trace, int peer, int count) {
     return trace.events().stream()
         .filter(event -> isStimulus(event, peer))
         .skip(Math.max(0, count - 1))
@@ -70,42 +79,48 @@ final class SoloRun {
             || (event instanceof TraceEvent.Disk disk && disk.op() == TraceEvent.DiskOp.SYNCED));
   }
 
-  private static String sentence(
+  private static String describeEffect(
       EventText eventText, Trace trace, int peer, @Nullable Effect effect) {
     String name = trace.header().nodes().get(peer).name();
-    if (effect instanceof Effect.SendRequest s) {
+    if (effect instanceof Effect.SendRequest send) {
       return eventText.sentence(
           new TraceEvent.Send(
-              TraceEvent.NONE, 0, s.call(), peer, s.to(), s.request(), TraceEvent.NONE, s.at()));
-    } else if (effect instanceof Effect.SendReply r) {
-      return name + " replies " + r.reply();
-    } else if (effect instanceof Effect.SetTimer t) {
-      return "%s waits for %d µs".formatted(name, t.micros());
-    } else if (effect instanceof Effect.StatusIs s) {
-      String value = s.value() == null ? "" : " " + Brief.of(s.value());
-      return "%s returns status(%d) = %s%s".formatted(name, s.seq(), s.fate(), value);
-    } else if (effect instanceof Effect.NumberIs n) {
-      return "%s returns %s() = %d".formatted(name, n.op(), n.number());
-    } else if (effect instanceof Effect.DiskWrite w) {
-      return w.value() == null
-          ? "%s deletes %s".formatted(name, w.name())
-          : "%s writes %s = %s".formatted(name, w.name(), Brief.of(w.value()));
+              TraceEvent.NONE,
+              0,
+              send.call(),
+              peer,
+              send.to(),
+              send.request(),
+              TraceEvent.NONE,
+              send.at()));
+    } else if (effect instanceof Effect.SendReply reply) {
+      return name + " replies " + reply.reply();
+    } else if (effect instanceof Effect.SetTimer timer) {
+      return "%s waits for %d µs".formatted(name, timer.micros());
+    } else if (effect instanceof Effect.StatusIs status) {
+      String value = status.value() == null ? "" : " " + Brief.of(status.value());
+      return "%s returns status(%d) = %s%s".formatted(name, status.seq(), status.fate(), value);
+    } else if (effect instanceof Effect.NumberIs number) {
+      return "%s returns %s() = %d".formatted(name, number.op(), number.number());
+    } else if (effect instanceof Effect.DiskWrite write) {
+      return write.value() == null
+          ? "%s deletes %s".formatted(name, write.name())
+          : "%s writes %s = %s".formatted(name, write.name(), Brief.of(write.value()));
     } else if (effect instanceof Effect.DiskSync) {
       return name + " waits for its disk";
-
-    } else if (effect instanceof Effect.Fault f) {
-      return f.text();
+    } else if (effect instanceof Effect.Fault fault) {
+      return fault.text();
     }
     return "nothing more";
   }
 
-  private static @Nullable String line(@Nullable Effect effect) {
-    if (effect instanceof Effect.SendRequest s) {
-      return s.at();
-    } else if (effect instanceof Effect.SendReply r) {
-      return r.at();
-    } else if (effect instanceof Effect.Fault f) {
-      return f.where();
+  private static @Nullable String sourceLine(@Nullable Effect effect) {
+    if (effect instanceof Effect.SendRequest send) {
+      return send.at();
+    } else if (effect instanceof Effect.SendReply reply) {
+      return reply.at();
+    } else if (effect instanceof Effect.Fault fault) {
+      return fault.where();
     }
     return null;
   }

@@ -5,8 +5,10 @@ import paxoslab.host.Limits;
 import paxoslab.sim.World;
 
 /**
- * Checks a loop iteration of a test that the user wrote. Any loop can be cancelled. Only a test
- * without points fails for looping, because a student must not pay for an instructor's loop.
+ * Stops an endless loop in a test that the user wrote. The test's code is instrumented to call
+ * {@link #run} in each iteration, which throws if the run was cancelled, or has had no event for
+ * too long. Only a test without points fails for looping, because an instructor's bug must not cost
+ * points.
  */
 final class TestLoopLimit implements Runnable {
   static final class Exceeded extends RuntimeException {
@@ -17,14 +19,14 @@ final class TestLoopLimit implements Runnable {
   }
 
   /** Ends a loop that sleeps in real time, which would need hours to reach the count. */
-  private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(20);
+  private static final long MAX_IDLE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
   private final LessonMethod test;
   private final World world;
   private final Runnable checkpoint;
-  private int events;
-  private long iterations;
-  private long since = System.nanoTime();
+  private int lastEventCount;
+  private long idleIterations;
+  private long idleSinceNanos = System.nanoTime();
 
   TestLoopLimit(LessonMethod test, World world, Runnable checkpoint) {
     this.test = test;
@@ -35,14 +37,15 @@ final class TestLoopLimit implements Runnable {
   @Override
   public void run() {
     checkpoint.run();
-    if (world.length() != events) {
-      events = world.length();
-      iterations = 0;
-      since = System.nanoTime();
+    if (world.length() != lastEventCount) {
+      lastEventCount = world.length();
+      idleIterations = 0;
+      idleSinceNanos = System.nanoTime();
     }
-    iterations++;
-    boolean isLate = System.nanoTime() - since > PATIENCE_NANOS && !EventBreakpoint.isDebugged();
-    if (test.points() == 0 && (iterations > Limits.MOST_STEPS || isLate)) {
+    idleIterations++;
+    boolean timedOut =
+        System.nanoTime() - idleSinceNanos > MAX_IDLE_NANOS && !EventBreakpoint.isDebugged();
+    if (test.points() == 0 && (idleIterations > Limits.MOST_STEPS || timedOut)) {
       throw new Exceeded();
     }
   }

@@ -31,7 +31,7 @@ class AskedQuestionTest {
           CHANGED_IN_LOOP | List<Integer> all = new ArrayList<>(List.of(1, 2, 3)); \
                             for (int one : all) all.remove(0); }
           """)
-  void mistakeThatARunShowsHasItsQuestion(Cause cause, String code) {
+  void reportAsksTheQuestionOfTheDiagnosedCause(Cause cause, String code) {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(PeerSource.peer(START + code), pool).run(OneStart.LESSON, 1);
       Finding failure = run.failure().orElseThrow();

@@ -85,7 +85,7 @@ class EventBreakpointTest {
   }
 
   @Test
-  void saysSoIfChangedCodeNeverHasTheStep() {
+  void missedBreakpointIsReportedIfChangedCodeLacksTheStep() {
     Trace recorded = record();
     TraceEvent send = steps(recorded).get(2);
     EventBreakpoint stop = EventBreakpoint.in(recorded, send.id(), null).orElseThrow();

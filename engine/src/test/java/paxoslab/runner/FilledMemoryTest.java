@@ -81,7 +81,7 @@ class FilledMemoryTest {
   }
 
   @Test
-  void lessonForWhichTheLabHasNoMemoryCostsNoOtherLesson() {
+  void simulatorOutOfMemoryFailsOnlyTheCurrentTest() {
     Solution peers = PeerSource.peer(FILLS);
     List<OutOfMemoryError> full = new ArrayList<>(List.of(new OutOfMemoryError("as if")));
     HostFactory hosts =

@@ -8,10 +8,10 @@ import paxoslab.host.CarrierPool;
 import paxoslab.host.PeerSource;
 import paxoslab.solution.Solution;
 
-/** What the peers of one run kept must not be missing in the next one. */
+/** The memory that one run's peers used must be available to the next run. */
 class ForgottenRunTest {
   @Test
-  void idleThreadsKeepNothingOfTheRunBefore() {
+  void idleThreadsDoNotRetainThePreviousRun() {
     try (CarrierPool pool = new CarrierPool()) {
       WeakReference<Solution> played = played(pool);
       for (int look = 0; look < 20 && played.get() != null; look++) {

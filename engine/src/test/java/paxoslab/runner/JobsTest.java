@@ -157,13 +157,13 @@ class JobsTest {
   }
 
   @Test
-  void fullMemoryCostsOnlyItsOwnTest() {
+  void fullMemoryFailsOnlyItsOwnTest() {
     assertThat(failure(between("J03")).cause()).isEqualTo(Cause.MEMORY_FILLED.id());
     assertThat(RAN_IN_A_JOB).doesNotContain("J07");
   }
 
   @Test
-  void stuckTaskCostsOnlyItsOwnTest() {
+  void stuckTaskFailsOnlyItsOwnTest() {
     assertThat(between("J04")).isEqualTo(grade(1, "J04").get(0));
     assertThat(RAN_IN_A_JOB).doesNotContain("J07");
   }
@@ -174,7 +174,7 @@ class JobsTest {
   }
 
   @Test
-  void jobsMissNoNondeterminism() {
+  void nondeterminismIsDetectedWithParallelJobs() {
     assertThat(failure(between("J06")).rule()).isEqualTo(HostRules.DETERMINISTIC.id());
   }
 }

@@ -15,7 +15,7 @@ class ManyTasksTest {
   private static final int MOST_AT_FIRST = 2_100;
 
   @Test
-  void thousandsOfTasksEndTheFirstRunOfALesson() {
+  void thousandsOfTasksEndATestAtItsFirstSeed() {
     String code =
         """
         public void start(int seq, Object value) {
@@ -37,7 +37,7 @@ class ManyTasksTest {
   }
 
   @Test
-  void fewerTasksMayWaitAndTheirThreadsEndOnceARunNeedsNone() {
+  void tasksBelowTheLimitMayWaitAndTheirThreadsAreReleasedLater() {
     String code =
         """
         public void start(int seq, Object value) {
@@ -71,7 +71,7 @@ class ManyTasksTest {
 
   @Tag("nightly")
   @Test
-  void handlersThatPileUpAreLaidOnTheSenderThatFloodsThem() {
+  void floodingSenderIsBlamedForPiledUpHandlers() {
     Finding full =
         failure(
             """

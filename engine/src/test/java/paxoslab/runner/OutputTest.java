@@ -80,7 +80,7 @@ class OutputTest {
   }
 
   @Test
-  void taskThatPrintsWhenItWakesRunsAsOneThatDoesNot() {
+  void printingOnWakeUpDoesNotChangeTheRun() {
     String loop = "while (true) { %s env.sleep(Duration.ofMillis(5)); }";
     SeedRun silent = run(loop.formatted(""));
     SeedRun loud = run(loop.formatted("System.out.println(1); env.log(\"2\");"));

@@ -13,7 +13,7 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceHash;
 
-/** A peer that does something else when it is played again is noticed, with the likely cause. */
+/** A peer that behaves differently in a second run is reported, with the likely cause. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SecondRunTest {
   private static final String PROPOSE = "env.spawn(() -> propose(seq, wish));";
@@ -60,7 +60,7 @@ class SecondRunTest {
   }
 
   @Test
-  void orderOfEnumsInAConcurrentMapIsAnotherInTheSecondRun() {
+  void orderOfEnumsInAConcurrentMapDiffersInTheSecondRun() {
     String peer =
         """
         env.spawn(() -> {
@@ -80,7 +80,7 @@ class SecondRunTest {
   }
 
   @Test
-  void peerThatDependsOnItsSeedAloneIsTheSameAgain() {
+  void peerThatDependsOnlyOnItsSeedIsDeterministic() {
     LessonResult result = play(GoodPeer.solution());
     assertThat(result.passed()).isTrue();
     assertThat(result.runs().get(0).advice()).isEmpty();
@@ -97,7 +97,7 @@ class SecondRunTest {
   }
 
   @Test
-  void failedRunKeepsItsOwnFindingBehindTheCause() {
+  void nondeterminismIsListedBeforeTheOriginalViolation() {
     SeedRun run =
         play(GoodPeer.but(
                 "slot(seq).chosen = v;", "slot(seq).chosen = v + \"!\" + new Object().hashCode();"))
@@ -111,7 +111,7 @@ class SecondRunTest {
   }
 
   @Test
-  void failedRunThatIsTheSameAgainStaysAsItIs() {
+  void reproducibleFailureIsReportedUnchanged() {
     Solution flawed = GoodPeer.but("slot(seq).chosen = v;", "slot(seq).chosen = v + \"!\";");
     SeedRun once = new LessonRunner(flawed, pool).run(OneStart.LESSON, 1);
     SeedRun shown = play(flawed).firstFailure().orElseThrow();

@@ -26,7 +26,7 @@ import paxoslab.trace.Choice;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceHash;
 
-/** A lesson's failing run, made short. */
+/** Tests the shrinking of failing runs. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ShortRunTest {
@@ -82,20 +82,20 @@ class ShortRunTest {
   }
 
   @Test
-  void aBrokenPromiseIsShownByAHandfulOfMessages() {
+  void brokenPromiseShrinksToAFewMessages() {
     SeedRun failing = failing(lesson("noise"));
     ShrinkResult shrunk = runner.shrink(lesson("noise"), failing);
     assertThat(failing.events()).isGreaterThan(200);
     assertThat(shrunk.trace().findings().get(0).rule())
         .isEqualTo(failing.failure().orElseThrow().rule())
         .isEqualTo("promise-kept");
-    // Three acceptors of five promise the one rival, and one of them the other: at most this.
+    // At most three of five acceptors promise one proposer, and one of them the other.
     assertThat(shrunk.steps()).isLessThanOrEqualTo(2 + 6 + 4);
     assertThat(shrunk.complete()).isTrue();
   }
 
   @Test
-  void theShortRunCanBePlayedAgain() {
+  void shrunkRunCanBeReplayed() {
     ShrinkResult shrunk = runner.shrink(lesson("noise"), failing(lesson("noise")));
     Trace again = runner.replay(lesson("noise"), shrunk.trace()).trace();
     assertThat(TraceHash.of(again)).isEqualTo(TraceHash.of(shrunk.trace()));
@@ -103,7 +103,7 @@ class ShortRunTest {
   }
 
   @Test
-  void whatALessonExpectsIsVoidWhereStepsWereLeftOut() {
+  void expectationsAreIgnoredWhenStepsAreOmitted() {
     Solution good = GoodPeer.solution();
     ShrinkResult shrunk = runner.shrink(lesson("noise"), failing(lesson("noise")));
     SeedRun again = new LessonRunner(good, pool).replay(lesson("noise"), shrunk.trace());
@@ -111,7 +111,7 @@ class ShortRunTest {
   }
 
   @Test
-  void aBoundIsShownByAllStepsAndFewFaults() {
+  void shrinkingAMissedBoundRemovesFaultsButNoSteps() {
     LessonRunner good = new LessonRunner(GoodPeer.solution(), pool);
     SeedRun failing =
         good.run(lesson("budget"), RunOptions.defaults()).firstFailure().orElseThrow();
@@ -124,7 +124,7 @@ class ShortRunTest {
   }
 
   @Test
-  void onlyTheFirstOfEachMistakeIsShortenedAndOneThatShowsItMuchSooner() {
+  void sameBugIsShrunkAgainOnlyForAMuchShorterRun() {
     Shortener shortener = new Shortener();
     LessonResult result = runner.run(lesson("noise"), RunOptions.defaults());
     assertThat(shortener.shorten(runner, result).shortest()).isNotNull();

@@ -196,7 +196,7 @@ class ShortcutsTest {
   }
 
   @Test
-  void loopThatEndsIsNotTakenForTheEndlessOneOfAnotherLine() {
+  void finiteLoopIsNotMistakenForAnEndlessLoopOnAnotherLine() {
     LessonRunner runner =
         runner(
             """

@@ -37,7 +37,7 @@ class TruncatedTraceTest {
 
   /** Otherwise a student would be asked about loops. */
   @Test
-  void itsFindingStillKnowsTheCause() {
+  void violationOfATruncatedRunKeepsItsCause() {
     String code =
         "public void start(int seq, Object value) { throw new OutOfMemoryError(\"as if\"); }";
     try (CarrierPool pool = new CarrierPool()) {
@@ -49,7 +49,7 @@ class TruncatedTraceTest {
   }
 
   @Test
-  void cutKeepsItsLastStepWholeAndMarksARequestLikeTheFindingsOwn() {
+  void truncationEndsBetweenStepsAndMovesTheViolationToASimilarRequest() {
     TraceBuilder run = TraceBuilder.peers(4);
     while (run.last() < 10_200) {
       run.tick(0).sendPrepare(0, 1, 4);

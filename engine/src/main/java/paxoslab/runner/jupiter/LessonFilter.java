@@ -22,7 +22,7 @@ import paxoslab.solution.SolutionException;
  */
 public final class LessonFilter implements PostDiscoveryFilter {
   /** Runs the graded tests and those of {@code lessons/src}, and applies the selection itself. */
-  private static final String COURSE = "paxoslab.cli.CourseLessons";
+  private static final String COURSE_LESSONS_CLASS = "paxoslab.cli.CourseLessons";
 
   private final List<String> wanted = wanted();
   private @Nullable List<String> ownIds;
@@ -37,21 +37,26 @@ public final class LessonFilter implements PostDiscoveryFilter {
   @Override
   public FilterResult apply(TestDescriptor test) {
     if (!(test.getSource().orElse(null) instanceof MethodSource source)
-        || source.getClassName().equals(COURSE)) {
+        || source.getClassName().equals(COURSE_LESSONS_CLASS)) {
       return FilterResult.included("not a single test");
     }
     Method method = source.getJavaMethod();
-    if (method.isAnnotationPresent(Lesson.class) && hasCourse(test) && isRunByCourse(method)) {
+    if (method.isAnnotationPresent(Lesson.class)
+        && isCourseClassSelected(test)
+        && isRunByCourse(method)) {
       return FilterResult.excluded("CourseLessons runs it");
     }
     return FilterResult.includedIf(wanted.isEmpty() || isWanted(method));
   }
 
-  private static boolean hasCourse(TestDescriptor test) {
+  private static boolean isCourseClassSelected(TestDescriptor test) {
     return test.getAncestors().stream()
         .flatMap(ancestor -> ancestor.getChildren().stream())
         .flatMap(other -> other.getSource().stream())
-        .anyMatch(other -> other instanceof ClassSource type && type.getClassName().equals(COURSE));
+        .anyMatch(
+            other ->
+                other instanceof ClassSource type
+                    && type.getClassName().equals(COURSE_LESSONS_CLASS));
   }
 
   private boolean isRunByCourse(Method method) {
@@ -72,9 +77,9 @@ public final class LessonFilter implements PostDiscoveryFilter {
     if (!method.isAnnotationPresent(Lesson.class)) {
       return false;
     }
-    List<LessonMethod> neighbours = LessonMethod.in(List.of(method.getDeclaringClass()));
+    List<LessonMethod> testsOfClass = LessonMethod.in(List.of(method.getDeclaringClass()));
     return wanted.stream()
-        .flatMap(name -> LessonMethod.named(name, neighbours).stream())
+        .flatMap(name -> LessonMethod.named(name, testsOfClass).stream())
         .anyMatch(lesson -> lesson.method().equals(method));
   }
 }
