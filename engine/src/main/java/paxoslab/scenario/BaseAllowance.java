@@ -6,17 +6,18 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Counts the events that replication costs in a lab on a base, so that they don't count against the
- * student's limits. The provided code and the base need about a hundred events for each command.
+ * Counts the events that are exempt from a run's limits because replication caused them. Some labs
+ * replicate their servers with the consensus protocol of another lab, their <em>base</em>, which
+ * takes about a hundred events for each command.
  *
- * <p>A trace doesn't say whose code set a timer, and the base may be the student's own and flood
- * the run. So this excuses the events within a group only up to a rate, which is well above what
- * groups need when they decide entries without a pause.
+ * <p>Events within a replica group are exempt only up to a rate, because a trace doesn't say whose
+ * code set a timer, and a student's own base may flood the run. The rate is well above what a group
+ * needs when it decides entries continuously.
  */
 final class BaseAllowance {
   static final int EVENTS_PER_SERVER_SECOND = 2_000;
 
-  /** The most events of one run, which must all fit into memory. */
+  /** The most exempt events in one run, because all events must fit into memory. */
   static final int MAX_EVENTS = 1_000_000;
 
   private static final long SECOND_MICROS = 1_000_000;
@@ -24,10 +25,10 @@ final class BaseAllowance {
   /** By node: its group, or NONE. */
   private final int[] groupOf;
 
-  private final long perSecond;
-  private long second;
-  private int inSecond;
-  private int excused;
+  private final long maxPerSecond;
+  private long currentSecond;
+  private int exemptThisSecond;
+  private int exemptEvents;
 
   BaseAllowance(Header header) {
     List<Header.Group> groups = header.groups();
@@ -40,34 +41,34 @@ final class BaseAllowance {
         servers++;
       }
     }
-    perSecond = servers * EVENTS_PER_SERVER_SECOND;
+    maxPerSecond = servers * EVENTS_PER_SERVER_SECOND;
   }
 
-  /** The excused events so far. */
+  /** The number of exempt events so far. */
   int excused() {
-    return excused;
+    return exemptEvents;
   }
 
   void on(TraceEvent event) {
-    if (event.t() / SECOND_MICROS > second) {
-      second = event.t() / SECOND_MICROS;
-      inSecond = 0;
+    if (event.t() / SECOND_MICROS > currentSecond) {
+      currentSecond = event.t() / SECOND_MICROS;
+      exemptThisSecond = 0;
     }
-    if (inSecond < perSecond && excused < MAX_EVENTS && isWithinGroup(event)) {
-      inSecond++;
-      excused++;
+    if (exemptThisSecond < maxPerSecond && exemptEvents < MAX_EVENTS && isWithinGroup(event)) {
+      exemptThisSecond++;
+      exemptEvents++;
     }
   }
 
   private boolean isWithinGroup(TraceEvent event) {
     if (event instanceof TraceEvent.Send send) {
-      return together(send.from(), send.to());
+      return inSameGroup(send.from(), send.to());
     } else if (event instanceof TraceEvent.Deliver arrival) {
-      return together(arrival.from(), arrival.to());
+      return inSameGroup(arrival.from(), arrival.to());
     } else if (event instanceof TraceEvent.Reply reply) {
-      return together(reply.from(), reply.to());
+      return inSameGroup(reply.from(), reply.to());
     } else if (event instanceof TraceEvent.DeliverReply arrival) {
-      return together(arrival.from(), arrival.to());
+      return inSameGroup(arrival.from(), arrival.to());
     } else if (event instanceof TraceEvent.Log) {
       return false; // No limit on events counts output.
     }
@@ -75,7 +76,7 @@ final class BaseAllowance {
     return event.peer() == TraceEvent.NONE || groupOf[event.peer()] != TraceEvent.NONE;
   }
 
-  private boolean together(int node, int other) {
+  private boolean inSameGroup(int node, int other) {
     return groupOf[node] != TraceEvent.NONE && groupOf[node] == groupOf[other];
   }
 }

@@ -23,32 +23,39 @@ import paxoslab.trace.VirtualTime;
 /**
  * Runs the simulation until a condition holds, and fails the test if that takes too long.
  *
+ * <p>On a lossy network, even correct code can miss any time limit. So the wait then continues on a
+ * reliable network, and only warns if the condition is met there.
+ *
  * @param partial true if steps of the test are omitted, so the condition need not hold
- * @param untried true if a timeout may be caused by a bug in the test itself
- * @param lossy the channel, if it is {@linkplain paxoslab.junit.LessonNetwork#lossyChannel lossy};
- *     else null
+ * @param testMayBeWrong true if a timeout may be caused by a bug in the test itself
+ * @param lossyChannel the channel, if it is {@linkplain paxoslab.junit.LessonNetwork#lossyChannel
+ *     lossy}; else null
  */
 record BoundedWait(
-    World world, Supervisor supervisor, boolean partial, boolean untried, @Nullable Channel lossy) {
-  /** The limit of one wait: far beyond what a decision takes, and reached within seconds. */
+    World world,
+    Supervisor supervisor,
+    boolean partial,
+    boolean testMayBeWrong,
+    @Nullable Channel lossyChannel) {
+  /** The most events in one wait. A decision takes far fewer, and they run within seconds. */
   private static final int MAX_EVENTS = 200_000;
 
   void until(WaitCondition awaited, Duration bound, String rule) {
-    long began = world.now();
-    int first = world.nextEvent();
+    long startTime = world.now();
+    int firstEvent = world.nextEvent();
     long loadBefore = run(awaited, bound);
-    if (lossy != null && !awaited.getAsBoolean()) {
-      Finding slow = slow(awaited, waited(awaited, began), rule);
+    if (lossyChannel != null && !awaited.getAsBoolean()) {
+      Finding warning = slowProgressWarning(awaited, waited(awaited, startTime), rule);
       world.channel(Channel.reliable());
       loadBefore = run(awaited, Collections.min(List.of(bound, Bounds.USUAL.decide())));
-      world.channel(lossy);
+      world.channel(lossyChannel);
       if (awaited.getAsBoolean()) {
-        supervisor.findings().add(slow);
+        supervisor.findings().add(warning);
       }
     }
     if (!awaited.getAsBoolean() && !partial) {
-      boolean busy = supervisor.load() - loadBefore > MAX_EVENTS;
-      if (untried && reachNoMajority(supervisor.events(), first, world.peers())) {
+      boolean tooManyEvents = supervisor.load() - loadBefore > MAX_EVENTS;
+      if (testMayBeWrong && noPeerReachedMajority(supervisor.events(), firstEvent, world.peers())) {
         throw new LessonFailed(
             supervisor.finding(
                 Rules.LESSON.id(),
@@ -56,36 +63,35 @@ record BoundedWait(
                     + ", but no node's messages reached a majority while the test waited: heal the"
                     + " network first, or wait for less"));
       }
-      supervisor.missed(rule, waited(awaited, began), awaited, first, busy);
+      supervisor.missed(rule, waited(awaited, startTime), awaited, firstEvent, tooManyEvents);
     }
   }
 
-  private Duration waited(WaitCondition awaited, long began) {
-    return Duration.ofMillis((world.now() - Math.max(began, awaited.since())) / 1_000);
+  private Duration waited(WaitCondition awaited, long startTime) {
+    return Duration.ofMillis((world.now() - Math.max(startTime, awaited.since())) / 1_000);
   }
 
   /**
-   * Runs until the condition holds, its oldest pending part has exceeded the bound, or there have
-   * been too many events.
+   * Runs until the condition holds, the bound expires, or there have been too many events. The
+   * bound starts over whenever {@link WaitCondition#since} advances.
    *
-   * @return the load at which it began
+   * @return the {@linkplain Supervisor#load number of counted events} before the wait
    */
   private long run(WaitCondition awaited, Duration bound) {
-    long began = world.now();
+    long startTime = world.now();
     long loadBefore = supervisor.load();
-    BooleanSupplier over =
+    BooleanSupplier shouldStop =
         () -> awaited.getAsBoolean() || supervisor.load() - loadBefore > MAX_EVENTS;
-    long from = began;
+    long boundStart = startTime;
     do {
-      world.runUntil(over, from + MICROSECONDS.convert(bound) - world.now());
+      world.runUntil(shouldStop, boundStart + MICROSECONDS.convert(bound) - world.now());
       supervisor.check();
-      from = Math.max(began, awaited.since());
-    } while (!over.getAsBoolean() && world.now() < from + MICROSECONDS.convert(bound));
+      boundStart = Math.max(startTime, awaited.since());
+    } while (!shouldStop.getAsBoolean() && world.now() < boundStart + MICROSECONDS.convert(bound));
     return loadBefore;
   }
 
-  private Finding slow(WaitCondition awaited, Duration waited, String rule) {
-
+  private Finding slowProgressWarning(WaitCondition awaited, Duration waited, String rule) {
     String text =
         "%s after %s on a lossy network.%s The wait ended once the network was reliable."
             .formatted(
@@ -110,21 +116,21 @@ record BoundedWait(
    *
    * @param from the first event to look at
    */
-  private static boolean reachNoMajority(List<TraceEvent> events, int from, int peers) {
-    Map<Integer, BitSet> asked = new HashMap<>();
-    Map<Integer, BitSet> reached = new HashMap<>();
+  private static boolean noPeerReachedMajority(List<TraceEvent> events, int from, int peers) {
+    Map<Integer, BitSet> recipients = new HashMap<>();
+    Map<Integer, BitSet> responders = new HashMap<>();
     for (TraceEvent event : events.subList(from, events.size())) {
       if (event instanceof TraceEvent.Send send) {
-        asked.computeIfAbsent(send.from(), peer -> new BitSet()).set(send.to());
+        recipients.computeIfAbsent(send.from(), peer -> new BitSet()).set(send.to());
       } else if (event instanceof TraceEvent.DeliverReply reply) {
-        reached.computeIfAbsent(reply.to(), peer -> new BitSet()).set(reply.from());
+        responders.computeIfAbsent(reply.to(), peer -> new BitSet()).set(reply.from());
       }
     }
-    return asked.values().stream().anyMatch(others -> 2 * others.cardinality() > peers)
-        && asked.keySet().stream()
+    return recipients.values().stream().anyMatch(others -> 2 * others.cardinality() > peers)
+        && recipients.keySet().stream()
             .allMatch(
                 peer -> {
-                  BitSet group = reached.getOrDefault(peer, new BitSet());
+                  BitSet group = responders.getOrDefault(peer, new BitSet());
                   group.set(peer);
                   return 2 * group.cardinality() <= peers;
                 });

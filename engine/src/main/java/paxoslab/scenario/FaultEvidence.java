@@ -15,16 +15,16 @@ final class FaultEvidence {
   static List<Integer> of(PeerFault fault, Header header, List<TraceEvent> events) {
     Optional<? extends TraceEvent> shown =
         fault.fault().rule().equals(Rules.VALUES_RELEASED.id())
-            ? lastMin(fault.peer(), header, events)
-            : latest(fault, new RunIndex(events));
+            ? lastMinResult(fault.peer(), header, events)
+            : eventOfFault(fault, new RunIndex(events));
     return shown.stream().map(TraceEvent::id).toList();
   }
 
   /**
-   * A test searches the memory between events, so the latest event has no part in what it finds. A
-   * peer must release values when its min() rises; a store's server has no such event.
+   * The peer's last result of {@code min()}, which obliged it to release old values. The run's
+   * latest event would be unrelated to a leak. Empty for a store's server, which has no such event.
    */
-  private static Optional<TraceEvent.Result> lastMin(
+  private static Optional<TraceEvent.Result> lastMinResult(
       int peer, Header header, List<TraceEvent> events) {
     return RunIndex.all(events, TraceEvent.Result.class)
         .filter(min -> min.peer() == peer && min.op().equals("min"))
@@ -33,10 +33,10 @@ final class FaultEvidence {
   }
 
   /**
-   * The latest event, unless that is only what the network did to a message of the failing
-   * {@linkplain paxoslab.host.Host turn}.
+   * The event at which the fault happened. If that is the loss or duplication of a message that the
+   * failing peer sent, returns the event that made the peer send it.
    */
-  private static Optional<TraceEvent> latest(PeerFault fault, RunIndex run) {
+  private static Optional<TraceEvent> eventOfFault(PeerFault fault, RunIndex run) {
     return run.event(fault.at())
         .flatMap(
             last ->

@@ -14,42 +14,44 @@ public final class FirstUndecided implements WaitCondition {
   private final World world;
   private final List<TraceEvent> events;
   private final int end;
-  private final int peers;
-  private int at;
+  private final int requiredPeers;
+  private int firstUndecided;
 
-  public FirstUndecided(World world, List<TraceEvent> events, int from, int end, int peers) {
+  public FirstUndecided(
+      World world, List<TraceEvent> events, int from, int end, int requiredPeers) {
     this.world = world;
     this.events = events;
-    this.at = from;
+    this.firstUndecided = from;
     this.end = end;
-    this.peers = peers;
+    this.requiredPeers = requiredPeers;
   }
 
   @Override
   public boolean getAsBoolean() {
-    while (at < end && world.knowledge().chosenCount(at) >= peers) {
-      at++;
+    while (firstUndecided < end && world.knowledge().chosenCount(firstUndecided) >= requiredPeers) {
+      firstUndecided++;
     }
-    return at == end;
+    return firstUndecided == end;
   }
 
   @Override
   public String missing() {
-    int decided = world.knowledge().chosenCount(at);
-    if (decided >= peers) {
-      return "instance %d is decided, but a peer still proposes in it".formatted(at);
+    int decided = world.knowledge().chosenCount(firstUndecided);
+    if (decided >= requiredPeers) {
+      return "instance %d is decided, but a peer still proposes in it".formatted(firstUndecided);
     }
     // A peer that has crashed, or has forgotten the instance, no longer counts.
-    boolean known =
+    boolean wasEverChosen =
         RunIndex.all(events, TraceEvent.Result.class)
-            .anyMatch(status -> status.seq() == at && status.fate() == Fate.CHOSEN);
-    return !known
-        ? "no peer has reported instance %d as CHOSEN".formatted(at)
-        : "instance %d is decided at only %d of the %d peers needed".formatted(at, decided, peers);
+            .anyMatch(status -> status.seq() == firstUndecided && status.fate() == Fate.CHOSEN);
+    return !wasEverChosen
+        ? "no peer has reported instance %d as CHOSEN".formatted(firstUndecided)
+        : "instance %d is decided at only %d of the %d peers needed"
+            .formatted(firstUndecided, decided, requiredPeers);
   }
 
   @Override
   public int instance() {
-    return at;
+    return firstUndecided;
   }
 }

@@ -16,20 +16,20 @@ import paxoslab.trace.TraceEvent.Reply;
  * passes only a boolean to {@code expect}, so the methods that read the run record the event here.
  */
 public final class LastRead {
-  /** A test waits for a scripted request until its timeout, and then perhaps a little longer. */
-  private static final long EXCHANGE_MICROS = 2 * Header.RPC_TIMEOUT_MICROS;
+  /** A request that a scripted node sent longer ago than this is no longer used as evidence. */
+  private static final long MAX_EXCHANGE_MICROS = 2 * Header.RPC_TIMEOUT_MICROS;
 
   private final List<TraceEvent> events;
   private final RunIndex index;
 
-  /** Searched only on failure, because tests poll. */
-  private Predicate<TraceEvent> read = any -> false;
+  /** Identifies the event. It is looked up only after a failure, because tests read very often. */
+  private Predicate<TraceEvent> matchesReadEvent = any -> false;
 
-  /** The number of events at the read, which says nothing about later ones. */
-  private int readAt;
+  /** The run's length at the read. The read is outdated once the run has more events. */
+  private int eventCountAtRead;
 
-  /** The first event of a scripted exchange, if that came after the last read; else NONE. */
-  private int exchange = TraceEvent.NONE;
+  /** The id of the request that a scripted node has sent since the last read, or NONE. */
+  private int scriptedRequest = TraceEvent.NONE;
 
   LastRead(List<TraceEvent> events) {
     this.events = events;
@@ -38,9 +38,9 @@ public final class LastRead {
 
   /** Records that the test has read the latest matching event. */
   public void is(Predicate<TraceEvent> matches) {
-    read = matches;
-    readAt = events.size();
-    exchange = TraceEvent.NONE;
+    matchesReadEvent = matches;
+    eventCountAtRead = events.size();
+    scriptedRequest = TraceEvent.NONE;
   }
 
   /** Records that the test has read something other than an event, or has found nothing. */
@@ -48,10 +48,10 @@ public final class LastRead {
     is(any -> false);
   }
 
-  /** A scripted node is about to send a request, and the test will look at its outcome. */
+  /** Records that a scripted node is about to send a request, whose outcome the test will check. */
   public void isNextExchange() {
     isNothing();
-    exchange = events.size();
+    scriptedRequest = events.size();
   }
 
   /** Adds the event last read and its line to a failed expectation, if student code caused it. */
@@ -59,16 +59,19 @@ public final class LastRead {
     if (failed.kind() != Finding.Kind.EXPECTATION || !failed.evidence().isEmpty()) {
       return failed;
     }
-    return (exchange == TraceEvent.NONE ? latest() : outcome(world.now()))
+    return (scriptedRequest == TraceEvent.NONE ? findReadEvent() : findExchangeOutcome(world.now()))
         .map(event -> index.reply(event).map(TraceEvent.class::cast).orElse(event))
         .filter(event -> !world.isPlayed(event.peer()))
         .map(event -> failed.at(event.id(), event.peer()).shownBy(List.of(event.id()), event.at()))
         .orElse(failed);
   }
 
-  private Optional<TraceEvent> latest() {
-    for (int i = readAt == events.size() ? readAt - 1 : -1; i >= 0; i--) {
-      if (read.test(events.get(i))) {
+  private Optional<TraceEvent> findReadEvent() {
+    if (eventCountAtRead != events.size()) {
+      return Optional.empty();
+    }
+    for (int i = eventCountAtRead - 1; i >= 0; i--) {
+      if (matchesReadEvent.test(events.get(i))) {
         return Optional.of(events.get(i));
       }
     }
@@ -76,13 +79,14 @@ public final class LastRead {
   }
 
   /** The reply to the scripted request; without one, the request's arrival. */
-  private Optional<TraceEvent> outcome(long now) {
-    if (exchange >= events.size()
-        || !(events.get(exchange) instanceof TraceEvent.Send request)
-        || now - request.t() > EXCHANGE_MICROS) {
+  private Optional<TraceEvent> findExchangeOutcome(long now) {
+    if (scriptedRequest >= events.size()
+        || !(events.get(scriptedRequest) instanceof TraceEvent.Send request)
+        || now - request.t() > MAX_EXCHANGE_MICROS) {
       return Optional.empty();
     }
-    Optional<TraceEvent> reply = index.about(request, Reply.class).findFirst().map(it -> it);
+    Optional<TraceEvent> reply =
+        index.about(request, Reply.class).findFirst().map(TraceEvent.class::cast);
     return reply.or(() -> index.about(request, Deliver.class).findFirst());
   }
 }

@@ -1,8 +1,8 @@
 package paxoslab.scenario;
 
 /**
- * Ends a run without the checks that judge a whole run: it has become longer than the run that it
- * should shorten, or it is a live run that the user may continue.
+ * Ends a run without its final checks. It is thrown when a shrinking attempt has become longer than
+ * the original run, and when a live run pauses so that the user can continue it.
  */
 public final class RunAbandoned extends RuntimeException {
   public RunAbandoned() {

@@ -18,7 +18,7 @@ import paxoslab.sim.Choices;
 final class Script {
   private final Choices choices;
   private final Map<String, Integer> counts = new HashMap<>();
-  private final List<String> taken = new ArrayList<>();
+  private final List<String> omitKeys = new ArrayList<>();
 
   /** By kind: the keys of the parts so far, and whether each is skipped. */
   private final Map<Part, Map<String, Boolean>> parts = new EnumMap<>(Part.class);
@@ -30,16 +30,16 @@ final class Script {
   }
 
   /**
-   * True unless this run leaves the step out.
+   * Numbers the next step, and returns true unless this run omits it.
    *
-   * @param what the step, such as {@code start/0/1}; equal steps are numbered
+   * @param stepName the step, such as {@code start/0/1}; equal steps are numbered
    */
-  boolean takes(String what) {
-    String step = what + '/' + next(what);
+  boolean takes(String stepName) {
+    String step = stepName + '/' + next(stepName);
     if (skipping || choices.omits(step)) {
       return false;
     }
-    taken.add(Choices.OMIT + '/' + step);
+    omitKeys.add(Choices.OMIT + '/' + step);
     return true;
   }
 
@@ -48,10 +48,12 @@ final class Script {
     return counts.merge(name, 1, Integer::sum) - 1;
   }
 
-  /** See {@link ScriptPlayer#part(Part, Object, Runnable)}. */
+  /**
+   * Runs the body of a part of a randomized test, and omits all its steps if the part is skipped.
+   */
   void part(Part kind, Object name, Runnable body) {
-    boolean outer = skipping;
-    if (!outer) {
+    boolean wasSkipping = skipping;
+    if (!wasSkipping) {
       String key = Choices.SKIP + '/' + kind.name().toLowerCase(Locale.ROOT) + '/' + name;
       skipping =
           parts
@@ -61,7 +63,7 @@ final class Script {
     try {
       body.run();
     } finally {
-      skipping = outer;
+      skipping = wasSkipping;
     }
   }
 
@@ -69,11 +71,13 @@ final class Script {
     return skipping;
   }
 
-  /** See {@link ScriptPlayer#parts}. */
+  /**
+   * The keys of the choices that would skip the parts executed so far, in one list for each kind.
+   */
   List<List<String>> parts() {
     return parts.values().stream()
         .map(ofKind -> ofKind.entrySet().stream().filter(part -> !part.getValue()))
-        .map(taken -> taken.map(Map.Entry::getKey).toList())
+        .map(executed -> executed.map(Map.Entry::getKey).toList())
         .toList();
   }
 
@@ -82,8 +86,8 @@ final class Script {
     return choices.isPartial();
   }
 
-  /** The choices that would have left out the steps taken so far. */
+  /** The keys of the choices that would omit the steps executed so far. */
   List<String> taken() {
-    return List.copyOf(taken);
+    return List.copyOf(omitKeys);
   }
 }

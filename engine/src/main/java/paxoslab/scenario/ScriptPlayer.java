@@ -10,10 +10,12 @@ import paxoslab.sim.World;
 import paxoslab.wire.Encoder;
 
 /**
- * Executes the steps of a test that its {@link Script} doesn't omit.
+ * Executes the steps of a test, such as starting a proposal, partitioning the network or waiting,
+ * and checks for violations after each. When a failing run is shrunk, the {@link Script} omits some
+ * steps, or whole groups of steps, which are called parts.
  *
- * <p>Calls of {@code start} are deferred until the next step, so that consecutive calls share one
- * run of the stage. Tests can't observe this, because every query or change executes the deferred
+ * <p>Calls of {@code start} are deferred until the next step, because executing them together saves
+ * thread switches. Tests can't observe this, because every query or change executes the deferred
  * calls first.
  */
 public final class ScriptPlayer {
@@ -26,14 +28,14 @@ public final class ScriptPlayer {
     OPERATION
   }
 
-  /** Bounds the cost of a long fault, far below a run's limit on events. */
-  private static final int EVENTS_OF_LONG_FAULT = 40_000;
+  /** The most events during {@link #runUpTo}, which is far below a run's limit on events. */
+  private static final int MAX_LONG_WAIT_EVENTS = 40_000;
 
   private final World world;
   private final Supervisor supervisor;
   private final Script script;
   private final Bounds bounds;
-  private final boolean untried;
+  private final boolean testMayBeWrong;
 
   /** True if there are deferred calls of {@code start}. */
   private boolean hasDeferredStarts;
@@ -43,20 +45,20 @@ public final class ScriptPlayer {
 
   private boolean randomized;
 
-  /** The network's channel if it has random faults that a wait may end; else null. */
-  private @Nullable Channel lossy;
+  /** The network's channel if it was set by {@link #setLossyChannel}; else null. */
+  private @Nullable Channel lossyChannel;
 
   /**
    * Creates the executor for one run.
    *
-   * @param untried true if a timeout may be caused by a bug in the test itself
+   * @param testMayBeWrong true if a timeout may be caused by a bug in the test itself
    */
-  public ScriptPlayer(World world, Supervisor supervisor, Bounds bounds, boolean untried) {
+  public ScriptPlayer(World world, Supervisor supervisor, Bounds bounds, boolean testMayBeWrong) {
     this.world = world;
     this.supervisor = supervisor;
     this.script = new Script(world.choices());
     this.bounds = bounds;
-    this.untried = untried;
+    this.testMayBeWrong = testMayBeWrong;
   }
 
   /** The test's limits. */
@@ -65,8 +67,8 @@ public final class ScriptPlayer {
   }
 
   /** True unless this run leaves the step out; the caller then executes it. */
-  public boolean takes(String what) {
-    return script.takes(what);
+  public boolean takes(String stepName) {
+    return script.takes(stepName);
   }
 
   /** True if steps are left out: then the test expects only that no rule is violated. */
@@ -83,7 +85,7 @@ public final class ScriptPlayer {
     return randomized;
   }
 
-  /** The choices that would have left out the steps taken so far. */
+  /** The keys of the choices that would omit the steps executed so far. */
   public List<String> taken() {
     return script.taken();
   }
@@ -108,18 +110,29 @@ public final class ScriptPlayer {
     return script.isSkipping();
   }
 
-  /** The choices that would have skipped the parts run so far: one list for each kind. */
+  /**
+   * The keys of the choices that would skip the parts executed so far, in one list for each kind.
+   */
   public List<List<String>> parts() {
     return script.parts();
   }
 
-  /** Sets the network's channel; a wait that reaches its limit replaces a lossy one. */
+  /** Sets how the network treats messages. A wait that reaches its limit fails the test. */
+  public void setChannel(Channel channel) {
+    channel(channel, /* isLossy= */ false);
+  }
+
+  /** Sets a channel with random faults. A wait that reaches its limit continues without them. */
+  public void setLossyChannel(Channel channel) {
+    channel(channel, /* isLossy= */ true);
+  }
+
   public void channel(Channel channel, boolean isLossy) {
     step(
         "channel",
         () -> {
           world.channel(channel);
-          lossy = isLossy ? channel : null;
+          lossyChannel = isLossy ? channel : null;
         });
   }
 
@@ -127,7 +140,8 @@ public final class ScriptPlayer {
   public void await(WaitCondition awaited, Duration bound, String rule) {
     catchUp();
     if (script.takes("await")) {
-      new BoundedWait(world, supervisor, script.isPartial(), untried && !randomized, lossy)
+      new BoundedWait(
+              world, supervisor, script.isPartial(), testMayBeWrong && !randomized, lossyChannel)
           .until(awaited, bound, rule);
     }
   }
@@ -137,11 +151,12 @@ public final class ScriptPlayer {
     step(
         "run",
         () -> {
-          int limit = world.length() + EVENTS_OF_LONG_FAULT;
+          int limit = world.length() + MAX_LONG_WAIT_EVENTS;
           world.runUntil(() -> world.length() > limit, MICROSECONDS.convert(time));
         });
   }
 
+  /** Makes a peer propose a value for instance {@code seq}, unless this run omits that step. */
   public void start(int peer, int seq, Object value) {
     // A scripted peer proposes its value regardless of the steps that shrinking omits.
     if (world.isPlayed(peer) || script.takes("start/" + peer + '/' + seq)) {
@@ -158,9 +173,10 @@ public final class ScriptPlayer {
     startsImmediately = true;
   }
 
-  public void step(String what, Runnable action) {
+  /** Executes an action as a step with this name, unless this run omits it. */
+  public void step(String stepName, Runnable action) {
     catchUp();
-    if (script.takes(what)) {
+    if (script.takes(stepName)) {
       always(action);
     }
   }
@@ -172,6 +188,7 @@ public final class ScriptPlayer {
     supervisor.check();
   }
 
+  /** Executes the deferred calls of {@code start}. */
   public void catchUp() {
     if (hasDeferredStarts) {
       hasDeferredStarts = false;

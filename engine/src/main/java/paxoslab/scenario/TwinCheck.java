@@ -18,8 +18,18 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
-/** Has the servers' hosts check {@code save} and {@code restore} with twin state machines. */
+/**
+ * Checks that the snapshots of a server's state machine hold its whole state. The server's host
+ * replays the server's commands on new instances of the machine, called <em>twins</em>, and
+ * transfers the state between them with {@code save} and {@code restore}. The twins must then
+ * behave alike. This class requests that comparison, and converts its result to a violation or a
+ * warning.
+ */
 public record TwinCheck(World world, Supervisor supervisor) {
+  private static final Stimulus COMPARE_ALWAYS = new Stimulus.CompareTwins(/* ifRestored= */ false);
+  private static final Stimulus COMPARE_IF_RESTORED =
+      new Stimulus.CompareTwins(/* ifRestored= */ true);
+
   private static final RuleEntry UNCHECKED =
       RuleEntry.ofLab(
           Severity.ADVICE,
@@ -32,24 +42,25 @@ public record TwinCheck(World world, Supervisor supervisor) {
   /** The violation of the first of these servers whose twins differ. Warns if it can't check. */
   public Optional<Finding> violation(List<Integer> servers) {
     List<Finding> unchecked = new ArrayList<>();
-    boolean checked = false;
-    for (int server : live().stream().filter(servers::contains).toList()) {
-      Optional<Finding> found = ask(server, false);
+    boolean anyChecked = false;
+    for (int server : liveStudentServers().stream().filter(servers::contains).toList()) {
+      Optional<Finding> found = compareTwins(server, COMPARE_ALWAYS);
       if (found.filter(TwinCheck::isViolation).isPresent()) {
         return found;
       }
-      checked |= found.isEmpty();
+      anyChecked |= found.isEmpty();
       found.ifPresent(unchecked::add);
     }
-    // It is normal that some group gets no commands.
-    Optional<Finding> reason = unchecked.stream().filter(f -> is(Cause.NO_TWINS, f)).findFirst();
-    if (reason.isPresent() || !checked) {
-      warn(reason.or(() -> unchecked.stream().findFirst()));
+    // A server without commands is normal, so it causes a warning only if no server was checked.
+    Optional<Finding> reason =
+        unchecked.stream().filter(finding -> hasCause(Cause.NO_TWINS, finding)).findFirst();
+    if (reason.isPresent() || !anyChecked) {
+      warnUnchecked(reason.or(() -> unchecked.stream().findFirst()));
     }
     return Optional.empty();
   }
 
-  private void warn(Optional<Finding> reason) {
+  private void warnUnchecked(Optional<Finding> reason) {
     String text = reason.map(Finding::text).orElse("none of the servers is running.");
     supervisor
         .findings()
@@ -64,33 +75,37 @@ public record TwinCheck(World world, Supervisor supervisor) {
    * in correct code. So if its twins differ, that violation replaces the run's own.
    */
   public Finding causeOf(Finding failure) {
-    if (supervisor.header().groups().isEmpty() || world.fault() != null || !mayFollow(failure)) {
+    if (supervisor.header().groups().isEmpty()
+        || world.fault() != null
+        || !mayResultFromBadSnapshot(failure)) {
       return failure;
     }
-    // All servers run the same code, so the twins of any that has restored would differ.
-    int answered = answerer(failure);
-    List<Integer> servers = new ArrayList<>(live());
-    servers.sort(Comparator.comparing(server -> server != answered));
+    // All servers run the same code, so any may show the bug. Try the suspected one first.
+    int suspect = suspectedServer(failure);
+    List<Integer> servers = new ArrayList<>(liveStudentServers());
+    servers.sort(Comparator.comparing(server -> server != suspect));
     for (int server : servers) {
       Optional<Finding> found =
-          ask(server, true)
-              .filter(it -> it.rule().equals(LabRules.SAVE_RESTORE.id()) && isViolation(it));
+          compareTwins(server, COMPARE_IF_RESTORED)
+              .filter(
+                  finding ->
+                      finding.rule().equals(LabRules.SAVE_RESTORE.id()) && isViolation(finding));
       if (found.isPresent()) {
         supervisor.findings().removeIf(other -> other.severity() != Severity.ADVICE);
-        String then =
+        String consequence =
             "In this run %s restored a snapshot, which may be why the rule %s was violated"
                 .formatted(supervisor.name(server), failure.rule());
-        Finding twins = found.get();
-        return twins
-            .saying(twins.sentence().then(then).closed())
-            .shownBy(failure.evidence(), twins.where());
+        Finding snapshotViolation = found.get();
+        return snapshotViolation
+            .saying(snapshotViolation.sentence().then(consequence).closed())
+            .shownBy(failure.evidence(), snapshotViolation.where());
       }
     }
     return failure;
   }
 
   /** The server that a failure names; for a client's wrong result, the one that sent it. */
-  private int answerer(Finding failure) {
+  private int suspectedServer(Finding failure) {
     if (failure.peer() < world.peers()) {
       return failure.peer();
     }
@@ -106,21 +121,22 @@ public record TwinCheck(World world, Supervisor supervisor) {
   /**
    * False for the rules of Paxos and of the API, which no state machine can make a server break.
    */
-  private static boolean mayFollow(Finding failure) {
+  private static boolean mayResultFromBadSnapshot(Finding failure) {
     return failure.law() != null
         || Stream.of(LabRules.ONCE, LabRules.LINEARIZABLE, LabRules.PROGRESS, Rules.LESSON)
             .anyMatch(rule -> rule.id().equals(failure.rule()));
   }
 
-  private List<Integer> live() {
+  private List<Integer> liveStudentServers() {
     return IntStream.range(0, world.peers())
         .filter(server -> !world.isDead(server) && !world.isPlayed(server))
         .boxed()
         .toList();
   }
 
-  private Optional<Finding> ask(int server, boolean ifRestored) {
-    return world.ask(server, new Stimulus.CompareTwins(ifRestored)).stream()
+  /** Returns how the twins differ, or why they can't be compared; empty if there is no problem. */
+  private Optional<Finding> compareTwins(int server, Stimulus request) {
+    return world.ask(server, request).stream()
         .filter(Effect.Fault.class::isInstance)
         .map(Effect.Fault.class::cast)
         .findFirst()
@@ -133,10 +149,10 @@ public record TwinCheck(World world, Supervisor supervisor) {
   }
 
   private static boolean isViolation(Finding found) {
-    return !is(Cause.NO_COMMANDS, found) && !is(Cause.NO_TWINS, found);
+    return !hasCause(Cause.NO_COMMANDS, found) && !hasCause(Cause.NO_TWINS, found);
   }
 
-  private static boolean is(Cause cause, Finding found) {
+  private static boolean hasCause(Cause cause, Finding found) {
     return cause.id().equals(found.cause());
   }
 }

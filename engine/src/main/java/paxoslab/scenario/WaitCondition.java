@@ -9,8 +9,9 @@ public interface WaitCondition extends BooleanSupplier {
   String missing();
 
   /**
-   * The virtual time, in microseconds, from which the bound counts if that is later than the
-   * beginning of the wait.
+   * The virtual time, in microseconds, at which the oldest unmet part of the condition began, such
+   * as a pending operation. The time limit counts from then, or from the start of the wait if that
+   * is later.
    */
   default long since() {
     return 0;

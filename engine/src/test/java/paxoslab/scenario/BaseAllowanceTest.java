@@ -32,7 +32,7 @@ class BaseAllowanceTest {
   }
 
   @Test
-  void messagesAndTimersWithinAGroupAreExcused() {
+  void messagesAndTimersWithinAGroupAreExempt() {
     allowance.on(message(0, 0, 1));
     allowance.on(new TraceEvent.Timer(0, 0, 2, 0));
 
@@ -40,7 +40,7 @@ class BaseAllowanceTest {
   }
 
   @Test
-  void theServicesMessagesAndItsClientsTimersCount() {
+  void serviceMessagesAndClientTimersAreNotExempt() {
     allowance.on(message(0, 0, 2));
     allowance.on(message(0, CLIENT, 0));
     allowance.on(new TraceEvent.Timer(0, 0, CLIENT, 0));
