@@ -6,9 +6,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cause of a violation, where a run shows one. A report asks the rule's question, because a
- * question about the cause would assume a particular bug. Only a cause that is itself a requirement
- * has its own question.
+ * The diagnosed cause of a violation. The constants' names are stored in traces as {@linkplain #id
+ * ids}.
+ *
+ * <p>A report gives the student a question as a hint. That is normally the violated rule's
+ * question, because a question about the cause would assume a particular bug. Only a cause that is
+ * itself a requirement has its own question, in which <code>{p}</code> stands for the node's name.
  */
 public enum Cause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
@@ -101,16 +104,19 @@ public enum Cause {
   LONG_SLEEP(
       "How long can this sleep become, and how long does the test wait once the network works?"),
 
-  // Which requirement a client violated; the rules once and linearizable ask about servers.
+  // Which requirement a client violated. The questions of the violated rules are about servers.
   RENUMBERED("What does {p} change in its request when it retries, and what must stay the same?"),
   NUMBER_REUSED("Where does {p} assign opIds, and does every operation get a new one?"),
   NOBODY_ASKED("How can the servers learn of an operation for which {p} sends no request?"),
   MADE_UP("What does {p} do until a server acknowledges its operation?"),
 
-  // Why a twin can't be compared, and why max() is wrong.
+  // Why a state machine's save and restore could not be checked.
   NO_COMMANDS,
   NO_TWINS,
+
+  // Why max() is wrong.
   STATUS_COUNTED,
+
   // Which requirement of the API was violated, where one rule covers several.
   NULL_VALUE("Which variable was null? Should it have been set by then, or was it used too early?"),
   FORGOTTEN_VALUE("What may {p} still send for an instance below its min()?"),
@@ -168,9 +174,9 @@ public enum Cause {
    */
   public static String question(Optional<RuleEntry> rule, @Nullable String cause) {
     return Stream.of(values())
-        .filter(c -> c.id().equals(cause))
+        .filter(candidate -> candidate.id().equals(cause))
         .map(Cause::question)
-        .filter(own -> !own.isEmpty())
+        .filter(text -> !text.isEmpty())
         .findFirst()
         .or(() -> Optional.ofNullable(cause).flatMap(Rules::find).map(RuleEntry::question))
         .or(() -> rule.map(RuleEntry::question))

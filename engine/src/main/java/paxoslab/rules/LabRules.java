@@ -39,7 +39,9 @@ public final class LabRules {
           .asks(
               "Which server does the client ask, what happens to its requests, and what does it do with a reply?");
 
-  /** The checker gave up. That isn't the student's bug, but only a swarm test still passes. */
+  /**
+   * The linearizability check gave up. That fails any test but a swarm test, though it is no bug.
+   */
   public static final RuleEntry UNDECIDED =
       rule(HARD, "", "undecided", "The history can be checked")
           .says(
@@ -88,14 +90,18 @@ public final class LabRules {
 
   private LabRules() {}
 
-  /** True for a check that a test asks for. It measures the servers, and names its own cause. */
+  /**
+   * True for a rule that is checked only on request, and whose violation needs no further
+   * diagnosis.
+   */
   public static boolean isOptIn(String id) {
     return Stream.of(MESSAGE_BUDGET, MEMORY_RELEASED, SAVE_RESTORE, CLAIMS_AGREE)
         .anyMatch(rule -> rule.id().equals(id));
   }
 
   /**
-   * Whether a lab's invariant can't have this id. Existing labs may use the ids of opt-in checks.
+   * True if a lab may not give this id to its own invariant. The ids of opt-in rules aren't
+   * reserved, because existing labs may already use them.
    */
   public static boolean isReserved(String id) {
     return !isOptIn(id) && ofEachLab().stream().anyMatch(rule -> rule.id().equals(id));
