@@ -50,7 +50,7 @@ public final class HeldFiles {
   }
 
   static void retry(int retries, Path file, Operation operation) throws IOException {
-    for (int left = retries; ; left--) {
+    for (int retriesLeft = retries; ; retriesLeft--) {
       try {
         operation.run();
         return;
@@ -60,7 +60,7 @@ public final class HeldFiles {
             e instanceof AccessDeniedException || e.getClass() == FileSystemException.class;
         if (retries == 0 || !mayBeHeld) {
           throw e;
-        } else if (left == 0) {
+        } else if (retriesLeft == 0) {
           throw new StillHeldException(file, e);
         }
         LockSupport.parkNanos(PAUSE_NANOS);

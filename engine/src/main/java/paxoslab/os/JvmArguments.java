@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 
 /**
- * Carries any text in an argument of one of our own programs. On Windows, Java loses the characters
- * that the code page lacks, drops quotes and expands wildcards. For the JVM's own options, which
- * nobody decodes, see {@link PathArguments}.
+ * Encodes any text so that it survives as a command-line argument of one of our own programs. On
+ * Windows, Java loses the characters that the code page lacks, drops quotes and expands wildcards.
+ * For paths in the JVM's own options, which can't be encoded, see {@link PathArguments}.
  */
 public final class JvmArguments {
   private static final String ENCODED = "utf8:";

@@ -18,29 +18,35 @@ public final class NativeLibraries {
 
   private NativeLibraries() {}
 
-  /** Gives such a user a folder in ProgramData. Call it before JavaFX starts. */
+  /**
+   * Uses a folder in ProgramData if the home's path has such characters. Call before JavaFX starts.
+   */
   public static void makeLoadable() throws IOException {
     String home = System.getProperty("user.home");
-    String shared = System.getenv("ProgramData");
-    if (shared != null
+    String programData = System.getenv("ProgramData");
+    if (programData != null
         && System.getProperty(PROPERTY) == null
         && !PathArguments.codePage().newEncoder().canEncode(home)) {
-      Path note = Files.createDirectories(Path.of(home, ".openjfx")).resolve("paxos-lab.txt");
-      System.setProperty(PROPERTY, privateFolder(Path.of(shared), note).toString());
+      Path pointerFile =
+          Files.createDirectories(Path.of(home, ".openjfx")).resolve("paxos-lab.txt");
+      System.setProperty(PROPERTY, privateFolder(Path.of(programData), pointerFile).toString());
     }
   }
 
-  /** No other user may put a library there, so it has a random name, which the note keeps. */
-  private static Path privateFolder(Path shared, Path note) throws IOException {
-    if (Files.exists(note)) {
-      Path earlier = Path.of(Files.readString(note));
-      if (earlier.startsWith(shared)
+  /**
+   * Returns a folder that only this user can access, so that nobody else can plant a library there.
+   * Its name is random, and is saved in the pointer file for the next start.
+   */
+  private static Path privateFolder(Path programData, Path pointerFile) throws IOException {
+    if (Files.exists(pointerFile)) {
+      Path earlier = Path.of(Files.readString(pointerFile));
+      if (earlier.startsWith(programData)
           && Files.isDirectory(earlier)
-          && Files.getOwner(earlier).equals(Files.getOwner(note))) {
+          && Files.getOwner(earlier).equals(Files.getOwner(pointerFile))) {
         return earlier;
       }
     }
-    Path folder = Files.createTempDirectory(shared, "paxos-lab-");
+    Path folder = Files.createTempDirectory(programData, "paxos-lab-");
     AclEntry owner =
         AclEntry.newBuilder()
             .setType(AclEntryType.ALLOW)
@@ -49,7 +55,7 @@ public final class NativeLibraries {
             .setFlags(AclEntryFlag.FILE_INHERIT, AclEntryFlag.DIRECTORY_INHERIT)
             .build();
     Files.setAttribute(folder, "acl:acl", List.of(owner));
-    Files.writeString(note, folder.toString());
+    Files.writeString(pointerFile, folder.toString());
     return folder;
   }
 }

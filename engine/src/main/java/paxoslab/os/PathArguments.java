@@ -11,7 +11,10 @@ import java.util.Objects;
 public final class PathArguments {
   private PathArguments() {}
 
-  /** A path for a JVM with this one's working directory: relative if it has such characters. */
+  /**
+   * Formats a path for a JVM that has the same working directory as this one. The result is
+   * relative if the code page lacks one of the path's characters.
+   */
   public static String of(Path path) {
     return of(path, Path.of("").toAbsolutePath(), codePage());
   }
