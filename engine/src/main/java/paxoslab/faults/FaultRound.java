@@ -15,16 +15,17 @@ import paxoslab.solution.Solution;
  * on which trial ends first.
  *
  * <pre>{@code
- * List<FaultVerdict> verdicts = new FaultRound(trial).play(faults, false, verdict -> {});
+ * List<FaultVerdict> verdicts = new FaultRound(trial).run(faults, false, verdict -> {});
  * }</pre>
  */
 public record FaultRound(FaultTrial trial) {
-  private static final int AT_A_TIME = 2;
+  private static final int PARALLEL_TRIALS = 2;
 
   /**
    * Tries these seeded bugs.
    *
-   * @param all true to execute all runs; otherwise each trial ends when the bug's rule is violated
+   * @param runAllTests true to execute all runs; otherwise each trial ends when the bug's rule is
+   *     violated
    * @param listener receives each verdict as soon as it and all earlier ones are known
    * @return the verdicts, in the order of the bugs
    * @throws FaultFileException before any trial, if a bug doesn't apply to the sources
@@ -32,20 +33,21 @@ public record FaultRound(FaultTrial trial) {
    *     compile
    */
   public List<FaultVerdict> play(
-      List<FaultFile> faults, boolean all, Consumer<FaultVerdict> listener)
+      List<FaultFile> faults, boolean runAllTests, Consumer<FaultVerdict> listener)
       throws InterruptedException {
-    ExecutorService pool = Executors.newFixedThreadPool(AT_A_TIME, FaultRound::daemon);
+    ExecutorService pool =
+        Executors.newFixedThreadPool(PARALLEL_TRIALS, FaultRound::newDaemonThread);
     try {
       List<Future<Solution>> compiled =
           faults.stream().map(fault -> pool.submit(() -> trial.broken(fault))).toList();
       List<Callable<FaultVerdict>> trials = new ArrayList<>();
       for (FaultFile fault : faults) {
-        Solution broken = result(compiled.get(trials.size()));
-        trials.add(() -> trial.run(fault, broken, all));
+        Solution broken = await(compiled.get(trials.size()));
+        trials.add(() -> trial.run(fault, broken, runAllTests));
       }
       List<FaultVerdict> verdicts = new ArrayList<>();
-      for (Future<FaultVerdict> tried : trials.stream().map(pool::submit).toList()) {
-        FaultVerdict verdict = result(tried);
+      for (Future<FaultVerdict> pending : trials.stream().map(pool::submit).toList()) {
+        FaultVerdict verdict = await(pending);
         verdicts.add(verdict);
         listener.accept(verdict);
       }
@@ -55,18 +57,18 @@ public record FaultRound(FaultTrial trial) {
     }
   }
 
-  private static <T> T result(Future<T> future) throws InterruptedException {
+  private static <T> T await(Future<T> future) throws InterruptedException {
     try {
       return future.get();
     } catch (ExecutionException e) {
-      if (e.getCause() instanceof RuntimeException r) {
-        throw r;
+      if (e.getCause() instanceof RuntimeException cause) {
+        throw cause;
       }
       throw new IllegalStateException("a seeded bug could not be tried", e.getCause());
     }
   }
 
-  private static Thread daemon(Runnable work) {
+  private static Thread newDaemonThread(Runnable work) {
     Thread thread = new Thread(work, "lab-faults");
     thread.setDaemon(true);
     return thread;

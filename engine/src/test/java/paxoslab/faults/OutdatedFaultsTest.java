@@ -30,7 +30,7 @@ class OutdatedFaultsTest {
     "multipaxos, server-reads-locally, H08, once, true, true",
     "counter, server-remembers-before-it-adds, Z01, once, false, false",
   })
-  void faultThatNamesThisRuleAsHard(
+  void oldFaultFileIsClassifiedAsDetectedOrOutdated(
       String name, String bug, String id, String rule, boolean noticed, boolean outdated) {
     Path root = ProjectRoot.ofProcess();
     InstalledLab lab = Labs.find(name, root);
