@@ -23,11 +23,13 @@ import paxoslab.diagnose.Hints;
 import paxoslab.rules.RuleEntry;
 
 /**
- * Reads a hand-written JSON file, such as {@code rubric.json}, field by field, and reports errors
- * with their positions.
+ * Reads a hand-written JSON file, such as {@code rubric.json}, field by field. The caller passes a
+ * function that builds its result from the top-level {@link Fields}. An invalid field doesn't stop
+ * that function. Errors are collected and thrown together at the end, each with its line and
+ * column, so that the user can fix them all at once.
  *
  * <pre>{@code
- * String due = JsonFile.read("rubric.json", text, top -> top.only(Set.of("due")).text("due"));
+ * String due = JsonFile.read("rubric.json", text, top -> top.allowOnly(Set.of("due")).text("due"));
  * }</pre>
  */
 public final class JsonFile {
@@ -58,9 +60,9 @@ public final class JsonFile {
    */
   public static <T> T read(String file, String text, Function<Fields, T> parser) {
     JsonFile json = new JsonFile(file);
-    T read = parser.apply(json.new Fields(json.source.parse(text), "$", "the file", null));
+    T parsed = parser.apply(json.new Fields(json.source.parse(text), "$", "the file", null));
     json.source.throwIfInvalid();
-    return read;
+    return parsed;
   }
 
   /** A value without the spaces around it. */
@@ -79,76 +81,92 @@ public final class JsonFile {
    */
   public final class Fields {
     private final JsonObject json;
+
+    /** The object's JSON path, such as {@code $.tests[2]}, by which errors are located. */
     private final String path;
-    private final String owner;
-    private final @Nullable Fields general;
+
+    /** What messages call this object, such as {@code the file} or {@code a test}. */
+    private final String description;
+
+    /** The object that supplies the fields that this one lacks, if there is one. */
+    private final @Nullable Fields fallback;
 
     private Fields(
-        @Nullable JsonElement json, String path, String owner, @Nullable Fields general) {
+        @Nullable JsonElement json, String path, String description, @Nullable Fields fallback) {
       this.json = json instanceof JsonObject object ? object : new JsonObject();
       this.path = path;
-      this.owner = owner;
-      this.general = general;
+      this.description = description;
+      this.fallback = fallback;
       if (json != null && !json.isJsonObject()) {
-        source.problem(path, owner + " is not an object, { … }");
+        source.problem(path, description + " is not an object, { … }");
       }
     }
 
     /** Returns these fields, with defaults for missing ones from a fallback object. */
     public Fields or(Fields other) {
-      return new Fields(json, path, owner, other);
+      return new Fields(json, path, description, other);
     }
 
     /** The object that has the field: this one, unless only the fallback has it. */
-    private Fields holding(String name) {
-      return json.has(name) || general == null || !general.has(name) ? this : general.holding(name);
+    private Fields objectWith(String name) {
+      if (!json.has(name) && fallback != null && fallback.has(name)) {
+        return fallback.objectWith(name);
+      }
+      return this;
+    }
+
+    private String pathOf(String name) {
+      return objectWith(name).path + "." + name;
     }
 
     /** A field's value; a field that is null counts as absent. */
     private @Nullable JsonElement get(String name) {
-      JsonElement value = holding(name).json.get(name);
+      JsonElement value = objectWith(name).json.get(name);
       return value instanceof JsonNull ? null : value;
     }
 
-    /** Returns a list's elements, ignoring a trailing comma. */
-    private static List<JsonElement> parts(JsonArray list) {
+    /** Returns a list's elements, without the null that Gson reads after a trailing comma. */
+    private static List<JsonElement> elements(JsonArray list) {
       int last = list.size() - 1;
-      boolean ends = last < 0 || !list.get(last).isJsonNull();
-      return ends ? list.asList() : list.asList().subList(0, last);
+      boolean hasTrailingComma = last >= 0 && list.get(last).isJsonNull();
+      return hasTrailingComma ? list.asList().subList(0, last) : list.asList();
     }
 
     /** Records an error at a field, or at the object if it has no such field. */
-    public void wrong(String name, String what) {
-      source.problem(holding(name).path + "." + name, what);
+    public void wrong(String name, String message) {
+      source.problem(pathOf(name), message);
     }
 
     /** The line of a field, or of the object if it has no such field. */
     public int line(String name) {
-      return source.line(holding(name).path + "." + name);
+      return source.line(pathOf(name));
     }
 
     /** Records an error for each field that isn't one of these, and returns this. */
     public Fields only(Set<String> known) {
       for (String name : json.keySet()) {
         if (!known.contains(name)) {
-          List<String> all = known.stream().sorted().toList();
-          String remedy =
-              all.stream()
-                  .min(Comparator.comparingInt(one -> Nearest.distance(one, name)))
-                  .filter(one -> Nearest.distance(one, name) <= MAX_EDIT_DISTANCE)
-                  .map(one -> "did you mean " + one + "?")
-                  .orElse("there are " + String.join(", ", all));
-          wrong(name, owner + " has no field " + name + "; " + remedy);
+          wrong(name, description + " has no field " + name + "; " + suggestField(name, known));
         }
       }
       return this;
+    }
+
+    /** Suggests the known name that was probably meant, or else lists all known names. */
+    private static String suggestField(String unknown, Set<String> known) {
+      List<String> names = known.stream().sorted().toList();
+      return names.stream()
+          .min(Comparator.comparingInt(name -> Nearest.distance(name, unknown)))
+          .filter(nearest -> Nearest.distance(nearest, unknown) <= MAX_EDIT_DISTANCE)
+          .map(nearest -> "did you mean " + nearest + "?")
+          .orElse("there are " + String.join(", ", names));
     }
 
     /** Records an error for each of these fields that is missing, and returns this. */
     public Fields with(String... names) {
       Stream.of(names)
           .filter(name -> !has(name))
-          .forEach(name -> wrong(name, owner + " has no " + name + "; add it"));
+          .forEach(name -> wrong(name, description + " has no " + name + "; add it"));
       return this;
     }
 
@@ -159,30 +177,31 @@ public final class JsonFile {
 
     /** True if the field is explicitly null. */
     public boolean isNull(String name) {
-      return holding(name).json.get(name) instanceof JsonNull;
+      return objectWith(name).json.get(name) instanceof JsonNull;
     }
 
     /** The fallback object that {@link #or} has added. */
     public Optional<Fields> general() {
-      return Optional.ofNullable(general);
+      return Optional.ofNullable(fallback);
     }
 
-    /** The object in a field; one without fields if there is none. */
+    /** The object in a field, or an empty object if the field is absent. */
     public Fields object(String name) {
-      return new Fields(get(name), holding(name).path + "." + name, name, null);
+      return new Fields(get(name), pathOf(name), name, /* fallback= */ null);
     }
 
     /**
      * The objects in a list.
      *
-     * @param each a name for one element in messages, such as {@code a test}
+     * @param itemDescription a name for one element in messages, such as {@code a test}
      */
-    public List<Fields> items(String name, String each) {
+    public List<Fields> items(String name, String itemDescription) {
       List<Fields> items = new ArrayList<>();
-      String all = holding(name).path + "." + name;
       if (get(name) instanceof JsonArray list) {
-        parts(list)
-            .forEach(i -> items.add(new Fields(i, all + "[" + items.size() + "]", each, null)));
+        for (JsonElement element : elements(list)) {
+          String itemPath = pathOf(name) + "[" + items.size() + "]";
+          items.add(new Fields(element, itemPath, itemDescription, /* fallback= */ null));
+        }
       } else if (has(name)) {
         wrong(name, name + " is not a list, [ … ]");
       }
@@ -190,34 +209,43 @@ public final class JsonFile {
     }
 
     /**
-     * The objects in a list where a bare name is short for an object with only that name. Several
-     * names may also share one string, separated by spaces or commas.
+     * As {@link #items}, but a string may abbreviate objects that have only one field. For example,
+     * with the key {@code id}, both {@code ["A", "B"]} and {@code "A, B"} mean {@code [{"id": "A"},
+     * {"id": "B"}]}.
      *
-     * @param key the field that holds the name
+     * @param key the name of the abbreviated objects' only field
      */
-    public List<Fields> named(String name, String key, String each) {
+    public List<Fields> named(String name, String key, String itemDescription) {
       JsonElement value = get(name);
       if (!(value instanceof JsonArray) && !(value instanceof JsonPrimitive)) {
-        return items(name, each);
+        return items(name, itemDescription);
       }
       List<Fields> items = new ArrayList<>();
-      List<JsonElement> all = value instanceof JsonArray list ? parts(list) : List.of(value);
-      String place = holding(name).path + "." + name;
-      for (int i = 0; i < all.size(); i++) {
-        String at = value instanceof JsonArray ? place + "[" + i + "]" : place;
-        if (all.get(i) instanceof JsonPrimitive names) {
-          List<String> words = words(names.getAsString());
-          // A blank string becomes a blank name, which is reported when it is read.
-          for (String one : words.isEmpty() ? List.of("") : words) {
-            JsonObject item = new JsonObject();
-            item.addProperty(key, one);
-            items.add(new Fields(item, at, each, null));
-          }
-        } else {
-          items.add(new Fields(all.get(i), at, each, null));
+      List<JsonElement> elements =
+          value instanceof JsonArray list ? elements(list) : List.of(value);
+      for (int i = 0; i < elements.size(); i++) {
+        String itemPath = value instanceof JsonArray ? pathOf(name) + "[" + i + "]" : pathOf(name);
+        for (JsonElement item : expandAbbreviation(elements.get(i), key)) {
+          items.add(new Fields(item, itemPath, itemDescription, /* fallback= */ null));
         }
       }
       return items;
+    }
+
+    /** Turns a string into one object for each name in it; returns other elements unchanged. */
+    private static List<JsonElement> expandAbbreviation(JsonElement element, String key) {
+      if (!element.isJsonPrimitive()) {
+        return List.of(element);
+      }
+      List<String> names = words(element.getAsString());
+      List<JsonElement> objects = new ArrayList<>();
+      // A blank string becomes a blank name, which is reported when it is read.
+      for (String name : names.isEmpty() ? List.of("") : names) {
+        JsonObject object = new JsonObject();
+        object.addProperty(key, name);
+        objects.add(object);
+      }
+      return objects;
     }
 
     /**
@@ -228,7 +256,7 @@ public final class JsonFile {
      */
     public <T> @Nullable T value(String name, String remedy, Function<String, Optional<T>> parser) {
       JsonElement value = get(name);
-      return value == null ? null : value(name, value, remedy, parser);
+      return value == null ? null : parse(name, value, remedy, parser);
     }
 
     /** The values in a list, each parsed as by {@link #value}. A single value needs no brackets. */
@@ -238,37 +266,42 @@ public final class JsonFile {
       if (value == null) {
         return values;
       }
-      List<JsonElement> all = value instanceof JsonArray list ? parts(list) : List.of(value);
-      for (JsonElement one : all) {
-        T read = value(name, one, remedy, parser);
-        if (read != null) {
-          values.add(read);
+      List<JsonElement> elements =
+          value instanceof JsonArray list ? elements(list) : List.of(value);
+      for (JsonElement element : elements) {
+        T parsed = parse(name, element, remedy, parser);
+        if (parsed != null) {
+          values.add(parsed);
         }
       }
       return values;
     }
 
-    private <T> @Nullable T value(
+    private <T> @Nullable T parse(
         String name, JsonElement value, String remedy, Function<String, Optional<T>> parser) {
-      Optional<T> read =
-          value instanceof JsonPrimitive one
-              ? parser.apply(stripped(one.getAsString()))
+      Optional<T> parsed =
+          value instanceof JsonPrimitive primitive
+              ? parser.apply(stripped(primitive.getAsString()))
               : Optional.empty();
-      if (read.isEmpty()) {
-        String shown;
-        if (value.isJsonObject()) {
-          shown = "an object";
-        } else {
-          shown = value.isJsonArray() ? "a list" : value.toString();
-        }
-        wrong(name, "%s is %s; %s".formatted(name, shown, remedy));
+      if (parsed.isEmpty()) {
+        wrong(name, "%s is %s; %s".formatted(name, describe(value), remedy));
       }
-      return read.orElse(null);
+      return parsed.orElse(null);
+    }
+
+    private static String describe(JsonElement value) {
+      if (value.isJsonObject()) {
+        return "an object";
+      }
+      return value.isJsonArray() ? "a list" : value.toString();
     }
 
     /** A non-empty string, stripped of surrounding whitespace. */
     public @Nullable String text(String name) {
-      return value(name, "use some text in quotes", t -> Optional.of(t).filter(s -> !s.isEmpty()));
+      return value(
+          name,
+          "use some text in quotes",
+          text -> Optional.of(text).filter(string -> !string.isEmpty()));
     }
 
     /** A boolean. */
@@ -276,23 +309,23 @@ public final class JsonFile {
       return value(
           name,
           "use true or false",
-          text -> Stream.of(true, false).filter(f -> f.toString().equals(text)).findFirst());
+          text -> Stream.of(true, false).filter(flag -> flag.toString().equals(text)).findFirst());
     }
 
-    /** An integer from {@code least} to one million. */
-    public @Nullable Integer whole(String name, int least) {
-      return whole(name, least, DEFAULT_MAX_INT);
+    /** An integer from {@code min} to one million. */
+    public @Nullable Integer whole(String name, int min) {
+      return whole(name, min, DEFAULT_MAX_INT);
     }
 
     /** An integer within inclusive bounds. */
-    public @Nullable Integer whole(String name, int least, int most) {
+    public @Nullable Integer whole(String name, int min, int max) {
       return value(
           name,
-          "use a whole number from %d to %d".formatted(least, most),
+          "use a whole number from %d to %d".formatted(min, max),
           text -> {
             try {
-              int whole = new BigDecimal(text).intValueExact();
-              return Optional.of(whole).filter(n -> n >= least && n <= most);
+              int number = new BigDecimal(text).intValueExact();
+              return Optional.of(number).filter(candidate -> candidate >= min && candidate <= max);
             } catch (ArithmeticException | NumberFormatException e) {
               return Optional.empty();
             }
@@ -305,20 +338,20 @@ public final class JsonFile {
     }
 
     /**
-     * Reads the field {@code laws}: the rules that cost points only in some tests and only warn
-     * elsewhere, each with the ids of those tests.
+     * Reads the field {@code laws}, which maps a rule's id to the ids of the tests in which
+     * violating it costs points. In all other tests, violating that rule is only a warning.
      *
      * @param rules the rules that the tests can violate
      */
     public Map<String, Set<String>> laws(List<RuleEntry> rules) {
       Fields laws = object("laws");
-      Map<String, Set<String>> lessons = new TreeMap<>();
-      for (String rule :
-          laws.only(rules.stream().map(RuleEntry::id).collect(toSet())).json.keySet()) {
+      laws.only(rules.stream().map(RuleEntry::id).collect(toSet()));
+      Map<String, Set<String>> testsByRule = new TreeMap<>();
+      for (String rule : laws.json.keySet()) {
         String ids = laws.text(rule);
-        lessons.put(rule, ids == null ? Set.of() : Set.copyOf(words(ids)));
+        testsByRule.put(rule, ids == null ? Set.of() : Set.copyOf(words(ids)));
       }
-      return lessons;
+      return testsByRule;
     }
   }
 }

@@ -25,31 +25,31 @@ final class JsonSource {
   private static final int MAX_PROBLEMS = 20;
 
   /** Gson exposes positions only in its messages. */
-  private static final Pattern PLACE = Pattern.compile("line (\\d+) column (\\d+)");
+  private static final Pattern POSITION = Pattern.compile("line (\\d+) column (\\d+)");
 
   private final String file;
 
   /** The position of each object and field, by JSON path. */
-  private final Map<String, Place> places = new HashMap<>();
+  private final Map<String, Position> positions = new HashMap<>();
 
   private final List<Problem> problems = new ArrayList<>();
 
-  private record Place(int line, int column) {
+  private record Position(int line, int column) {
     /**
      * Parses the line and column in a Gson message. Gson is one character ahead, so this subtracts
      * one column.
      */
-    static Place in(@Nullable String text) {
-      Matcher position = PLACE.matcher(String.valueOf(text));
-      return position.find()
-          ? new Place(
-              Integer.parseInt(position.group(1)),
-              Math.max(1, Integer.parseInt(position.group(2)) - 1))
-          : new Place(1, 1);
+    static Position parse(@Nullable String text) {
+      Matcher matcher = POSITION.matcher(String.valueOf(text));
+      return matcher.find()
+          ? new Position(
+              Integer.parseInt(matcher.group(1)),
+              Math.max(1, Integer.parseInt(matcher.group(2)) - 1))
+          : new Position(1, 1);
     }
   }
 
-  private record Problem(Place place, String text) {}
+  private record Problem(Position position, String text) {}
 
   JsonSource(String file) {
     this.file = file;
@@ -60,41 +60,41 @@ final class JsonSource {
     JsonReader json = new LocatingReader(text);
     json.setStrictness(Strictness.LENIENT);
     try {
-      JsonElement all = JsonParser.parseReader(json);
+      JsonElement root = JsonParser.parseReader(json);
       if (json.peek() != JsonToken.END_DOCUMENT) {
-        problem(Place.in(json.toString()), "something follows the end; remove it");
+        problem(Position.parse(json.toString()), "something follows the end; remove it");
       }
-      return all;
+      return root;
     } catch (JsonParseException | IOException e) {
-      String what =
+      String message =
           e instanceof EOFException || e.getCause() instanceof EOFException
               ? "the file ends too early; a brace or bracket is missing"
               : "this is not JSON; look for a comma or quote before it";
-      problem(Place.in(e.getMessage()), what);
+      problem(Position.parse(e.getMessage()), message);
       throw new IllegalArgumentException(message(), e);
     }
   }
 
   /** Records an error at a JSON path, or at the nearest enclosing one that the file has. */
   void problem(String path, String text) {
-    problem(place(path), text);
+    problem(positionOf(path), text);
   }
 
-  private void problem(Place place, String text) {
-    problems.add(new Problem(place, text));
+  private void problem(Position position, String text) {
+    problems.add(new Problem(position, text));
   }
 
   int line(String path) {
-    return place(path).line;
+    return positionOf(path).line;
   }
 
-  private Place place(String of) {
-    Place known = places.get(of);
+  private Position positionOf(String path) {
+    Position known = positions.get(path);
     if (known != null) {
       return known;
     }
-    int end = Math.max(of.lastIndexOf('.'), of.lastIndexOf('['));
-    return end < 0 ? new Place(1, 1) : place(of.substring(0, end));
+    int end = Math.max(path.lastIndexOf('.'), path.lastIndexOf('['));
+    return end < 0 ? new Position(1, 1) : positionOf(path.substring(0, end));
   }
 
   /** Throws an {@link IllegalArgumentException} that lists the errors, if there are any. */
@@ -105,15 +105,19 @@ final class JsonSource {
   }
 
   private String message() {
-    int more = problems.size() - MAX_PROBLEMS;
+    int omitted = problems.size() - MAX_PROBLEMS;
     return problems.stream()
         .sorted(
-            Comparator.comparingInt((Problem p) -> p.place.line)
-                .thenComparingInt(p -> p.place.column))
+            Comparator.comparingInt((Problem problem) -> problem.position.line)
+                .thenComparingInt(problem -> problem.position.column))
         .limit(MAX_PROBLEMS)
-        .map(p -> "%s:%d:%d: %s".formatted(file, p.place.line, p.place.column, p.text))
+        .map(
+            problem ->
+                "%s:%d:%d: %s"
+                    .formatted(file, problem.position.line, problem.position.column, problem.text))
         .collect(
-            joining("\n", "", more > 0 ? "\n%s: and %d more errors".formatted(file, more) : ""));
+            joining(
+                "\n", "", omitted > 0 ? "\n%s: and %d more errors".formatted(file, omitted) : ""));
   }
 
   /** Records where objects and fields begin, and reports duplicate fields. */
@@ -123,23 +127,23 @@ final class JsonSource {
     }
 
     /** The position of the next object or name. */
-    private Place next() throws IOException {
+    private Position nextPosition() throws IOException {
       var unused = peek();
-      return Place.in(toString());
+      return Position.parse(toString());
     }
 
     @Override
     public void beginObject() throws IOException {
-      places.putIfAbsent(getPath(), next());
+      positions.putIfAbsent(getPath(), nextPosition());
       super.beginObject();
     }
 
     @Override
     public String nextName() throws IOException {
-      Place place = next();
+      Position position = nextPosition();
       String name = super.nextName();
-      if (places.putIfAbsent(getPath(), place) != null) {
-        problem(place, name + " appears twice; remove one");
+      if (positions.putIfAbsent(getPath(), position) != null) {
+        problem(position, name + " appears twice; remove one");
       }
       return name;
     }
