@@ -5,8 +5,9 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /**
- * A student's read-write lock: two {@link LocalLock}s, which needn't exclude each other because no
- * task may wait while it holds one. Like them, it is a template.
+ * Replaces {@link ReentrantReadWriteLock} in a student's code. It consists of two {@link
+ * LocalLock}s, which needn't exclude each other, because only one task runs at a time and no task
+ * may wait while it holds a lock. Each node's class loader defines its own copy of this class.
  */
 public class LocalReadWriteLock extends ReentrantReadWriteLock {
 

@@ -12,9 +12,10 @@ import java.util.Scanner;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the JDK's methods that read the default charset or line separator, which a running JVM
- * can't change. A receiver becomes the first parameter, and {@code String::new} becomes {@code
- * newString}.
+ * Replaces the JDK's methods that read the default charset or line separator, so that a student's
+ * code behaves the same on every system. Its bytecode is rewritten to call these methods instead.
+ * The receiver of an instance method becomes the first parameter, and a constructor such as {@code
+ * String::new} becomes {@code newString}.
  */
 public final class PortableText {
   private static final Pattern SPECIFIER = Pattern.compile("%[^a-zA-Z%]*[a-zA-Z%]");

@@ -4,8 +4,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The static hooks that traced classes call, which forward to the {@link Tracer}. A template, like
- * {@link Guard}.
+ * The static hooks that a student's classes call when they are instrumented for the debugger. They
+ * forward to the node's {@link Tracer}. Each node's class loader defines its own copy of this
+ * class, as it does of {@link Guard}.
  */
 public final class Traced {
   private Traced() {}

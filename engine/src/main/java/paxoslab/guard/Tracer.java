@@ -3,7 +3,8 @@ package paxoslab.guard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the steps of traced classes, which only the debugger loads.
+ * Receives the calls, lines, reads and writes of a student's code that is instrumented for the
+ * debugger.
  *
  * <p>A <i>site</i> is a line of a method: the method's number in the high half of an int, and the
  * line in the low half.
