@@ -17,7 +17,7 @@ final class EndlessLoop {
   /** Small, because each extra step may allocate more memory. */
   private static final int MAX_STEPS = 16;
 
-  private final Random steps = new Random(1);
+  private final Random random = new Random(1);
   private final List<List<StackTraceElement>> stacks = new ArrayList<>();
 
   boolean seeks() {
@@ -35,14 +35,14 @@ final class EndlessLoop {
     List<StackTraceElement> outermostFirst = new ArrayList<>(stack);
     Collections.reverse(outermostFirst);
     stacks.add(outermostFirst);
-    return steps.nextInt(MAX_STEPS);
+    return random.nextInt(MAX_STEPS);
   }
 
   /** The first line of the loop that was seen, or null if no code of the student's ran. */
   @Nullable String line() {
     StackTraceElement loop = null;
     for (int depth = 0; ; depth++) {
-      List<StackTraceElement> frames = at(depth);
+      List<StackTraceElement> frames = framesAt(depth);
       if (frames.size() < stacks.size()
           || frames.stream().map(this::method).distinct().count() > 1) {
         break;
@@ -55,7 +55,7 @@ final class EndlessLoop {
     return loop == null ? null : StudentCode.line(loop);
   }
 
-  private List<StackTraceElement> at(int depth) {
+  private List<StackTraceElement> framesAt(int depth) {
     return stacks.stream()
         .filter(stack -> depth < stack.size())
         .map(stack -> stack.get(depth))

@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The monitors and locks that a task holds, in the order in which it took them. */
 final class HeldLocks {
-  private final List<Held> held = new ArrayList<>();
+  private final List<Held> locks = new ArrayList<>();
 
   /**
    * A lock that is held; one taken twice appears twice.
    *
-   * @param monitor the object itself: the student decides which objects it equals
+   * @param monitor the locked object; compared by identity, because a student may override equals
    * @param at the student's line, or null if no line of theirs took it
    */
   record Held(Object monitor, @Nullable String at) {
@@ -24,14 +24,14 @@ final class HeldLocks {
   }
 
   void take(Object monitor, @Nullable String at) {
-    held.add(new Held(monitor, at));
+    locks.add(new Held(monitor, at));
   }
 
   /** Must not throw: javac's own clean-up of a synchronized block would try again forever. */
   void giveBack(Object monitor) {
-    for (int i = held.size() - 1; i >= 0; i--) {
-      if (held.get(i).monitor == monitor) {
-        held.remove(i);
+    for (int i = locks.size() - 1; i >= 0; i--) {
+      if (locks.get(i).monitor == monitor) {
+        locks.remove(i);
         return;
       }
     }
@@ -39,17 +39,17 @@ final class HeldLocks {
 
   int count(Object monitor) {
     int count = 0;
-    for (Held lock : held) {
+    for (Held lock : locks) {
       count += lock.monitor == monitor ? 1 : 0;
     }
     return count;
   }
 
   Optional<Held> first() {
-    return held.isEmpty() ? Optional.empty() : Optional.of(held.get(0));
+    return locks.isEmpty() ? Optional.empty() : Optional.of(locks.get(0));
   }
 
   void clear() {
-    held.clear();
+    locks.clear();
   }
 }

@@ -12,13 +12,13 @@ import paxoslab.solution.Solution;
 /** Creates hosts that run their nodes in this JVM. */
 public record LocalHosts(Solution solution) implements HostFactory {
   @Override
-  public List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy) {
+  public List<Host> hosts(Stage stage, NodeList nodes, List<Long> seeds, ClassCopy copy) {
     // Take a spare copy of the classes, so that the first peer doesn't get the previous run's copy
     // again.
     Solution.LoadedPeer spare = copy == ClassCopy.OTHER ? solution.load() : null;
     List<Host> hosts = new ArrayList<>();
-    for (int node = 0; node < cast.size(); node++) {
-      hosts.add(new RestartableHost(stage, copy.of(solution), cast, node, seeds.get(node)));
+    for (int node = 0; node < nodes.size(); node++) {
+      hosts.add(new RestartableHost(stage, copy.of(solution), nodes, node, seeds.get(node)));
     }
     if (spare != null) {
       spare.release();

@@ -14,9 +14,10 @@ import paxoslab.wire.Place;
 /** A task of a node in this JVM: a handler, a client's operation, or one that was spawned. */
 final class LocalTask extends Task {
 
-  /** The limit on the nesting of a task's methods if another task is to run on its stack. */
-  private static final int MAX_BELOW = Guard.MAX_DEPTH / 10;
+  /** Another task may run on a waiting task's stack only if that has at most this many calls. */
+  private static final int MAX_DEPTH_TO_SHARE_STACK = Guard.MAX_DEPTH / 10;
 
+  /** Runs this task's body, and handles its exceptions. */
   private final BiConsumer<LocalTask, Runnable> executor;
 
   /** The request that a handler handles; null for other tasks. */
@@ -36,7 +37,7 @@ final class LocalTask extends Task {
    */
   boolean ofStatus;
 
-  /** True for a handler or task of the consensus protocol below a server. */
+  /** True for a handler or task of the base, the consensus protocol that replicates a server. */
   boolean ofBase;
 
   /** True if the task must unwind at its next call of the simulator. */
@@ -48,14 +49,17 @@ final class LocalTask extends Task {
   /** The depth of the student's call stack where the task waits. */
   int depth;
 
-  /** The number of this peer's handlers, each called by the next, that led to this one. */
+  /**
+   * The length of the chain of handlers that led to this one through the node's calls to itself.
+   */
   int callers;
 
+  /** What the task waits for; null unless it is waiting. */
   TaskTracer.@Nullable Wait waitsFor;
 
   final TaskHistory history;
 
-  /** Numbers this wait among the peer's, because many may begin at one moment. */
+  /** The sequence number of its latest wait, which orders waits that begin at the same time. */
   long order;
 
   LocalTask(
@@ -102,7 +106,7 @@ final class LocalTask extends Task {
 
   @Override
   protected boolean hasRoom() {
-    return depth <= MAX_BELOW;
+    return depth <= MAX_DEPTH_TO_SHARE_STACK;
   }
 
   boolean isDead() {

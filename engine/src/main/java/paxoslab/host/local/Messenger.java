@@ -18,16 +18,23 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
 
-/** Delivers messages to the student's code, and turns the messages that it sends into effects. */
+/**
+ * Delivers requests and replies to the student's code on one node, and turns the messages that it
+ * sends into {@link Effect}s.
+ *
+ * <p>Each incoming message is also shown to two audits, which later check that the node has
+ * released old values. Its Paxos instance is marked in {@link Watches}, so that the host polls that
+ * instance's status afterwards.
+ */
 final class Messenger {
   private final NodeExecutor node;
   private final Solution.LoadedPeer loaded;
   private final HostRuntime runtime;
-  private final ValueAudit audit;
-  private final TextAudit texts;
-  private final Supplier<StudentObjects> resident;
+  private final ValueAudit valueAudit;
+  private final TextAudit textAudit;
+  private final Supplier<StudentObjects> studentObjects;
   private final LoopbackCalls loopback = new LoopbackCalls();
-  private final Map<Integer, OpenCall> calls = new HashMap<>();
+  private final Map<Integer, OpenCall> openCalls = new HashMap<>();
   private int nextCall;
 
   /**
@@ -42,17 +49,18 @@ final class Messenger {
       NodeExecutor node,
       HostRuntime runtime,
       Solution.LoadedPeer loaded,
-      ValueAudit audit,
-      TextAudit texts,
-      Supplier<StudentObjects> resident) {
+      ValueAudit valueAudit,
+      TextAudit textAudit,
+      Supplier<StudentObjects> studentObjects) {
     this.node = node;
     this.runtime = runtime;
     this.loaded = loaded;
-    this.audit = audit;
-    this.texts = texts;
-    this.resident = resident;
+    this.valueAudit = valueAudit;
+    this.textAudit = textAudit;
+    this.studentObjects = studentObjects;
   }
 
+  /** Sends a request from the student's line {@code at}, and returns the future of its reply. */
   TaskFuture<Object> call(int to, Request<?> request, @Nullable String at) {
     TaskFuture<Object> future = new TaskFuture<>(runtime, true);
     if (to == node.me) {
@@ -62,79 +70,83 @@ final class Messenger {
     if (node.current != null) {
       node.current.history.called(call);
     }
-    calls.put(call, new OpenCall(future, to, request, at));
+    openCalls.put(call, new OpenCall(future, to, request, at));
     node.effects.add(new Effect.SendRequest(call, to, request, at));
     return future;
   }
 
   /** Forgets all open calls. */
   void cancel() {
-    calls.clear();
+    openCalls.clear();
   }
 
   void replyArrived(Stimulus.ReplyArrived arrived) {
-    OpenCall call = end(arrived.call());
+    OpenCall call = closeCall(arrived.call());
     if (hasReleased(call.request)) {
-      String what = "reply to " + requestName(call.request);
-      audit.late(Messages.seq(call.request), what, call.at);
+      String description = "reply to " + requestName(call.request);
+      valueAudit.late(Messages.seq(call.request), description, call.at);
     }
-    node.callback(call.request, () -> call.future.deliver(decoded(arrived.reply(), call.request)));
-  }
-
-  void noReply(Stimulus.NoReply none) {
-    OpenCall call = end(none.call());
-    String what = Messages.name(call.request) + " to " + node.cast.names().get(call.to);
     node.callback(
-        call.request, () -> call.future.fail(new NoReplyException("no reply to " + what)));
+        call.request, () -> call.future.deliver(decodeReply(arrived.reply(), call.request)));
   }
 
-  private OpenCall end(int number) {
-    OpenCall call = Objects.requireNonNull(calls.remove(number), "a call ends once");
+  void noReply(Stimulus.NoReply noReply) {
+    OpenCall call = closeCall(noReply.call());
+    String description = Messages.name(call.request) + " to " + node.cast.names().get(call.to);
+    node.callback(
+        call.request, () -> call.future.fail(new NoReplyException("no reply to " + description)));
+  }
+
+  private OpenCall closeCall(int number) {
+    OpenCall call = Objects.requireNonNull(openCalls.remove(number), "a call ends once");
     node.watches.touch(Messages.seq(call.request));
     return call;
   }
 
-  private Object decoded(Record reply, Request<?> request) {
+  private Object decodeReply(Record reply, Request<?> request) {
     Object copy = node.marshal.decode(reply);
-    audit.handedIn(copy, Messages.seq(request));
-    texts.received(copy);
+    valueAudit.handedIn(copy, Messages.seq(request));
+    textAudit.received(copy);
     return copy;
   }
 
-  void deliver(Stimulus.Deliver d) {
-    node.watches.touch(Messages.seq(d.request()));
-    LocalTask task = node.schedule(d.request(), () -> handle(d));
+  /** Queues a task that runs the request's handler. */
+  void deliver(Stimulus.Deliver delivery) {
+    node.watches.touch(Messages.seq(delivery.request()));
+    LocalTask task = node.schedule(delivery.request(), () -> handle(delivery));
     task.neverWaits =
         loaded.neverWaits(
-            d.request() instanceof LabRequest other
-                ? other.body().type()
-                : d.request().getClass().getName());
-    loopback.delivered(task, d.request());
+            delivery.request() instanceof LabRequest labRequest
+                ? labRequest.body().type()
+                : delivery.request().getClass().getName());
+    loopback.delivered(task, delivery.request());
   }
 
-  private void handle(Stimulus.Deliver d) {
-    Object request = node.marshal.decode(d.request());
-    boolean letGo = hasReleased(d.request());
-    audit.handed(request);
-    texts.received(request);
-    node.guard.takeReturnLine();
-    Record reply = resident.get().handle(request);
+  private void handle(Stimulus.Deliver delivery) {
+    Object request = node.marshal.decode(delivery.request());
+    boolean wasReleased = hasReleased(delivery.request());
+    valueAudit.handed(request);
+    textAudit.received(request);
+    node.guard.takeReturnLine(); // Discards the line of an earlier handler.
+    Record reply = studentObjects.get().handle(request);
     if (node.over()) {
       return;
     }
-    node.watches.touch(Messages.seq(d.request()));
+    node.watches.touch(Messages.seq(delivery.request()));
     String at = node.guard.takeReturnLine();
-    if (letGo) {
-      audit.late(Messages.seq(d.request()), requestName(d.request()), at);
+    if (wasReleased) {
+      valueAudit.late(Messages.seq(delivery.request()), requestName(delivery.request()), at);
     }
     if (reply == null) {
-      String text = "the handler for " + Messages.name(d.request()) + " requests returned null";
+      String text =
+          "the handler for " + Messages.name(delivery.request()) + " requests returned null";
       node.effects.misuse(Cause.NULL_REPLY, text, at);
       return;
     }
     try {
       node.effects.add(
-          new Effect.SendReply(d.delivery(), Marshal.encodeReply(reply, d.request()), at));
+          new Effect.SendReply(
+              delivery.delivery(), Marshal.encodeReply(reply, delivery.request()), at));
     } catch (Encoder.UnsendableException e) {
       node.effects.unsendable(e, at);
     }
@@ -142,7 +154,7 @@ final class Messenger {
 
   /** True if the peer has forgotten the message's instance, and released its value. */
   private boolean hasReleased(Request<?> request) {
-    return audit.hasLetGo(request, () -> resident.get().peer(), node.watches.min());
+    return valueAudit.hasLetGo(request, () -> studentObjects.get().peer(), node.watches.min());
   }
 
   /** Names a request as reports do: "accept". */

@@ -5,8 +5,10 @@ import paxoslab.host.Limits;
 import paxoslab.host.Stimulus;
 
 /**
- * Runs the ticks that a polling loop has missed, all in one turn. They need no thread switch, event
- * or message to the grader, which cost far more than a tick's own code.
+ * Lets a polling loop catch up after the simulator has delayed its timer to save work. A
+ * <i>tick</i> is one wake-up of that loop. The missed ticks all run in one {@linkplain
+ * paxoslab.host.Host turn}, until one does more than sleep again. That avoids a thread switch, an
+ * event or a message to the grader for each, which cost far more than a tick's own code.
  */
 final class MissedTicks {
   private final NodeExecutor node;

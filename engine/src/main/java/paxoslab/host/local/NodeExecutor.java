@@ -18,56 +18,106 @@ import paxoslab.rules.HostRules;
 import paxoslab.solution.Solution;
 import paxoslab.wire.Messages;
 
-/** Runs one node's code, as tasks or inline, and holds the state that its API calls share. */
+/**
+ * Runs the student's code on one simulated node, and holds the state that the node's {@code Env},
+ * disk and messaging share.
+ *
+ * <p>The code runs in one of two ways, and never in parallel:
+ *
+ * <ul>
+ *   <li>A <i>task</i>, such as a request handler, has a thread's stack and may wait. {@link
+ *       #schedule} queues it, and {@link #pause} suspends it.
+ *   <li><i>Inline</i> code, such as a constructor or a callback, runs directly on the caller's
+ *       stack and must not wait.
+ * </ul>
+ *
+ * <p>The code never acts on the simulation directly. Its messages, timers and errors are collected
+ * as {@link Effect}s, which the simulator processes afterwards. When the node crashes or commits an
+ * error, its code is <i>unwound</i>: each further loop iteration or call throws {@link Unwind}.
+ *
+ * <p>A node may run both a service and its <i>base</i>, the consensus protocol that replicates the
+ * service.
+ */
 final class NodeExecutor {
-  /** How often code may catch the unwinding and continue; often once for each nested call. */
-  private static final int MAX_STOPS = 100_000;
+  /** How often a task may catch {@link Unwind} and continue before its thread is abandoned. */
+  private static final int MAX_UNWIND_ATTEMPTS = 100_000;
 
+  /** Switches between the threads of all nodes' tasks. */
   final Stage stage;
+
   final NodeList cast;
+
+  /** This node's index among all nodes. */
   final int me;
+
+  /** Finds the student's source lines in stack traces. */
   final StudentCode code;
+
+  /** Controls the instrumentation in the student's classes, which tracks steps, depth and lines. */
   final GuardControl guard;
+
+  /** Converts the simulator's immutable values to objects of this node's classes. */
   final Marshal marshal;
+
+  /** Stops or alters the code in a replay that locates a bug. */
   final Probes probes;
+
+  /** Tracks the Paxos instances whose status the simulator polls. */
   final Watches watches;
+
   final TurnEffects effects;
+
+  /** Records the execution for the debugger; null in an ordinary run. */
   final @Nullable TaskTracer tracer;
+
+  /** The commands and snapshots that this node's state machine has received. */
   final MachineHistory history;
+
   final NodeOutput output = new NodeOutput(this);
   final TaskQueue tasks = new TaskQueue();
   private final BiConsumer<LocalTask, Runnable> taskRunner = this::runTask;
   private final HeldLocks inlineLocks = new HeldLocks();
+
+  /** The action of each pending timer or disk sync, by its number. */
   private final Map<Integer, Runnable> timers = new HashMap<>();
+
   private int nextTimer;
-  private long waits;
+
+  /** How many waits this node's tasks have begun. */
+  private long waitCount;
+
+  /** True while the callbacks of one of the base's RPCs run. */
   private boolean inCallbackOfBase;
+
+  /** The virtual time in microseconds. */
   long now;
 
-  /** The running task, or null in callbacks, API calls and the constructor. */
+  /** The running task; null while inline code or no code runs. */
   @Nullable LocalTask current;
 
-  /** The code that runs outside of a task: "start", "a callback". */
+  /** Names the running inline code for error messages, such as "a callback"; else null. */
   @Nullable String inline;
 
   /** The name of the running method if it must behave identically on all replicas; else null. */
   @Nullable String alone;
 
-  /** True while the code of a spare server runs, whose output, tasks and timers are dropped. */
+  /**
+   * True while a check runs an extra copy of the server. Its output, tasks and timers are dropped.
+   */
   boolean muted;
 
   NodeExecutor(
       Stage stage,
       Solution.LoadedPeer loaded,
       StudentCode code,
-      NodeList cast,
+      NodeList nodes,
       int me,
       MachineHistory history,
       @Nullable TaskTracer tracer) {
     this.history = history;
     this.tracer = tracer;
     this.stage = stage;
-    this.cast = cast;
+    this.cast = nodes;
     this.me = me;
     this.code = code;
     this.guard = loaded.guard();
@@ -77,14 +127,15 @@ final class NodeExecutor {
     this.effects = new TurnEffects(this::halt, code::here);
   }
 
+  /** Whether the node was stopped or has committed an error, so that its code must not continue. */
   boolean over() {
     return effects.over();
   }
 
   /** The locks of the code that runs now. */
   HeldLocks locks() {
-    LocalTask self = current;
-    return self != null ? self.locks : inlineLocks;
+    LocalTask task = current;
+    return task != null ? task.locks : inlineLocks;
   }
 
   void fire(int timer) {
@@ -100,15 +151,15 @@ final class NodeExecutor {
   }
 
   /** Runs student code on the active thread's own stack, where waiting is rejected. */
-  void inline(String what, Runnable body) {
-    inline = what;
+  void inline(String description, Runnable body) {
+    inline = description;
     if (tracer != null) {
-      tracer.begins(null);
+      tracer.begins(/* request= */ null);
     }
     try {
       body.run();
-    } catch (Throwable t) {
-      escaped(t, what);
+    } catch (Throwable thrown) {
+      escaped(thrown, description);
     } finally {
       inline = null;
       // Code that can't wait leaves a lock held only through a bug; no task can block on it.
@@ -116,62 +167,70 @@ final class NodeExecutor {
     }
   }
 
-  /** Runs the callbacks of a call that has ended. */
+  /** Runs the callbacks of an RPC that has got its reply or has timed out. */
   void callback(Request<?> request, Runnable body) {
     inCallbackOfBase = code.isOfBase(request);
     inline("a callback", body);
     inCallbackOfBase = false;
   }
 
-  /** Runs a server's call to its peer: it may not wait, just as when a scenario calls. */
-  void asApplication(String what, Runnable body) {
+  /**
+   * Runs a server's call of its own Paxos peer as inline code, so that the peer can't wait in it.
+   * Probes are aimed at the server, so the guard doesn't count the peer's conditions meanwhile.
+   */
+  void asApplication(String description, Runnable body) {
     LocalTask caller = current;
-    String callersInline = inline;
+    String outerInlineCode = inline;
     current = null;
-    inline = what;
+    inline = description;
     guard.count(false);
     try {
       body.run();
     } finally {
       guard.count(true);
       current = caller;
-      inline = callersInline;
+      inline = outerInlineCode;
     }
   }
 
-  /** Runs a method that must not wait, or use anything that differs between replicas. */
-  <T> T alone(String what, Supplier<T> method) {
+  /**
+   * Runs a state machine's method, which must not wait or use the clock, disk, network or
+   * randomness.
+   */
+  <T> T alone(String description, Supplier<T> method) {
     LocalTask caller = current;
-    String callersInline = inline;
-    String before = alone;
+    String outerInlineCode = inline;
+    String outerMethod = alone;
     current = null;
-    inline = what;
-    alone = what;
+    inline = description;
+    alone = description;
     try {
       return method.get();
     } finally {
       current = caller;
-      inline = callersInline;
-      alone = before;
+      inline = outerInlineCode;
+      alone = outerMethod;
     }
   }
 
-  /** Runs a task's body; the student's exceptions end here. */
+  /** Runs a task's body. It is an error if the body throws, or ends while it holds a lock. */
   private void runTask(LocalTask task, Runnable body) {
     current = task;
     if (tracer != null) {
       tracer.begins(task.request == null ? null : Messages.name(task.request));
     }
     guard.depth(0);
-    guard.takeLine(); // Drops another task's line: a body that is a method reference has none.
+    // Discard the previous task's line, because a body that is a method reference wouldn't replace
+    // it.
+    guard.takeLine();
     try {
       if (!task.stopping) {
         body.run();
       }
-    } catch (Throwable t) {
+    } catch (Throwable thrown) {
       Request<?> request = task.request;
       escaped(
-          t,
+          thrown,
           request != null ? "the handler for " + Messages.name(request) + " requests" : "a task");
     } finally {
       current = null;
@@ -179,11 +238,11 @@ final class NodeExecutor {
     }
     Optional<HeldLocks.Held> lock = task.locks.first();
     if (lock.isPresent() && !over() && !probes.hasStopped()) {
-      endedWith(lock.get());
+      reportUnreleasedLock(lock.get());
     }
   }
 
-  private void endedWith(HeldLocks.Held lock) {
+  private void reportUnreleasedLock(HeldLocks.Held lock) {
     String text = "a task ended while it held " + lock.inWords();
     effects.fault(HostRules.LOCK_HELD_WHILE_WAITING, text, lock.at());
   }
@@ -231,34 +290,37 @@ final class NodeExecutor {
   }
 
   /**
-   * Suspends the current task until another one resumes it; {@code micros} is its timer's length,
-   * or 0.
+   * Suspends the current task, and returns when it has been resumed.
+   *
+   * @param at the student's line that waits, if known
+   * @param micros the length of the sleep or timeout; 0 if there is none
    */
-  void pause(LocalTask self, TaskTracer.Wait waitsFor, @Nullable String at, long micros) {
-    self.depth = guard.depth();
-    self.waitsFor = waitsFor;
-    if (self.request != null && self.history.handles == null) {
-      self.history.handles = Messages.name(self.request);
+  void pause(LocalTask task, TaskTracer.Wait waitsFor, @Nullable String at, long micros) {
+    task.depth = guard.depth();
+    task.waitsFor = waitsFor;
+    if (task.request != null && task.history.handles == null) {
+      task.history.handles = Messages.name(task.request);
     }
-    self.history.waits(at, now, micros);
-    self.order = ++waits;
-    self.ofStatus = false;
+    task.history.waits(at, now, micros);
+    task.order = ++waitCount;
+    task.ofStatus = false;
     current = null;
-    Runnable continues = tracer == null ? null : tracer.waits(waitsFor);
-    stage.pause(self);
-    if (continues != null) {
-      continues.run();
+    Runnable traceResume = tracer == null ? null : tracer.waits(waitsFor);
+    stage.pause(task); // Other tasks and nodes run until this returns.
+    if (traceResume != null) {
+      traceResume.run();
     }
-    self.waitsFor = null;
-    current = self;
-    guard.depth(self.depth);
+    task.waitsFor = null;
+    current = task;
+    guard.depth(task.depth);
   }
 
+  /** Throws {@link Unwind} if the node's code must not continue. */
   void checkRunning() {
     if (over()) {
-      LocalTask self = current;
-      if (self != null && ++self.stops > MAX_STOPS) {
-        tasks.ended(self, now);
+      LocalTask task = current;
+      if (task != null && ++task.stops > MAX_UNWIND_ATTEMPTS) {
+        tasks.ended(task, now);
         current = null;
         stage.abandonCurrent();
       }
@@ -266,6 +328,7 @@ final class NodeExecutor {
     }
   }
 
+  /** Stops the node's code after its first error. */
   private void halt() {
     tasks.halt();
     unwindAtOnce();
@@ -288,12 +351,15 @@ final class NodeExecutor {
   }
 
   /**
-   * A line that the guard knows, or else the one on the stack. A base with hidden source never has
-   * a line, and searching the stack at each of its calls would take a fifth of a run's time.
+   * Returns the given line or, if that is null, searches the stack for the student's line. The
+   * search finds only the service's lines, so it is skipped while only the base runs, where it
+   * would take a fifth of a run's time.
    */
-  @Nullable String orFromStack(@Nullable String known) {
-    LocalTask self = current;
-    boolean onlyBase = alone == null && (self != null ? self.ofBase : inCallbackOfBase);
-    return known != null || onlyBase ? known : code.here();
+  @Nullable String orFromStack(@Nullable String knownLine) {
+    LocalTask task = current;
+    boolean startedByBase = task != null ? task.ofBase : inCallbackOfBase;
+    // The base may have called the student's state machine, whose lines are on the stack.
+    boolean onlyBaseRuns = startedByBase && alone == null;
+    return knownLine != null || onlyBaseRuns ? knownLine : code.here();
   }
 }

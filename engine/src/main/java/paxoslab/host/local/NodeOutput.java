@@ -13,30 +13,36 @@ import paxoslab.wire.Value;
  * dropped with a notice, because printing must not fail a test.
  */
 final class NodeOutput {
-  /** A claim that something is null; in a trace, a whole value never is. */
+  /** Stands for null in a claim, because a trace has no top-level null values. */
   private static final Value NULL = new Value.Constant("null", "null");
 
   /** The characters of a claimed value that its line of output shows. */
-  private static final int LONGEST_CLAIMED = 300;
+  private static final int MAX_CLAIM_LENGTH = 300;
 
   /**
-   * The student's code still builds each discarded line. So many cost a search as much as one
-   * event.
+   * The number of discarded lines that count as one event's work in the {@link
+   * paxoslab.host.WorkMeter}, because the student's code still builds them.
    */
   private static final int LINES_PER_EVENT = 4;
 
   private final NodeExecutor node;
 
-  /** The printed line that has no line feed yet, as far as it is kept, and its whole length. */
-  private final StringBuilder open = new StringBuilder();
+  /** The printed text that has no line feed yet, truncated to the maximum length of a line. */
+  private final StringBuilder partialLine = new StringBuilder();
 
-  private long openLength;
-  private @Nullable String openAt;
+  /** The length of that text before truncation. */
+  private long partialLength;
+
+  private @Nullable String partialSourceLine;
   private int lines;
-  private long letters;
+  private long characters;
+
+  /** True once the output has exceeded the trace's limits. */
   private boolean full;
 
-  /** True during a poll of status, min or max. There are several for each event of a run. */
+  /**
+   * True while a Paxos peer's status, min or max is polled, which happens several times per event.
+   */
   boolean polled;
 
   private long discarded;
@@ -46,7 +52,8 @@ final class NodeOutput {
   }
 
   /**
-   * True if the running code's output is dropped. Says so once, in place of a poll's first line.
+   * Returns true if the caller must drop its output, because the peer is being polled. The first
+   * dropped line is replaced by a notice.
    */
   boolean discards() {
     if (!polled) {
@@ -66,27 +73,30 @@ final class NodeOutput {
     add(text, text.length(), at);
   }
 
-  /** A call of {@code env.claim}. It never fails, whatever the value is. */
-  void claim(String what, @Nullable Object claimed, @Nullable String at) {
+  /**
+   * Records a call of {@code env.claim}, by which a node states a value that others must agree
+   * with. A bad value never fails the test.
+   */
+  void claim(String key, @Nullable Object claimed, @Nullable String at) {
     if (full) {
       return;
     }
     // A copy, because the trace must not keep a string alive that the node has to release.
-    String name = new String(what);
+    String name = new String(key);
     String subject = Brief.fit(name, Limits.LONGEST_LINE / 2);
     Value value;
     try {
       value = claimed == null ? NULL : Encoder.encode(claimed);
     } catch (RuntimeException e) {
-      String why = e instanceof Encoder.UnsendableException ? e.getMessage() : e.toString();
+      String reason = e instanceof Encoder.UnsendableException ? e.getMessage() : e.toString();
       String text =
-          "makes a claim about %s that can't be checked, because %s".formatted(subject, why);
-      keep(new Effect.LogLine(text, name, null, at), text.length() + name.length());
+          "makes a claim about %s that can't be checked, because %s".formatted(subject, reason);
+      addToTrace(new Effect.LogLine(text, name, null, at), text.length() + name.length());
       return;
     }
     String text =
-        "claims that " + subject + " is " + Brief.fit(Brief.plain(value), LONGEST_CLAIMED);
-    keep(
+        "claims that " + subject + " is " + Brief.fit(Brief.plain(value), MAX_CLAIM_LENGTH);
+    addToTrace(
         new Effect.LogLine(text, name, value, at), text.length() + name.length() + value.letters());
   }
 
@@ -94,16 +104,16 @@ final class NodeOutput {
   void print(String text) {
     int from = 0;
     while (from < text.length()) {
-      int feed = text.indexOf('\n', from);
-      int end = feed < 0 ? text.length() : feed;
-      if (openLength == 0) {
-        openAt = full ? null : node.code.here();
+      int lineFeed = text.indexOf('\n', from);
+      int end = lineFeed < 0 ? text.length() : lineFeed;
+      if (partialLength == 0) {
+        partialSourceLine = full ? null : node.code.here();
       }
-      int kept = Math.min(end - from, Limits.LONGEST_LINE - open.length());
-      open.append(text, from, from + kept);
-      openLength += end - from;
-      node.effects.printed(feed < 0 ? kept : kept + 1);
-      if (feed >= 0) {
+      int kept = Math.min(end - from, Limits.LONGEST_LINE - partialLine.length());
+      partialLine.append(text, from, from + kept);
+      partialLength += end - from;
+      node.effects.printed(lineFeed < 0 ? kept : kept + 1);
+      if (lineFeed >= 0) {
         endLine();
       }
       from = end + 1;
@@ -112,37 +122,37 @@ final class NodeOutput {
 
   /** Ends an open line, because the next text may come at another time. */
   void flush() {
-    if (openLength > 0) {
+    if (partialLength > 0) {
       endLine();
     }
   }
 
   private void endLine() {
-    // A trace is the same on Windows.
-    if (openLength > 0 && open.charAt(open.length() - 1) == '\r') {
-      open.setLength(open.length() - 1);
-      openLength--;
+    // Drop a carriage return, so that the trace is the same on Windows.
+    if (partialLength > 0 && partialLine.charAt(partialLine.length() - 1) == '\r') {
+      partialLine.setLength(partialLine.length() - 1);
+      partialLength--;
     }
-    add(open.toString(), openLength, openAt);
-    open.setLength(0);
-    openLength = 0;
+    add(partialLine.toString(), partialLength, partialSourceLine);
+    partialLine.setLength(0);
+    partialLength = 0;
   }
 
   private void add(String text, long length, @Nullable String at) {
-    String line = length <= Limits.LONGEST_LINE ? text : cut(text, length);
+    String line = length <= Limits.LONGEST_LINE ? text : truncate(text, length);
     node.stage.print(PeerPrint.console(), node.now, node.name(), line);
     if (!full) {
-      keep(new Effect.LogLine(line, at), line.length());
+      addToTrace(new Effect.LogLine(line, at), line.length());
     }
   }
 
-  private void keep(Effect.LogLine line, long size) {
-    letters += size;
-    full = ++lines > Limits.MOST_LINES || letters > Limits.MOST_KEPT;
+  private void addToTrace(Effect.LogLine line, long size) {
+    characters += size;
+    full = ++lines > Limits.MOST_LINES || characters > Limits.MOST_KEPT;
     node.effects.logged(full ? new Effect.LogLine(notice(), line.at()) : line);
   }
 
-  private static String cut(String text, long length) {
+  private static String truncate(String text, long length) {
     String kept = text.substring(0, Math.min(text.length(), Limits.LONGEST_LINE));
     return String.format(Locale.ROOT, "%s… (%,d characters)", kept, length);
   }

@@ -20,7 +20,7 @@ import paxoslab.wire.Value;
 final class PeerDisk implements Disk {
   private final NodeExecutor node;
   private final HostRuntime runtime;
-  private final TreeMap<String, Value> held;
+  private final TreeMap<String, Value> contents;
   private final EncodedItems items = new EncodedItems();
 
   /** The hidden prefix of all names in this view. */
@@ -31,21 +31,21 @@ final class PeerDisk implements Disk {
   }
 
   private PeerDisk(
-      NodeExecutor node, HostRuntime runtime, TreeMap<String, Value> held, String folder) {
+      NodeExecutor node, HostRuntime runtime, TreeMap<String, Value> contents, String folder) {
     this.node = node;
     this.runtime = runtime;
-    this.held = held;
+    this.contents = contents;
     this.folder = folder;
   }
 
   /** A part of the same disk, for one of several objects that share it. */
   PeerDisk folder(String name) {
-    return new PeerDisk(node, runtime, held, name + '/');
+    return new PeerDisk(node, runtime, contents, name + '/');
   }
 
   /** Loads the content that survived the peer's crash. */
-  void fill(Map<String, Value> left) {
-    held.putAll(left);
+  void fill(Map<String, Value> surviving) {
+    contents.putAll(surviving);
   }
 
   @Override
@@ -56,11 +56,11 @@ final class PeerDisk implements Disk {
           null, "null can't be written as %s; to remove it, delete it".formatted(name), at);
     }
     try {
-      String full = folder.concat(name);
-      Value before = held.get(full);
+      String fullName = folder.concat(name);
+      Value before = contents.get(fullName);
       Value copy = Patch.shared(before, Encoder.encode(value, before, items));
-      held.put(full, copy);
-      node.effects.add(new Effect.DiskWrite(full, copy, at));
+      contents.put(fullName, copy);
+      node.effects.add(new Effect.DiskWrite(fullName, copy, at));
     } catch (Encoder.TooLongException e) {
       throw node.effects.tooLong(Cause.RECORD_TOO_LONG, e.aboutDisk(), at);
     } catch (Encoder.UnsendableException e) {
@@ -73,14 +73,14 @@ final class PeerDisk implements Disk {
   public <T> T read(String name, T otherwise) {
     dropLine();
     node.effects.limits.read(1);
-    Value value = held.get(folder + name);
+    Value value = contents.get(folder + name);
     return value == null ? otherwise : (T) Objects.requireNonNull(node.marshal.toObject(value));
   }
 
   @Override
   public void delete(String name) {
     String at = line();
-    if (held.remove(folder + name) != null) {
+    if (contents.remove(folder + name) != null) {
       node.effects.add(new Effect.DiskWrite(folder + name, null, at));
     }
   }
@@ -88,8 +88,8 @@ final class PeerDisk implements Disk {
   @Override
   public List<String> names() {
     dropLine();
-    node.effects.limits.read(held.size());
-    return held.keySet().stream()
+    node.effects.limits.read(contents.size());
+    return contents.keySet().stream()
         .filter(name -> name.startsWith(folder))
         .map(name -> name.substring(folder.length()))
         .toList();
@@ -100,7 +100,10 @@ final class PeerDisk implements Disk {
     runtime.sync(line());
   }
 
-  /** A read is no event, and the next call must not inherit its line. */
+  /**
+   * Discards the source line of a read, which causes no event, so that the next call can't inherit
+   * it.
+   */
   private void dropLine() {
     node.checkRunning();
     node.guard.takeLine();

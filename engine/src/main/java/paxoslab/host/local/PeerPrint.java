@@ -11,7 +11,7 @@ final class PeerPrint extends PrintStream {
   private final NodeExecutor node;
 
   PeerPrint(NodeExecutor node) {
-    super(new Text(node), false, StandardCharsets.UTF_8);
+    super(new TraceStream(node), false, StandardCharsets.UTF_8);
     this.node = node;
   }
 
@@ -46,10 +46,10 @@ final class PeerPrint extends PrintStream {
   }
 
   /** Receives whole characters: a PrintStream encodes each text at once. */
-  private static final class Text extends OutputStream {
+  private static final class TraceStream extends OutputStream {
     private final NodeExecutor node;
 
-    Text(NodeExecutor node) {
+    TraceStream(NodeExecutor node) {
       this.node = node;
     }
 

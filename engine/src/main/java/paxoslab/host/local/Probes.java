@@ -18,7 +18,7 @@ final class Probes {
   private @Nullable Probe probe;
 
   /** The first instance for which the server's calls of status are recorded as effects. */
-  private int followed = Integer.MAX_VALUE;
+  private int firstFollowedSeq = Integer.MAX_VALUE;
 
   /** Set once the present turn was cut short. */
   private Effect.@Nullable Stopped stoppedAt;
@@ -34,25 +34,25 @@ final class Probes {
 
   /** Applies a stimulus that occurs only in diagnostic replays. */
   void hear(Stimulus stimulus) {
-    if (stimulus instanceof Stimulus.StopAfter s) {
-      probe = new Probe(Probe.Kind.STOP, s.lines());
-    } else if (stimulus instanceof Stimulus.Invert i) {
-      probe = new Probe(Probe.Kind.INVERT, i.condition());
-    } else if (stimulus instanceof Stimulus.Deny d) {
-      probe = new Probe(Probe.Kind.DENY, d.answer());
-    } else if (stimulus instanceof Stimulus.Follow f) {
-      followed = f.seq();
-    } else if (stimulus instanceof Stimulus.Seek s) {
-      probe = new Probe(Probe.Kind.SEEK, s.number());
-    } else if (stimulus instanceof Stimulus.Change c) {
-      guard.change(c.step());
+    if (stimulus instanceof Stimulus.StopAfter stop) {
+      probe = new Probe(Probe.Kind.STOP, stop.lines());
+    } else if (stimulus instanceof Stimulus.Invert invert) {
+      probe = new Probe(Probe.Kind.INVERT, invert.condition());
+    } else if (stimulus instanceof Stimulus.Deny deny) {
+      probe = new Probe(Probe.Kind.DENY, deny.answer());
+    } else if (stimulus instanceof Stimulus.Follow follow) {
+      firstFollowedSeq = follow.seq();
+    } else if (stimulus instanceof Stimulus.Seek seek) {
+      probe = new Probe(Probe.Kind.SEEK, seek.number());
+    } else if (stimulus instanceof Stimulus.Change change) {
+      guard.change(change.step());
     } else if (stimulus instanceof Stimulus.Survey) {
       guard.survey();
     }
   }
 
   boolean follows(int seq) {
-    return seq >= followed;
+    return seq >= firstFollowedSeq;
   }
 
   boolean hasStopped() {

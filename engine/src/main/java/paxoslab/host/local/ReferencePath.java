@@ -19,6 +19,11 @@ import paxoslab.solution.Solution;
 
 /**
  * A chain of references from one of a node's own objects to an object that it keeps in memory.
+ * Reports use it to show a student where a value that should have been released is still held, as
+ * in {@code Server.log → ArrayList[3] → Entry.word}.
+ *
+ * <p>{@link #find} searches the objects by reflection. A path is a linked list that leads from the
+ * found object back to the root.
  *
  * @param from the path to the object that refers to this one; null for a root
  * @param edge a description of that reference
@@ -31,11 +36,12 @@ record ReferencePath(
   /** Finds the source line to report for a field that retains too much. */
   interface Keepers {
     /**
-     * The line; empty if none is known.
+     * Returns a line that changes the collection in a field; empty if none is known.
      *
-     * @param again true for a line that adds to it, false for one that removes from it
+     * @param preferAdding true to prefer a line that adds to it, false to prefer one that removes
+     *     from it
      */
-    Optional<String> line(Class<?> owner, String field, boolean again);
+    Optional<String> line(Class<?> owner, String field, boolean preferAdding);
   }
 
   /** The shortest path from one of the roots to a wanted object. */
@@ -43,30 +49,35 @@ record ReferencePath(
     return new Search().find(roots, wanted);
   }
 
-  /** Such as {@code Server.log → ArrayList[3] → Entry.word}. */
+  /**
+   * Formats the path. If it passes through the simulator's replication code, only the rest is
+   * shown.
+   */
   String words() {
     ArrayDeque<String> edges = new ArrayDeque<>();
-    for (ReferencePath step = this; step.from() != null && !step.isOfGroup(); step = step.from()) {
+    for (ReferencePath step = this;
+        step.from() != null && !step.isGroupField();
+        step = step.from()) {
       edges.push(step.edge());
     }
     return edges.isEmpty() ? edge : String.join(" → ", edges);
   }
 
   /** True for a reference by which the simulator's replica group reaches a student's object. */
-  private boolean isOfGroup() {
+  private boolean isGroupField() {
     return field != null
         && field.getDeclaringClass().getPackageName().equals(NodeEnv.class.getPackageName());
   }
 
   /**
-   * The student's line for the last field on the path that holds several things, or else for the
-   * root's own field; null if none is known.
+   * The student's line for the last collection, map or array field on the path, or else for the
+   * path's first field; null if none is known.
    *
-   * @param again as in {@link Keepers#line}
+   * @param preferAdding as in {@link Keepers#line}
    */
-  @Nullable String line(Keepers keepers, boolean again) {
+  @Nullable String line(Keepers lineFinder, boolean preferAdding) {
     Field holder = null;
-    for (ReferencePath step = this; step != null && !step.isOfGroup(); step = step.from()) {
+    for (ReferencePath step = this; step != null && !step.isGroupField(); step = step.from()) {
       Field link = step.field();
       if (link != null && !belongsToJdk(link.getDeclaringClass())) {
         holder = link;
@@ -79,7 +90,7 @@ record ReferencePath(
     }
     return holder == null
         ? null
-        : keepers.line(holder.getDeclaringClass(), holder.getName(), again).orElse(null);
+        : lineFinder.line(holder.getDeclaringClass(), holder.getName(), preferAdding).orElse(null);
   }
 
   /** Searches breadth first from the peer: the shortest path is the easiest to read. */
@@ -108,20 +119,27 @@ record ReferencePath(
         for (int i = 0; i < array.length; i++) {
           visit(array[i], step, "[" + i + "]");
         }
-      } else if (!object.getClass().isArray()
-          && !(belongsToJdk(object.getClass()) && showsContent(step))) {
-        for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
-          for (Field field : type.getDeclaredFields()) {
-            if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
-              visit(read(field, object), step, simpleName(object) + "." + field.getName(), field);
-            }
+      } else if (!object.getClass().isArray()) {
+        boolean isJdkContainer = belongsToJdk(object.getClass()) && visitContents(step);
+        if (!isJdkContainer) {
+          visitFields(step);
+        }
+      }
+    }
+
+    private void visitFields(ReferencePath step) {
+      Object object = step.object;
+      for (Class<?> type = object.getClass(); type != null; type = type.getSuperclass()) {
+        for (Field field : type.getDeclaredFields()) {
+          if (!Modifier.isStatic(field.getModifiers()) && !field.getType().isPrimitive()) {
+            visit(read(field, object), step, simpleName(object) + "." + field.getName(), field);
           }
         }
       }
     }
 
-    /** Visits a JDK container's contents, since its fields may be closed; false for other types. */
-    private boolean showsContent(ReferencePath step) {
+    /** Visits a JDK container's contents through its API; returns false if it is no container. */
+    private boolean visitContents(ReferencePath step) {
       String name = simpleName(step.object);
       if (step.object instanceof Map<?, ?> map) {
         for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -156,11 +174,11 @@ record ReferencePath(
   }
 
   static String entry(@Nullable Object key) {
-    return ".get(" + shown(key) + ")";
+    return ".get(" + formatKey(key) + ")";
   }
 
   /** Formats a key without calling a student's toString. */
-  private static String shown(@Nullable Object key) {
+  private static String formatKey(@Nullable Object key) {
     return key instanceof Number || key instanceof String ? key.toString() : "…";
   }
 

@@ -22,94 +22,93 @@ import paxoslab.solution.Solution;
 public final class RestartableHost implements Host {
   private final Stage stage;
   private final Solution solution;
-  private final NodeList cast;
+  private final NodeList nodes;
   private final int me;
   private final @Nullable TaskTracer tracer;
   private long seed;
 
   /** The stimuli that configure the host, which are applied again after each restart. */
-  private final List<Stimulus> changes = new ArrayList<>();
+  private final List<Stimulus> settings = new ArrayList<>();
 
   private final MachineHistory history = new MachineHistory();
 
-  /** Volatile: the watchdog reads it from another thread. */
-  private volatile LocalHost life;
+  /** The host since the latest restart. It is volatile because the watchdog's thread reads it. */
+  private volatile LocalHost incarnation;
 
   /** A host for the node of this index; {@code seed} seeds the node's random numbers. */
-  public RestartableHost(Stage stage, Solution solution, NodeList cast, int me, long seed) {
-    this(stage, solution, cast, me, seed, null);
+  public RestartableHost(Stage stage, Solution solution, NodeList nodes, int me, long seed) {
+    this(stage, solution, nodes, me, seed, null);
   }
 
   /** A host for traced classes, which report to the tracer. */
   public RestartableHost(
       Stage stage,
       Solution solution,
-      NodeList cast,
+      NodeList nodes,
       int me,
       long seed,
       @Nullable TaskTracer tracer) {
     this.tracer = tracer;
     this.stage = stage;
     this.solution = solution;
-    this.cast = cast;
+    this.nodes = nodes;
     this.me = me;
     this.seed = seed;
-    this.life = new LocalHost(stage, solution, cast, me, seed, history, tracer);
+    this.incarnation = new LocalHost(stage, solution, nodes, me, seed, history, tracer);
   }
 
   @Override
   public void begin(long nowMicros, Stimulus stimulus) {
     if (stimulus instanceof Stimulus.Restart) {
-      life.release();
+      incarnation.release();
       seed = new SplittableRandom(seed).nextLong();
-      life = new LocalHost(stage, solution, cast, me, seed, history, tracer);
-      changes.forEach(change -> life.begin(nowMicros, change));
+      incarnation = new LocalHost(stage, solution, nodes, me, seed, history, tracer);
+      settings.forEach(setting -> incarnation.begin(nowMicros, setting));
     } else if (stimulus instanceof Stimulus.Change
         || stimulus instanceof Stimulus.FollowTexts
         || stimulus instanceof Stimulus.Unbatched) {
-
-      changes.add(stimulus);
+      settings.add(stimulus);
     }
-    life.begin(nowMicros, stimulus);
+    incarnation.begin(nowMicros, stimulus);
   }
 
   @Override
   public @Nullable Task nextTask() {
-    return life.nextTask();
+    return incarnation.nextTask();
   }
 
   @Override
   public List<Effect> end() {
-    return life.end();
+    return incarnation.end();
   }
 
   @Override
   public LocalHost inThisJvm() {
-    return life;
+    return incarnation;
   }
 
   @Override
   public boolean beginStop() {
-    return life.beginStop();
+    return incarnation.beginStop();
   }
 
   @Override
   public List<TaskSnapshot> snapshots() {
-    return life.snapshots();
+    return incarnation.snapshots();
   }
 
   @Override
   public List<WaitingTask> waiting() {
-    return life.waiting();
+    return incarnation.waiting();
   }
 
   @Override
   public int tasksAlive() {
-    return life.tasksAlive();
+    return incarnation.tasksAlive();
   }
 
   @Override
   public void release() {
-    life.release();
+    incarnation.release();
   }
 }

@@ -18,9 +18,15 @@ final class TaskHistory {
   private @Nullable BitSet calls;
 
   private int firstCall;
+
+  /** How often in a row the task has waited at the same line. */
   private int waits;
+
+  /** When the first of those waits began. */
   private long firstWait;
-  private long length;
+
+  /** The length of the latest sleep or timeout; 0 if the wait had none. */
+  private long waitMicros;
 
   /** The type of the request that it handles, once it has waited; else null. */
   @Nullable String handles;
@@ -32,7 +38,6 @@ final class TaskHistory {
   long since;
 
   TaskHistory(long began) {
-
     this.began = began;
   }
 
@@ -52,12 +57,13 @@ final class TaskHistory {
     waits++;
     line = at;
     since = now;
-    length = micros;
+    waitMicros = micros;
   }
 
   TaskSnapshot snapshot(TaskSnapshot.State state, List<String> stack) {
     List<Integer> numbers =
         calls == null ? List.of() : calls.stream().mapToObj(bit -> firstCall + bit).toList();
-    return new TaskSnapshot(handles, state, stack, began, waits, firstWait, since, length, numbers);
+    return new TaskSnapshot(
+        handles, state, stack, began, waits, firstWait, since, waitMicros, numbers);
   }
 }

@@ -16,18 +16,19 @@ import paxoslab.wire.Brief;
  * show whether the strings that messages brought are still alive.
  */
 final class TextAudit {
-  private static final int LONGEST_QUOTE = 40;
+  private static final int MAX_QUOTE_LENGTH = 40;
 
-  private final Runnable collector;
-  private final ReferencePath.Keepers keepers;
+  private final Runnable garbageCollector;
+  private final ReferencePath.Keepers lineFinder;
   private final List<WeakReference<Object>> received = new ArrayList<>();
   private Set<String> followed = Set.of();
 
-  TextAudit(Runnable collector, ReferencePath.Keepers keepers) {
-    this.collector = collector;
-    this.keepers = keepers;
+  TextAudit(Runnable garbageCollector, ReferencePath.Keepers lineFinder) {
+    this.garbageCollector = garbageCollector;
+    this.lineFinder = lineFinder;
   }
 
+  /** Sets the strings to look for. */
   void follow(List<String> texts) {
     followed = Set.copyOf(texts);
     received.clear();
@@ -63,24 +64,25 @@ final class TextAudit {
     Optional<ReferencePath> path = ReferencePath.find(roots, this::isFollowed);
     if (path.isPresent()) {
       String text = quoted(path.get().object()) + " in memory: " + path.get().words();
-      return Optional.of(new Effect.Holds(text, path.get().line(keepers, false)));
+      return Optional.of(
+          new Effect.Holds(text, path.get().line(lineFinder, /* preferAdding= */ false)));
     } else if (tasks == null) {
       return Optional.empty();
-    } else if (alive().isPresent()) {
-      collector.run();
+    } else if (firstUncollected().isPresent()) {
+      garbageCollector.run();
     }
     List<String> waiting = tasks.waitingAt();
-    return alive()
+    return firstUncollected()
         .map(text -> quoted(text) + " in a waiting task, a callback or a timer")
         .map(text -> text + tasks.waitingLines())
         .map(text -> new Effect.Holds(text, waiting.size() == 1 ? waiting.get(0) : null));
   }
 
-  private Optional<Object> alive() {
+  private Optional<Object> firstUncollected() {
     return received.stream().map(WeakReference::get).filter(Objects::nonNull).findFirst();
   }
 
   private static String quoted(Object text) {
-    return '"' + Brief.fit(Brief.escaped(text.toString()), LONGEST_QUOTE) + '"';
+    return '"' + Brief.fit(Brief.escaped(text.toString()), MAX_QUOTE_LENGTH) + '"';
   }
 }

@@ -12,15 +12,19 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Encoder;
 
 /**
- * Collects the effects of a peer's code, {@linkplain paxoslab.host.Host turn} by turn, up to the
- * error that ends the test.
+ * Collects the effects of a node's code, such as messages and timers, during each {@linkplain
+ * paxoslab.host.Host turn}.
+ *
+ * <p>An error of the student's code is also an effect, an {@link Effect.Fault}. The first one halts
+ * the node and ends the test. The methods that record an error return an {@link Unwind}, which the
+ * caller throws to leave the student's code.
  */
 final class TurnEffects {
   final UsageMeter limits = new UsageMeter();
   private final Runnable halt;
-  private final Supplier<@Nullable String> here;
+  private final Supplier<@Nullable String> currentLine;
   private List<Effect> effects = new ArrayList<>();
-  private int logged;
+  private int logLineCount;
   private boolean faulted;
   private boolean dead;
 
@@ -28,11 +32,11 @@ final class TurnEffects {
    * Collects the effects of one peer.
    *
    * @param halt stops the peer's code
-   * @param here returns the line of the student's code that is running, or null
+   * @param currentLine returns the line of the student's code that is running, or null
    */
-  TurnEffects(Runnable halt, Supplier<@Nullable String> here) {
+  TurnEffects(Runnable halt, Supplier<@Nullable String> currentLine) {
     this.halt = halt;
-    this.here = here;
+    this.currentLine = currentLine;
   }
 
   /** From now on the peer has no effects. */
@@ -51,38 +55,42 @@ final class TurnEffects {
 
   /** The turn's effect so far, not counting output; null if there are none or several. */
   @Nullable Effect onlyEffect() {
-    return effects.size() - logged == 1 ? Effect.withoutOutput(effects).get(0) : null;
+    return effects.size() - logLineCount == 1 ? Effect.withoutOutput(effects).get(0) : null;
   }
 
+  /**
+   * Returns the turn's effects, and begins a new list. A node that was stopped without an error has
+   * none.
+   */
   List<Effect> take() {
     List<Effect> turn = dead && !faulted ? new ArrayList<>() : effects;
     effects = new ArrayList<>();
-    logged = 0;
+    logLineCount = 0;
     return turn;
   }
 
   void add(Effect effect) {
-    throwIfTooMuch(limits.effect(effect, effects.size() - logged));
+    throwIfExceeded(limits.effect(effect, effects.size() - logLineCount));
     effects.add(effect);
   }
 
   /** A line of output doesn't count towards the limit on effects. */
   void logged(Effect.LogLine line) {
-    logged++;
+    logLineCount++;
     effects.add(line);
   }
 
-  void printed(int letters) {
-    throwIfTooMuch(limits.printed(letters));
+  void printed(int characters) {
+    throwIfExceeded(limits.printed(characters));
   }
 
   void spawned() {
-    throwIfTooMuch(limits.spawned());
+    throwIfExceeded(limits.spawned());
   }
 
-  private void throwIfTooMuch(UsageMeter.@Nullable Excess excess) {
+  private void throwIfExceeded(UsageMeter.@Nullable Excess excess) {
     if (excess != null) {
-      throw fault(excess.rule(), excess.text(), here.get());
+      throw fault(excess.rule(), excess.text(), currentLine.get());
     }
   }
 
@@ -112,9 +120,9 @@ final class TurnEffects {
   }
 
   Error unsendable(@Nullable Cause cause, String text, @Nullable String where) {
-    String why = cause == null ? null : cause.id();
+    String causeId = cause == null ? null : cause.id();
     String rule = HostRules.UNSENDABLE_VALUE.id();
-    return fault(new Effect.Fault(rule, text, where, List.of(), why));
+    return fault(new Effect.Fault(rule, text, where, List.of(), causeId));
   }
 
   /** Records an error that ends the test; only the first counts. The caller throws the result. */

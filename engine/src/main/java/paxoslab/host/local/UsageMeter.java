@@ -11,17 +11,21 @@ import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Messages;
 
-/** Counts a node's work and output against the {@link Limits}. */
+/**
+ * Counts a node's work and output against the {@link Limits}. Sent, written and printed data is
+ * measured in characters. The counting methods return the limit that was exceeded, or null if there
+ * is none.
+ */
 final class UsageMeter {
   /** The kinds of this {@linkplain paxoslab.host.Host turn}'s effects, in words. */
   private final Set<String> kinds = new LinkedHashSet<>();
 
   private int spawned;
-  private long sentAtOnce;
-  private long writtenAtOnce;
-  private long sent;
-  private long written;
-  private long printedAtOnce;
+  private long sentInTurn;
+  private long writtenInTurn;
+  private long sentInRun;
+  private long writtenInRun;
+  private long printedInTurn;
   private long reads;
 
   /** A limit that was exceeded, and the rule that this breaks. */
@@ -31,9 +35,9 @@ final class UsageMeter {
     kinds.clear();
     spawned = 0;
     reads = 0;
-    printedAtOnce = 0;
-    sentAtOnce = 0;
-    writtenAtOnce = 0;
+    printedInTurn = 0;
+    sentInTurn = 0;
+    writtenInTurn = 0;
   }
 
   /** Counts reads of the disk's records, which have no limit. */
@@ -43,7 +47,7 @@ final class UsageMeter {
 
   /** Reports a turn that took this many loop iterations and calls. */
   void endTurn(long steps, WorkMeter work) {
-    work.addTurn(steps, reads, sentAtOnce + writtenAtOnce);
+    work.addTurn(steps, reads, sentInTurn + writtenInTurn);
   }
 
   @Nullable Excess spawned() {
@@ -59,17 +63,16 @@ final class UsageMeter {
   }
 
   /** Counts one more effect, after the given number in this turn. */
-  @Nullable Excess effect(Effect effect, int before) {
+  @Nullable Excess effect(Effect effect, int earlierEffects) {
     kinds.add(kind(effect));
-    if (before >= Limits.MOST_EFFECTS) {
+    if (earlierEffects >= Limits.MOST_EFFECTS) {
       return new Excess(HostRules.BUSY_LOOP, tooMany(String.join(" and ", kinds)));
-
     } else if (effect instanceof Effect.SendRequest send) {
-      return sent((Record) send.request());
+      return countSent((Record) send.request());
     } else if (effect instanceof Effect.SendReply send) {
-      return sent(send.reply());
+      return countSent(send.reply());
     } else if (effect instanceof Effect.DiskWrite write && write.value() != null) {
-      return written(write.name().length() + write.value().letters());
+      return countWritten(write.name().length() + write.value().letters());
     }
     return null;
   }
@@ -85,51 +88,51 @@ final class UsageMeter {
     return effect instanceof Effect.PeerCalled call ? "calls of " + call.op() : "other steps";
   }
 
-  private @Nullable Excess sent(Record message) {
-    long letters = Messages.letters(message);
-    sent += letters;
-    sentAtOnce += letters;
-    if (sentAtOnce + writtenAtOnce > Limits.MOST_SENT_AT_ONCE) {
-      return tooMuchAtOnce();
+  private @Nullable Excess countSent(Record message) {
+    long characters = Messages.letters(message);
+    sentInRun += characters;
+    sentInTurn += characters;
+    if (sentInTurn + writtenInTurn > Limits.MOST_SENT_AT_ONCE) {
+      return turnLimitExceeded();
     }
-    return sent > Limits.MOST_SENT
-        ? tooMuch("sent", Limits.MOST_SENT, "in one run; does it resend large values?")
+    return sentInRun > Limits.MOST_SENT
+        ? limitExceeded("sent", Limits.MOST_SENT, "in one run; does it resend large values?")
         : null;
   }
 
-  private @Nullable Excess written(long letters) {
-    written += letters;
-    writtenAtOnce += letters;
-    if (sentAtOnce + writtenAtOnce > Limits.MOST_SENT_AT_ONCE) {
-      return tooMuchAtOnce();
+  private @Nullable Excess countWritten(long characters) {
+    writtenInRun += characters;
+    writtenInTurn += characters;
+    if (sentInTurn + writtenInTurn > Limits.MOST_SENT_AT_ONCE) {
+      return turnLimitExceeded();
     }
-    return written > Limits.MOST_SENT
-        ? tooMuch("written", Limits.MOST_SENT, "in one run; write only what changed")
+    return writtenInRun > Limits.MOST_SENT
+        ? limitExceeded("written", Limits.MOST_SENT, "in one run; write only what changed")
         : null;
   }
 
-  private Excess tooMuchAtOnce() {
-    String done = "sent and written";
-    if (writtenAtOnce == 0) {
-      done = "sent";
-    } else if (sentAtOnce == 0) {
-      done = "written";
+  private Excess turnLimitExceeded() {
+    String verb = "sent and written";
+    if (writtenInTurn == 0) {
+      verb = "sent";
+    } else if (sentInTurn == 0) {
+      verb = "written";
     }
     String advice =
-        sentAtOnce > writtenAtOnce ? "send fewer values at once" : "write only what changed";
-    return tooMuch(done, Limits.MOST_SENT_AT_ONCE, "while no time passed; " + advice);
+        sentInTurn > writtenInTurn ? "send fewer values at once" : "write only what changed";
+    return limitExceeded(verb, Limits.MOST_SENT_AT_ONCE, "while no time passed; " + advice);
   }
 
-  @Nullable Excess printed(int letters) {
-    printedAtOnce += letters;
-    return printedAtOnce > Limits.MOST_TOLD
-        ? tooMuch(
+  @Nullable Excess printed(int characters) {
+    printedInTurn += characters;
+    return printedInTurn > Limits.MOST_TOLD
+        ? limitExceeded(
             "logged and printed", Limits.MOST_TOLD, "while no time passed; does a loop never end?")
         : null;
   }
 
-  private static Excess tooMuch(String done, int limit, String when) {
+  private static Excess limitExceeded(String verb, int limit, String when) {
     String text = "the node has %s more than %,d characters %s";
-    return new Excess(HostRules.RUN_LIMITS, String.format(Locale.ROOT, text, done, limit, when));
+    return new Excess(HostRules.RUN_LIMITS, String.format(Locale.ROOT, text, verb, limit, when));
   }
 }

@@ -38,9 +38,10 @@ final class WatchedPaxos implements Paxos {
     node.watches.watch(seq);
     try {
       Effect.PeerCalled start = new Effect.PeerCalled("start", seq, Encoder.proposal(value), at);
-      long before = node.effects.soFar().size() < Limits.MOST_EFFECTS ? 0 : times(start);
-      if (2 * before > Limits.MOST_EFFECTS) {
-        throw node.effects.fault(again(start, before));
+      // At the limit on a turn's effects, name this call if it makes up more than half of them.
+      long repeats = node.effects.soFar().size() < Limits.MOST_EFFECTS ? 0 : countInTurn(start);
+      if (2 * repeats > Limits.MOST_EFFECTS) {
+        throw node.effects.fault(busyLoopFault(start, repeats));
       }
       node.effects.add(start);
     } catch (Encoder.UnsendableException e) {
@@ -49,11 +50,11 @@ final class WatchedPaxos implements Paxos {
     node.asApplication("start", () -> peer.start(seq, value));
   }
 
-  private long times(Effect start) {
+  private long countInTurn(Effect start) {
     return node.effects.soFar().stream().filter(start::equals).count();
   }
 
-  private Effect.Fault again(Effect.PeerCalled start, long times) {
+  private Effect.Fault busyLoopFault(Effect.PeerCalled start, long times) {
     int min = min();
     boolean forgotten = start.seq() < min;
     String text =
@@ -72,7 +73,7 @@ final class WatchedPaxos implements Paxos {
   public Status status(int seq) {
     node.checkRunning();
     node.watches.touch(seq);
-    Status status = ask(() -> peer.status(seq));
+    Status status = query(() -> peer.status(seq));
     if (node.probes.follows(seq)) {
       Value fate = new Value.Text(status.fate().name());
       node.effects.add(new Effect.PeerCalled("status", seq, fate, node.code.here()));
@@ -89,52 +90,55 @@ final class WatchedPaxos implements Paxos {
 
   @Override
   public int max() {
-    return ask(peer::max);
+    return query(peer::max);
   }
 
   @Override
   public int min() {
-    return ask(peer::min);
+    return query(peer::min);
   }
 
   @Override
   public void kill() {
-    throw refused("kill");
+    throw forbiddenCall("kill");
   }
 
   @Override
   public PrepareReply prepare(PrepareArgs args) {
-    throw refused("prepare");
+    throw forbiddenCall("prepare");
   }
 
   @Override
   public AcceptReply accept(AcceptArgs args) {
-    throw refused("accept");
+    throw forbiddenCall("accept");
   }
 
   @Override
   public ChooseReply choose(ChooseArgs args) {
-    throw refused("choose");
+    throw forbiddenCall("choose");
   }
 
   @Override
   public SeqReply updateDoneSeqs(SeqArgs args) {
-    throw refused("updateDoneSeqs");
+    throw forbiddenCall("updateDoneSeqs");
   }
 
-  /** Calls the peer without counting its conditions, because probes target the server's. */
-  private <T> T ask(Supplier<T> question) {
+  /**
+   * Calls a read-only method of the peer. Its output is dropped, and {@link Probes} skip its
+   * conditions.
+   */
+  private <T> T query(Supplier<T> method) {
     node.guard.count(false);
     node.output.polled = true;
     try {
-      return question.get();
+      return method.get();
     } finally {
       node.output.polled = false;
       node.guard.count(true);
     }
   }
 
-  private Error refused(String method) {
+  private Error forbiddenCall(String method) {
     String text =
         "a server calls its peer's %s; it may call start, status, done, max and min; the other"
             + " methods are message handlers";

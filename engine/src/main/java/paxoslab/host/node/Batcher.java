@@ -22,66 +22,68 @@ import paxoslab.api.Env;
  * @param <R> its result
  */
 final class Batcher<C, R extends @Nullable Object> {
-  /** The characters that commands may add to another's entry: far below a message's limit. */
+  /** The total size of a batch's commands after the first. It is far below a message's limit. */
   static final int MAX_ADDED_LETTERS = 20_000;
 
   /** A command whose task waits until it has a result, or until it must send a batch itself. */
-  private final class Waiting {
+  private final class QueuedCommand {
     final C command;
-    final long letters;
+    final long size;
     final CompletableFuture<Void> woken = new CompletableFuture<>();
     final CompletableFuture<R> result = new CompletableFuture<>();
 
     /** The commands that this one's task must send, beginning with its own. */
-    final List<Waiting> batch = new ArrayList<>();
+    final List<QueuedCommand> batch = new ArrayList<>();
 
-    Waiting(C command, long letters) {
+    QueuedCommand(C command, long size) {
       this.command = command;
-      this.letters = letters;
+      this.size = size;
     }
   }
 
   private final Env env;
-  private final ToLongFunction<C> size;
-  private final Function<List<C>, List<R>> log;
-  private final Deque<Waiting> queue = new ArrayDeque<>();
+  private final ToLongFunction<C> sizeOf;
+  private final Function<List<C>, List<R>> appendEntry;
+  private final Deque<QueuedCommand> queue = new ArrayDeque<>();
 
   /** How many more entries may be in flight. */
-  private int free;
+  private int freeSlots;
 
   /**
-   * Creates a batcher whose senders are the tasks that submit.
+   * Creates a batcher. It has no task of its own, so each batch is sent by the task that submitted
+   * its first command.
    *
-   * @param size a command's characters
-   * @param log puts commands into one entry, waits for it, and returns a result for each
+   * @param sizeOf returns a command's size in characters
+   * @param appendEntry puts commands into one entry, waits for it, and returns a result for each
    */
-  Batcher(Env env, int maxInFlight, ToLongFunction<C> size, Function<List<C>, List<R>> log) {
+  Batcher(
+      Env env, int maxInFlight, ToLongFunction<C> sizeOf, Function<List<C>, List<R>> appendEntry) {
     this.env = env;
-    this.free = maxInFlight;
-    this.size = size;
-    this.log = log;
+    this.freeSlots = maxInFlight;
+    this.sizeOf = sizeOf;
+    this.appendEntry = appendEntry;
   }
 
   /** Waits for an entry with this command, which is created after this call began. */
   R submit(C command) {
-    if (free > 0) {
-      free--;
-      R result = log.apply(List.of(command)).get(0);
+    if (freeSlots > 0) {
+      freeSlots--;
+      R result = appendEntry.apply(List.of(command)).get(0);
       startNextBatch();
       return result;
     }
-    Waiting own = new Waiting(command, size.applyAsLong(command));
-    queue.add(own);
-    env.await(own.woken);
-    if (!own.batch.isEmpty()) {
-      send(own.batch);
+    QueuedCommand queued = new QueuedCommand(command, sizeOf.applyAsLong(command));
+    queue.add(queued);
+    env.await(queued.woken);
+    if (!queued.batch.isEmpty()) {
+      send(queued.batch);
       startNextBatch();
     }
-    return own.result.join();
+    return queued.result.join();
   }
 
-  private void send(List<Waiting> batch) {
-    List<R> results = log.apply(batch.stream().map(waiting -> waiting.command).toList());
+  private void send(List<QueuedCommand> batch) {
+    List<R> results = appendEntry.apply(batch.stream().map(waiting -> waiting.command).toList());
     for (int i = 0; i < batch.size(); i++) {
       batch.get(i).result.complete(results.get(i));
       batch.get(i).woken.complete(null);
@@ -89,15 +91,15 @@ final class Batcher<C, R extends @Nullable Object> {
   }
 
   private void startNextBatch() {
-    Waiting first = queue.poll();
+    QueuedCommand first = queue.poll();
     if (first == null) {
-      free++;
+      freeSlots++;
       return;
     }
     first.batch.add(first);
     long room = MAX_ADDED_LETTERS;
-    while (!queue.isEmpty() && queue.element().letters <= room) {
-      room -= queue.element().letters;
+    while (!queue.isEmpty() && queue.element().size <= room) {
+      room -= queue.element().size;
       first.batch.add(queue.remove());
     }
     first.woken.complete(null);

@@ -33,12 +33,14 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
   private final Replicated<List<Object>, Boolean> log;
 
   private final Map<Integer, Object> chosen = new TreeMap<>();
+
+  /** For each server, the highest instance that it has passed to {@code done}. */
   private final int[] done;
 
   /** The first instance without a value. */
-  private int next;
+  private int nextSeq;
 
-  private int highest = -1;
+  private int highestStarted = -1;
   private final Set<List<Object>> pendingCommands = new HashSet<>();
 
   GroupLog(Group group, int servers, int me, Env env) {
@@ -49,7 +51,7 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
     this.log = group.replicate(this);
   }
 
-  // The state machine: a command holds an instance, and a value or a server's index.
+  // The state machine. A command is ["start", seq, value] or ["done", seq, server].
 
   @Override
   public Boolean apply(List<Object> command) {
@@ -57,9 +59,9 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
     if (command.get(0).equals("done")) {
       int server = (Integer) command.get(2);
       done[server] = Math.max(done[server], seq);
-      chosen.keySet().removeIf(one -> one < min());
-    } else if (seq == next) {
-      chosen.put(next++, command.get(2));
+      chosen.keySet().removeIf(instance -> instance < min());
+    } else if (seq == nextSeq) {
+      chosen.put(nextSeq++, command.get(2));
       return true;
     }
     return false;
@@ -67,18 +69,18 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
 
   @Override
   public List<Object> save() {
-    return List.of(next, Arrays.stream(done).boxed().toList(), new ArrayList<>(chosen.values()));
+    return List.of(nextSeq, Arrays.stream(done).boxed().toList(), new ArrayList<>(chosen.values()));
   }
 
   @Override
   public void restore(List<Object> saved) {
-    next = (Integer) saved.get(0);
+    nextSeq = (Integer) saved.get(0);
     List<?> upTo = (List<?>) saved.get(1);
     Arrays.setAll(done, server -> (Integer) upTo.get(server));
     List<?> values = (List<?>) saved.get(2);
     chosen.clear();
     for (int i = 0; i < values.size(); i++) {
-      chosen.put(next - values.size() + i, values.get(i));
+      chosen.put(nextSeq - values.size() + i, values.get(i));
     }
   }
 
@@ -86,8 +88,8 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
 
   @Override
   public void start(int seq, Object value) {
-    highest = Math.max(highest, seq);
-    if (seq >= next) {
+    highestStarted = Math.max(highestStarted, seq);
+    if (seq >= nextSeq) {
       submit(List.of("start", seq, value));
     }
   }
@@ -120,7 +122,7 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
 
   @Override
   public int max() {
-    return Math.max(highest, next - 1);
+    return Math.max(highestStarted, nextSeq - 1);
   }
 
   @Override
@@ -133,25 +135,25 @@ final class GroupLog implements Paxos, StateMachine<List<Object>, Boolean, List<
 
   @Override
   public PrepareReply prepare(PrepareArgs args) {
-    throw noMessage(args);
+    throw unsupportedRequest(args);
   }
 
   @Override
   public AcceptReply accept(AcceptArgs args) {
-    throw noMessage(args);
+    throw unsupportedRequest(args);
   }
 
   @Override
   public ChooseReply choose(ChooseArgs args) {
-    throw noMessage(args);
+    throw unsupportedRequest(args);
   }
 
   @Override
   public SeqReply updateDoneSeqs(SeqArgs args) {
-    throw noMessage(args);
+    throw unsupportedRequest(args);
   }
 
-  private static RuntimeException noMessage(Record args) {
+  private static RuntimeException unsupportedRequest(Record args) {
     return new UnsupportedOperationException(
         "this group doesn't agree by Paxos, and gets no " + args.getClass().getSimpleName());
   }

@@ -51,17 +51,20 @@ final class LabGroup implements Group {
 
   @Override
   @SuppressWarnings({"unchecked", "NullAway"}) // apply may return null
-  public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> its) {
-    StringStateMachine texts =
+  public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> studentMachine) {
+    StringStateMachine stringMachine =
         new StringStateMachine(
-            Machines.only(machine, its, env), loaded.loader(), loaded.kit().apiPackage(), env);
-    machine = texts;
-    running = start(texts);
+            Machines.only(machine, studentMachine, env),
+            loaded.loader(),
+            loaded.kit().apiPackage(),
+            env);
+    machine = stringMachine;
+    running = start(stringMachine);
     Replication replication = running.replication();
     return new Replicated<>() {
       @Override
       public A submit(C command) {
-        return (A) texts.value(replication.submit(texts.text(command)));
+        return (A) stringMachine.value(replication.submit(stringMachine.text(command)));
       }
 
       @Override
@@ -72,20 +75,22 @@ final class LabGroup implements Group {
   }
 
   /** Constructs the student's consensus server, with the state machine if it takes one. */
-  private Running start(StringStateMachine texts) {
+  private Running start(StringStateMachine stringMachine) {
     Class<?> type = loaded.peerClass();
     Class<?> api = loaded.named(loaded.kit().below().get(0).type().replace('/', '.'));
-    Class<?>[] general = {List.class, int.class, StateMachine.class, Env.class};
-    Class<?>[] plain = {List.class, int.class, Env.class};
-    Env ofPeer = env.withFolder("peer");
+    Class<?>[] withMachine = {List.class, int.class, StateMachine.class, Env.class};
+    Class<?>[] withoutMachine = {List.class, int.class, Env.class};
+    Env peerEnv = env.withFolder("peer");
     LogClients clients = new LogClients(loaded, servers, me, env);
-    if (StudentObjects.has(type, general)) {
-      Object student = StudentObjects.construct(type, general, servers, me, texts, ofPeer);
+    if (NodeFactory.hasConstructor(type, withMachine)) {
+      Object student =
+          NodeFactory.construct(type, withMachine, servers, me, stringMachine, peerEnv);
       return new Running(
-          new LabObject(student, api), new MachineReplication(texts, clients, env, hasOtherGroups));
+          new LabObject(student, api),
+          new MachineReplication(stringMachine, clients, env, hasOtherGroups));
     }
-    Object student = StudentObjects.construct(type, plain, servers, me, ofPeer);
-    LogReplication log = new LogReplication(texts, clients, me, env);
+    Object student = NodeFactory.construct(type, withoutMachine, servers, me, peerEnv);
+    LogReplication log = new LogReplication(stringMachine, clients, me, env);
     log.start();
     return new Running(new LabObject(student, api), log);
   }
@@ -97,8 +102,8 @@ final class LabGroup implements Group {
 
   /** That server's reply, or null if it returned null. */
   @Nullable Record handle(Object request) {
-    Running now = Objects.requireNonNull(running, "replicate comes first");
-    now.replication().onRequest(request);
-    return now.server().handle(request);
+    Running started = Objects.requireNonNull(running, "replicate comes first");
+    started.replication().onRequest(request);
+    return started.server().handle(request);
   }
 }

@@ -16,12 +16,13 @@ import paxoslab.guard.TaskFuture;
  *
  * <p>That lab allows a client that forgets the leader, and begins each operation at the same
  * server. While that server is down, each operation waits for a timeout, so every call of the
- * service's own clients would time out too. Once a client has lost time in this way, the first call
- * of each of its operations changes places with its first call to the latest leader.
+ * service's own clients would time out too. Once a client has lost time in this way, this class
+ * redirects two calls of each operation: the first call goes to the latest leader, and the first
+ * later call to that leader goes to the server that was skipped.
  */
 final class LogClient {
   /** Half of a call's timeout, because a command may wait for one operation before its own. */
-  private static final Duration SLOW = Duration.ofMillis(250);
+  private static final Duration SLOW_OPERATION = Duration.ofMillis(250);
 
   private final Env env;
   private final LabObject student;
@@ -31,43 +32,45 @@ final class LogClient {
   private @Nullable String leader;
 
   /** The server that the client called first in this operation. */
-  private @Nullable String first;
+  private @Nullable String firstCalled;
 
   /** The server that has replied last. */
-  private @Nullable String replied;
+  private @Nullable String lastReplier;
 
   /** True once this operation has called the leader by its own address. */
   private boolean calledLeader;
 
   LogClient(Env env, Function<Env, LabObject> constructor) {
     this.env = env;
-    this.student = constructor.apply(new Routing());
+    this.student = constructor.apply(new RoutingEnv());
   }
 
   /** Runs the client's operation, and returns its result. */
   String submit(String command) {
     Duration began = env.now();
-    first = null;
+    firstCalled = null;
     calledLeader = false;
     String result = student.answer(command);
-    boolean slow = env.now().minus(began).compareTo(SLOW) >= 0;
-    forgetsLeader |= slow && leader != null && leader.equals(replied) && !leader.equals(first);
-    leader = replied;
+    boolean slow = env.now().minus(began).compareTo(SLOW_OPERATION) >= 0;
+    // The leader hasn't changed, and yet the client lost time by starting elsewhere.
+    forgetsLeader |=
+        slow && leader != null && leader.equals(lastReplier) && !leader.equals(firstCalled);
+    leader = lastReplier;
     return result;
   }
 
   private String route(String server) {
-    if (first == null) {
-      first = server;
+    if (firstCalled == null) {
+      firstCalled = server;
       return forgetsLeader && leader != null ? leader : server;
     } else if (forgetsLeader && !calledLeader && leader != null && leader.equals(server)) {
       calledLeader = true;
-      return first;
+      return firstCalled;
     }
     return server;
   }
 
-  private final class Routing implements Env {
+  private final class RoutingEnv implements Env {
     @Override
     public <R> RpcFuture<R> call(String peer, Request<R> request) {
       String server = route(peer);
@@ -76,7 +79,7 @@ final class LogClient {
           .onDone(
               () -> {
                 if (!reply.isCompletedExceptionally()) {
-                  replied = server;
+                  lastReplier = server;
                 }
               });
       return reply;

@@ -9,7 +9,10 @@ import paxoslab.solution.SolutionRole;
 
 /** The instances of the student's consensus client through which one server submits entries. */
 final class LogClients {
-  /** Clients retry at both levels, so their number must be bounded while a group is stuck. */
+  /**
+   * Bounds the operations in flight. While a group is stuck, each retry of the service's clients
+   * would add one.
+   */
   static final int MAX_CLIENTS = 3;
 
   private final LoadedPeer loaded;
@@ -20,7 +23,7 @@ final class LogClients {
   /** The idle clients; each client runs one operation at a time. */
   private final Deque<LogClient> idle = new ArrayDeque<>();
 
-  private int clients;
+  private int clientCount;
 
   LogClients(LoadedPeer loaded, List<String> servers, int me, NodeEnv env) {
     this.loaded = loaded;
@@ -42,11 +45,13 @@ final class LogClients {
     SolutionRole role = loaded.kit().below().get(loaded.kit().below().size() - 1);
     Class<?> type = loaded.named(role.in(loaded.peerClass().getName()));
     Class<?>[] parameters = {List.class, int.class, Env.class};
-    int number = Math.toIntExact(env.now().toMillis() % 1_000_000) * 1_000 + ++clients * 10 + me;
+    int number =
+        Math.toIntExact(env.now().toMillis() % 1_000_000) * 1_000 + ++clientCount * 10 + me;
     Class<?> api = loaded.named(role.type().replace('/', '.'));
     return new LogClient(
         env.withFolder("client"),
-        its ->
-            new LabObject(StudentObjects.construct(type, parameters, servers, number, its), api));
+        clientEnv ->
+            new LabObject(
+                NodeFactory.construct(type, parameters, servers, number, clientEnv), api));
   }
 }

@@ -13,19 +13,20 @@ import paxoslab.wire.Value;
 
 /**
  * Replicates through a consensus server that only keeps an append-only string. That string is the
- * log, and each replica applies its commands itself.
+ * log, and each replica applies its commands itself. An entry has the form {@code "id command;"},
+ * and each append returns the whole log.
  */
 final class LogReplication implements LabGroup.Replication {
   /** The polling interval of a server that submits no commands itself. */
-  private static final Duration IDLE = Duration.ofMillis(200);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
   /** Polls between unconditional reads of the log, since messages need not show every command. */
   private static final int POLLS_BETWEEN_READS = 10;
 
   /** Commands between snapshots; about this many are executed again after a crash. */
-  private static final int BETWEEN_SAVES = 10;
+  private static final int COMMANDS_PER_SNAPSHOT = 10;
 
-  private static final String SAVED = "saved";
+  private static final String SNAPSHOT_NAME = "saved";
 
   /** Terminates a log entry. It isn't a line feed, because reports quote entries. */
   private static final char END = ';';
@@ -44,17 +45,21 @@ final class LogReplication implements LabGroup.Replication {
   private int submitted;
 
   /** The longest log that a client has returned. */
-  private String known = "";
+  private String longestLog = "";
 
-  /** The entries seen in messages that are not yet in {@code known}. */
+  /** The entries seen in messages that are not yet in {@code longestLog}. */
   private final Set<String> expected = new HashSet<>();
 
   /** The length of the log's prefix that the state machine has applied. */
-  private int seen;
+  private int appliedLength;
 
-  private int notSaved;
-  private final Set<String> open = new HashSet<>();
-  private final Map<String, String> answers = new HashMap<>();
+  private int appliedSinceSnapshot;
+
+  /** The ids of this server's commands that aren't applied yet. */
+  private final Set<String> pendingIds = new HashSet<>();
+
+  /** The results of this server's commands by id, until {@link #submit} returns them. */
+  private final Map<String, String> results = new HashMap<>();
 
   LogReplication(StringStateMachine machine, LogClients clients, int me, NodeEnv env) {
     this.machine = machine;
@@ -66,27 +71,28 @@ final class LogReplication implements LabGroup.Replication {
 
   /** Restores the last snapshot, if the disk has one, and begins to follow the log. */
   void start() {
-    List<Object> saved = env.withFolder("group").disk().read(SAVED, List.of());
+    List<Object> saved = env.withFolder("group").disk().read(SNAPSHOT_NAME, List.of());
     if (!saved.isEmpty()) {
-      seen = (Integer) saved.get(0);
+      appliedLength = (Integer) saved.get(0);
       machine.restore((String) saved.get(1));
     }
-    env.spawn(this::listen);
+    env.spawn(this::pollLog);
   }
 
   @Override
   public String submit(String command) {
-    // The time keeps names unique across restarts.
-    String name = "%d.%d.%d".formatted(me, env.now().toMillis(), ++submitted);
-    open.add(name);
-    follow(entries.submit(name + ' ' + command.replace(String.valueOf(END), ESCAPED_END) + END));
+    // The time keeps ids unique across restarts.
+    String id = "%d.%d.%d".formatted(me, env.now().toMillis(), ++submitted);
+    pendingIds.add(id);
+    applyNewEntries(
+        entries.submit(id + ' ' + command.replace(String.valueOf(END), ESCAPED_END) + END));
     return machine.after(
-        Objects.requireNonNull(answers.remove(name), "the log has the submitted entry"));
+        Objects.requireNonNull(results.remove(id), "the log has the submitted entry"));
   }
 
   @Override
   public void catchUp() {
-    follow(entries.submit(""));
+    applyNewEntries(entries.submit(""));
   }
 
   @Override
@@ -108,33 +114,32 @@ final class LogReplication implements LabGroup.Replication {
    * Keeps this server's state machine up to date even if it submits nothing. Each read makes the
    * consensus log longer, so it reads often only while it expects an entry.
    */
-  private void listen() {
-    for (int look = 0; true; look++) {
-      env.sleep(IDLE, null);
-      expected.removeIf(known::contains);
-      if (!expected.isEmpty() || look % POLLS_BETWEEN_READS == 0) {
+  private void pollLog() {
+    for (int poll = 0; true; poll++) {
+      env.sleep(POLL_INTERVAL, /* at= */ null);
+      expected.removeIf(longestLog::contains);
+      if (!expected.isEmpty() || poll % POLLS_BETWEEN_READS == 0) {
         catchUp();
       }
     }
   }
 
-  /** Applies the log's new entries. */
-  private void follow(String text) {
-    known = text.length() > known.length() ? text : known;
-    while (seen < text.length()) {
-      int end = text.indexOf(END, seen);
-      String[] entry = text.substring(seen, end).split(" ", 2);
-      seen = end + 1;
-      notSaved++;
-      String answer = machine.apply(entry[1]);
-      if (open.remove(entry[0])) {
-        answers.put(entry[0], answer);
+  private void applyNewEntries(String log) {
+    longestLog = log.length() > longestLog.length() ? log : longestLog;
+    while (appliedLength < log.length()) {
+      int end = log.indexOf(END, appliedLength);
+      String[] entry = log.substring(appliedLength, end).split(" ", 2);
+      appliedLength = end + 1;
+      appliedSinceSnapshot++;
+      String result = machine.apply(entry[1]);
+      if (pendingIds.remove(entry[0])) {
+        results.put(entry[0], result);
       }
     }
-    if (notSaved >= BETWEEN_SAVES) {
+    if (appliedSinceSnapshot >= COMMANDS_PER_SNAPSHOT) {
       // The log alone could restore the state, but slowly, and bugs in save() would stay hidden.
-      env.withFolder("group").disk().write(SAVED, List.of(seen, machine.save()));
-      notSaved = 0;
+      env.withFolder("group").disk().write(SNAPSHOT_NAME, List.of(appliedLength, machine.save()));
+      appliedSinceSnapshot = 0;
     }
   }
 

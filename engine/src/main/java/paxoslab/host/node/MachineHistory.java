@@ -11,7 +11,7 @@ public final class MachineHistory {
   /** A check costs time for each step, and a real cluster may run forever. */
   private static final int MAX_STEPS = 200;
 
-  private static final long MAX_LETTERS = 2_000_000;
+  private static final long MAX_CHARACTERS = 2_000_000;
 
   /**
    * The commands that a machine applied without a restore or a crash in between.
@@ -22,7 +22,7 @@ public final class MachineHistory {
 
   private final List<Segment> segments = new ArrayList<>();
   private int steps;
-  private long letters;
+  private long characters;
 
   /** The server has constructed a new machine. */
   void began() {
@@ -33,13 +33,13 @@ public final class MachineHistory {
 
   void applied(Object command) {
     if (!isFull()) {
-      segments.get(segments.size() - 1).commands().add(counted(command));
+      segments.get(segments.size() - 1).commands().add(encodeAndCount(command));
     }
   }
 
   void restored(Object saved) {
     if (!isFull()) {
-      segments.add(new Segment(counted(saved), new ArrayList<>()));
+      segments.add(new Segment(encodeAndCount(saved), new ArrayList<>()));
     }
   }
 
@@ -48,13 +48,13 @@ public final class MachineHistory {
   }
 
   private boolean isFull() {
-    return steps >= MAX_STEPS || letters >= MAX_LETTERS;
+    return steps >= MAX_STEPS || characters >= MAX_CHARACTERS;
   }
 
-  private Value counted(Object input) {
+  private Value encodeAndCount(Object input) {
     Value value = Encoder.encode(input);
     steps++;
-    letters += value.letters();
+    characters += value.letters();
     return value;
   }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 /** Replicates through a consensus server that applies the commands to the state machine itself. */
 final class MachineReplication implements LabGroup.Replication {
   /** How long a state machine may stand still before {@link #readIfIdle} checks its log. */
-  private static final Duration LONGEST_IDLE = Duration.ofSeconds(10);
+  private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(10);
 
   private final StringStateMachine machine;
   private final LogClients clients;
@@ -58,7 +58,7 @@ final class MachineReplication implements LabGroup.Replication {
     if (applied != lastApplied || reading) {
       lastApplied = applied;
       idleSince = env.now();
-    } else if (env.now().minus(idleSince).compareTo(LONGEST_IDLE) >= 0) {
+    } else if (env.now().minus(idleSince).compareTo(MAX_IDLE_TIME) >= 0) {
       reading = true;
       env.spawn(
           () -> {

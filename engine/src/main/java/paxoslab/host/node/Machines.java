@@ -6,24 +6,29 @@ import paxoslab.api.StateMachine;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Encoder.UnsendableException;
 
-/** Wraps the state machines that students pass to a group with checks. */
+/**
+ * Wraps a student's state machine, to check that it is deterministic and that its snapshots can be
+ * sent.
+ */
 final class Machines {
   private Machines() {}
 
   /** Returns the checked machine; throws if the server already replicates one. */
   @SuppressWarnings("unchecked")
   static StateMachine<Object, Object, Object> only(
-      @Nullable Object before, StateMachine<?, ?, ?> machine, NodeEnv env) {
+      @Nullable Object existing, StateMachine<?, ?, ?> machine, NodeEnv env) {
     Objects.requireNonNull(machine, "the machine to replicate");
-    if (before != null) {
+    if (existing != null) {
       throw new IllegalStateException("a server replicates one machine; this is the second one");
     }
-    StateMachine<Object, Object, Object> its = (StateMachine<Object, Object, Object>) machine;
+    StateMachine<Object, Object, Object> untyped = (StateMachine<Object, Object, Object>) machine;
     // The simulator's own machine, which emulates Paxos, needs no checks.
-    return machine instanceof GroupLog ? its : new Checked(its, env);
+    return machine instanceof GroupLog ? untyped : new Checked(untyped, env);
   }
 
-  /** Such as {@code Values.save}; an anonymous class has no name. */
+  /**
+   * Names a method for reports, such as {@code Values.save}, or {@code save} in an anonymous class.
+   */
   static String name(Object machine, String method) {
     String type = machine.getClass().getSimpleName();
     return type.isEmpty() ? method : type + "." + method;
@@ -35,7 +40,7 @@ final class Machines {
     private final NodeEnv env;
     private boolean applied;
 
-    /** True once a snapshot with a command's effect has turned out to be sendable. */
+    /** True once a snapshot taken after a command was sendable. Later ones aren't checked. */
     private boolean sendable;
 
     Checked(StateMachine<Object, Object, Object> machine, NodeEnv env) {

@@ -12,13 +12,13 @@ public interface NodeEnv extends Env {
   NodeEnv withFolder(String name);
 
   /** Runs a method that must not use anything that differs between replicas. */
-  <T> T alone(String what, Supplier<T> method);
+  <T> T alone(String description, Supplier<T> method);
 
   /**
    * Runs code of a spare server, which must not affect the run: it can't wait, and its output,
    * tasks and timers are dropped.
    */
-  <T> T muted(String what, Supplier<T> method);
+  <T> T muted(String description, Supplier<T> method);
 
   /** A call that is never sent, and never ends. */
   <R> RpcFuture<R> unanswered();
@@ -30,7 +30,7 @@ public interface NodeEnv extends Env {
   long letters(Object value);
 
   /** Sleeps in the simulator's own code, on behalf of the student's line {@code at}, if any. */
-  void sleep(Duration d, @Nullable String at);
+  void sleep(Duration duration, @Nullable String at);
 
   /** The student's line that runs now, or null. To find it may cost more than a sleep. */
   @Nullable String line();

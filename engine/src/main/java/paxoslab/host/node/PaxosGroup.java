@@ -19,85 +19,101 @@ import paxoslab.api.Replicated;
 import paxoslab.api.StateMachine;
 
 /**
- * Replicates a state machine with the student's Paxos of part A or D. Each instance holds a unique
- * name, followed by a batch of commands.
+ * Replicates a server's state machine by using the student's Paxos instances as a log.
+ *
+ * <p>The value of an instance is an <i>entry</i>: a list of a unique id followed by a batch of
+ * commands. To submit commands, the server proposes its entry for the first instance that it hasn't
+ * applied, and polls until that is decided. If another entry won, it applies that one and tries the
+ * next instance. A read ({@code catchUp}) also waits for a new entry, but adds no command to it.
+ *
+ * <p>A background task applies the other servers' entries, and regularly writes a snapshot to disk
+ * so that Paxos can forget old instances.
  */
 final class PaxosGroup implements Group {
   /** The delay before each poll for a decision; the last one is repeated. */
   private static final int[] POLL_DELAYS_MILLIS = {5, 10, 20, 40, 80};
 
-  private static final int MILLIS_WHEN_IDLE = 200;
+  private static final int IDLE_POLL_MILLIS = 200;
 
-  /** Polls for which an idle server leaves the latest instance to its proposer: five seconds. */
-  private static final int POLLS_FOR_LATEST = 25;
+  /** How long an idle server lets the highest instance stay undecided: five seconds of polls. */
+  private static final int STALLED_POLLS_BEFORE_NO_OP = 25;
 
   /** An instance that takes this long has waited for a timeout. */
   private static final Duration SLOW_INSTANCE = Duration.ofMillis(500);
 
-  /** A command that has lost this many slow instances is probably far behind the log's end. */
-  private static final int SLOW_LOSSES_BEFORE_BATCHES = 10;
+  /** A server whose entry has lost this many slow instances is probably far behind the others. */
+  private static final int SLOW_LOSSES_BEFORE_PREFETCH = 10;
 
-  private static final int BATCH = 50;
+  /** How many instances such a server then learns in parallel. */
+  private static final int PREFETCHED_INSTANCES = 50;
 
-  /** Commands between snapshots; about this many are executed again after a crash. */
-  private static final int BETWEEN_SAVES = 10;
+  /** About this many instances are applied again after a crash. */
+  private static final int INSTANCES_PER_SNAPSHOT = 10;
 
-  private static final String SAVED = "saved";
+  /** The disk record that holds the list {@code [nextSeq, state]}. */
+  private static final String SNAPSHOT_NAME = "saved";
 
   /** A no-op, proposed to learn an instance that others may have decided. */
-  private static final List<Object> NOTHING = List.of("");
+  private static final List<Object> NO_OP = List.of("");
 
   private final Paxos paxos;
-  private final String me;
+  private final String serverName;
   private final NodeEnv env;
 
   private @Nullable StateMachine<Object, Object, Object> machine;
 
   /** The first instance that isn't applied. */
-  private int next;
+  private int nextSeq;
 
-  /** The first instance after the latest batch of no-ops. */
-  private int batchEnd;
+  /** The first instance after those that {@link #prefetchInstances} has started. */
+  private int prefetchEnd;
 
-  private int submitted;
+  private int entryCount;
 
-  /** Runs one proposal at a time, because all would be for {@code next}. Empty is a read. */
-  private final Batcher<Optional<Object>, @Nullable Object> commands;
+  /** Combines waiting commands into entries. An empty Optional stands for a read. */
+  private final Batcher<Optional<Object>, @Nullable Object> batcher;
 
-  /** The names of this server's entries that aren't applied yet: at most one, if it batches. */
-  private final Set<Object> open = new HashSet<>();
+  /** The ids of this server's entries that aren't applied yet. */
+  private final Set<Object> pendingIds = new HashSet<>();
 
-  /** The results of such an entry's commands, from when it is applied until they are returned. */
+  /** The results of this server's applied entries by id, until they are returned. */
   private final Map<Object, List<@Nullable Object>> results = new HashMap<>();
 
-  PaxosGroup(Paxos paxos, String me, NodeEnv env, boolean batches) {
+  /**
+   * Creates one server's part of the group.
+   *
+   * @param batches true to propose one entry at a time, since all would compete for the same
+   *     instance. False gives each command its own entry, to replay runs of older versions
+   */
+  PaxosGroup(Paxos paxos, String serverName, NodeEnv env, boolean batches) {
     this.paxos = paxos;
-    this.me = me;
+    this.serverName = serverName;
     this.env = env;
-    int inFlight = batches ? 1 : Integer.MAX_VALUE;
-    this.commands =
-        new Batcher<>(env, inFlight, one -> one.map(env::letters).orElse(0L), this::agree);
+    int maxInFlight = batches ? 1 : Integer.MAX_VALUE;
+    this.batcher =
+        new Batcher<>(
+            env, maxInFlight, command -> command.map(env::letters).orElse(0L), this::commitBatch);
   }
 
   @Override
   @SuppressWarnings({"unchecked", "NullAway"}) // apply may return null
-  public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> its) {
-    machine = Machines.only(machine, its, env);
-    List<Object> saved = env.disk().read(SAVED, List.of());
+  public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> studentMachine) {
+    machine = Machines.only(machine, studentMachine, env);
+    List<Object> saved = env.disk().read(SNAPSHOT_NAME, List.of());
     if (!saved.isEmpty()) {
-      next = (Integer) saved.get(0);
+      nextSeq = (Integer) saved.get(0);
       machine.restore(saved.get(1));
     }
-    env.spawn(this::follow);
+    env.spawn(this::followLog);
     return new Replicated<>() {
       @Override
       public A submit(C command) {
-        return (A) commands.submit(Optional.of(command));
+        return (A) batcher.submit(Optional.of(command));
       }
 
       @Override
       public void catchUp() {
-        commands.submit(Optional.empty());
+        batcher.submit(Optional.empty());
       }
     };
   }
@@ -107,98 +123,110 @@ final class PaxosGroup implements Group {
   }
 
   /**
-   * Waits until a new entry is decided, and so everything that was decided before it.
+   * Proposes a batch as one entry until it is chosen, and applies the log up to and including it.
    *
    * @return the result of each command, and null for each read
    */
-  private List<@Nullable Object> agree(List<Optional<Object>> batch) {
-    // The time keeps names unique across restarts.
-    String name = "%s %d.%d".formatted(me, env.now().toMillis(), ++submitted);
-    open.add(name);
+  private List<@Nullable Object> commitBatch(List<Optional<Object>> batch) {
+    // The time keeps ids unique across restarts.
+    String id = "%s %d.%d".formatted(serverName, env.now().toMillis(), ++entryCount);
+    pendingIds.add(id);
     List<Object> entry =
-        Stream.concat(Stream.of(name), batch.stream().flatMap(Optional::stream)).toList();
-    String at = env.line();
+        Stream.concat(Stream.of(id), batch.stream().flatMap(Optional::stream)).toList();
+    String sourceLine = env.line();
     int slowLosses = 0;
-    while (open.contains(name)) {
+    while (pendingIds.contains(id)) {
       Duration began = env.now();
-      propose(entry, at);
+      propose(entry, sourceLine);
       boolean slow = env.now().minus(began).compareTo(SLOW_INSTANCE) >= 0;
-      if (slow && open.contains(name) && ++slowLosses >= SLOW_LOSSES_BEFORE_BATCHES) {
-        startBatch();
+      if (slow && pendingIds.contains(id) && ++slowLosses >= SLOW_LOSSES_BEFORE_PREFETCH) {
+        prefetchInstances();
       }
     }
-    Iterator<@Nullable Object> result = Objects.requireNonNull(results.remove(name)).iterator();
-    List<@Nullable Object> all = new ArrayList<>();
-    batch.forEach(command -> all.add(command.isPresent() ? result.next() : null));
-    return all;
+    Iterator<@Nullable Object> commandResults =
+        Objects.requireNonNull(results.remove(id)).iterator();
+    List<@Nullable Object> batchResults = new ArrayList<>();
+    batch.forEach(command -> batchResults.add(command.isPresent() ? commandResults.next() : null));
+    return batchResults;
   }
 
   /**
-   * Learns the next instances in parallel. With a bare majority, each old instance can cost a
-   * timeout, and a server may be hundreds behind without its {@code max()} showing that.
+   * Proposes no-ops to learn the next instances in parallel. With a bare majority, each old
+   * instance can cost a timeout, and a server may be hundreds behind without its {@code max()}
+   * showing that.
    */
-  private void startBatch() {
-    if (next >= batchEnd) {
-      batchEnd = next + BATCH;
-      for (int seq = next; seq < batchEnd; seq++) {
-        paxos.start(seq, NOTHING);
+  private void prefetchInstances() {
+    if (nextSeq >= prefetchEnd) {
+      prefetchEnd = nextSeq + PREFETCHED_INSTANCES;
+      for (int seq = nextSeq; seq < prefetchEnd; seq++) {
+        paxos.start(seq, NO_OP);
       }
     }
   }
 
-  private void propose(List<Object> entry, @Nullable String at) {
-    int seq = next;
+  /**
+   * Proposes an entry for the next instance, and waits until that instance is applied, whichever
+   * entry wins.
+   *
+   * @param sourceLine the student's line at which reports show this wait
+   */
+  private void propose(List<Object> entry, @Nullable String sourceLine) {
+    int seq = nextSeq;
     paxos.start(seq, entry);
     applyDecided();
-    for (int look = 0; next <= seq; look++) {
+    for (int poll = 0; nextSeq <= seq; poll++) {
       int last = POLL_DELAYS_MILLIS.length - 1;
-      env.sleep(Duration.ofMillis(POLL_DELAYS_MILLIS[Math.min(look, last)]), at);
+      env.sleep(Duration.ofMillis(POLL_DELAYS_MILLIS[Math.min(poll, last)]), sourceLine);
       applyDecided();
     }
   }
 
+  /** Applies the chosen instances in order, up to the first undecided one. */
   private void applyDecided() {
-    while (paxos.status(next).fate() == Fate.CHOSEN) {
-      List<?> entry = (List<?>) paxos.status(next++).value();
-      List<@Nullable Object> applied = new ArrayList<>();
+    while (paxos.status(nextSeq).fate() == Fate.CHOSEN) {
+      List<?> entry = (List<?>) paxos.status(nextSeq++).value();
+      List<@Nullable Object> entryResults = new ArrayList<>();
       for (Object command : entry.subList(1, entry.size())) {
-        applied.add(machine().apply(command));
+        entryResults.add(machine().apply(command));
       }
-      if (open.remove(entry.get(0))) {
-        results.put(entry.get(0), applied);
+      if (pendingIds.remove(entry.get(0))) {
+        results.put(entry.get(0), entryResults);
       }
     }
   }
 
   /** Applies the other servers' commands in the background, so that instances can be forgotten. */
-  private void follow() {
+  private void followLog() {
     if (!env.disk().names().isEmpty()) {
-      // After a restart, the peer may not know how far the group has advanced.
-      commands.submit(Optional.empty());
+      // The server has restarted, and its peer may not know how far the log has grown, so it reads.
+      batcher.submit(Optional.empty());
     }
-    int saved = save();
+    int snapshotSeq = saveSnapshot();
     int stalledPolls = 0;
     while (true) {
-      int before = next;
-      env.sleep(Duration.ofMillis(MILLIS_WHEN_IDLE), null);
+      int seqBeforePoll = nextSeq;
+      env.sleep(Duration.ofMillis(IDLE_POLL_MILLIS), /* at= */ null);
       applyDecided();
       int max = paxos.max();
-      // The only server that knows the latest decision may be cut off, and no command may follow.
-      boolean stalled = next == max && next == before && open.isEmpty();
+      // Fill a gap below the highest instance immediately. Leave the highest one to its proposer
+      // for a while, but not forever, because the only server that knows its value may be cut off.
+      boolean stalled = nextSeq == max && nextSeq == seqBeforePoll && pendingIds.isEmpty();
       stalledPolls = stalled ? stalledPolls + 1 : 0;
-      if (next < max || stalledPolls == POLLS_FOR_LATEST) {
-        paxos.start(next, NOTHING);
+      if (nextSeq < max || stalledPolls == STALLED_POLLS_BEFORE_NO_OP) {
+        paxos.start(nextSeq, NO_OP);
       }
-      if (next >= saved + BETWEEN_SAVES) {
-        saved = save();
+      if (nextSeq >= snapshotSeq + INSTANCES_PER_SNAPSHOT) {
+        snapshotSeq = saveSnapshot();
       }
     }
   }
 
-  /** A group forgets the entries that it is done with, so their effects must be on disk first. */
-  private int save() {
-    int upTo = next;
-    env.disk().write(SAVED, List.of(upTo, machine().save()));
+  /**
+   * Syncs a snapshot, lets Paxos forget the instances in it, and returns the first one after them.
+   */
+  private int saveSnapshot() {
+    int upTo = nextSeq;
+    env.disk().write(SNAPSHOT_NAME, List.of(upTo, machine().save()));
     env.disk().sync();
     paxos.done(upTo - 1);
     return upTo;

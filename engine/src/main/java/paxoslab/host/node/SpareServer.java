@@ -34,7 +34,7 @@ final class SpareServer implements Group, Env, Disk {
       Class<?> server, List<String> servers, int me, NodeEnv env) {
     SpareServer spare = new SpareServer(env);
     Class<?>[] parameters = {List.class, int.class, Group.class, Env.class};
-    var unused = StudentObjects.construct(server, parameters, servers, me, spare, spare);
+    var unused = NodeFactory.construct(server, parameters, servers, me, spare, spare);
     if (spare.machine == null) {
       throw new IllegalStateException("the server's constructor doesn't call replicate");
     }
@@ -43,8 +43,8 @@ final class SpareServer implements Group, Env, Disk {
 
   @Override
   @SuppressWarnings("unchecked")
-  public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> its) {
-    machine = (StateMachine<Object, Object, Object>) its;
+  public <C, A, S> Replicated<C, A> replicate(StateMachine<C, A, S> studentMachine) {
+    machine = (StateMachine<Object, Object, Object>) studentMachine;
     return new Replicated<>() {
       @Override
       public A submit(C command) {

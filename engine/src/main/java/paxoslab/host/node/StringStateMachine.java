@@ -13,14 +13,17 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.ValueText;
 
 /**
- * Adapts a state machine to a consensus lab whose commands are strings. An empty command changes
- * nothing and returns the number of commands applied, so that other servers can tell whether their
- * replica is up to date. A batch counts as one command, as it does for the consensus lab. It has
- * one of the service's commands on each line, and its reply has one result on each line.
+ * Adapts a service's state machine to a consensus lab whose commands, results and snapshots are
+ * strings.
+ *
+ * <p>The consensus lab sees a batch as one command, which has one of the service's encoded commands
+ * on each line. The reply is the number of batches applied so far, a space, and one result on each
+ * line. That number tells the submitting server when its own replica is up to date. An empty batch
+ * changes nothing, and returns only the number.
  */
 final class StringStateMachine implements StateMachine<String, String, String> {
   /** The first character of a snapshot, which distinguishes it from an append-only string. */
-  private static final char SAVED = '\n';
+  private static final char SNAPSHOT_MARK = '\n';
 
   private final StateMachine<Object, Object, Object> machine;
   private final Decoder decoder;
@@ -29,8 +32,10 @@ final class StringStateMachine implements StateMachine<String, String, String> {
   /** The package whose types are encoded without their package name. */
   private final String api;
 
-  private final String first;
+  private final String initialState;
   private int appliedCount;
+
+  /** Completed and replaced whenever {@code appliedCount} is set, to wake waiting tasks. */
   private CompletableFuture<Void> progress = new CompletableFuture<>();
 
   StringStateMachine(
@@ -39,7 +44,7 @@ final class StringStateMachine implements StateMachine<String, String, String> {
     this.env = env;
     this.decoder = new Decoder(loader);
     this.api = api;
-    this.first = text(machine.save());
+    this.initialState = text(machine.save());
   }
 
   int appliedCount() {
@@ -56,7 +61,9 @@ final class StringStateMachine implements StateMachine<String, String, String> {
 
   /** Combines commands into one. Their encoding has no line breaks. */
   static String join(List<String> commands) {
-    return commands.stream().filter(one -> !one.isEmpty()).collect(Collectors.joining("\n"));
+    return commands.stream()
+        .filter(command -> !command.isEmpty())
+        .collect(Collectors.joining("\n"));
   }
 
   /** Splits the reply to {@linkplain #join combined} commands into a reply to each. */
@@ -64,7 +71,7 @@ final class StringStateMachine implements StateMachine<String, String, String> {
     String count = reply.substring(0, reply.indexOf(' ') + 1);
     Iterator<String> results = reply.substring(count.length()).lines().iterator();
     List<String> replies = new ArrayList<>();
-    commands.forEach(one -> replies.add(one.isEmpty() ? count : count + results.next()));
+    commands.forEach(command -> replies.add(command.isEmpty() ? count : count + results.next()));
     return replies;
   }
 
@@ -75,24 +82,24 @@ final class StringStateMachine implements StateMachine<String, String, String> {
     }
     StringJoiner results = new StringJoiner("\n");
     batch.lines().forEach(command -> results.add(text(machine.apply(value(command)))));
-    now(appliedCount + 1);
+    setAppliedCount(appliedCount + 1);
     return appliedCount + " " + results;
   }
 
   @Override
   public String save() {
-    return SAVED + String.valueOf(appliedCount) + ' ' + text(machine.save());
+    return SNAPSHOT_MARK + String.valueOf(appliedCount) + ' ' + text(machine.save());
   }
 
   /** An empty string stands for the initial state, before the first snapshot. */
   @Override
   public void restore(String saved) {
     int space = saved.indexOf(' ');
-    machine.restore(value(saved.isEmpty() ? first : saved.substring(space + 1)));
-    now(saved.isEmpty() ? 0 : Integer.parseInt(saved.substring(1, space)));
+    machine.restore(value(saved.isEmpty() ? initialState : saved.substring(space + 1)));
+    setAppliedCount(saved.isEmpty() ? 0 : Integer.parseInt(saved.substring(1, space)));
   }
 
-  private void now(int commands) {
+  private void setAppliedCount(int commands) {
     appliedCount = commands;
     CompletableFuture<Void> waiting = progress;
     progress = new CompletableFuture<>();
@@ -100,11 +107,11 @@ final class StringStateMachine implements StateMachine<String, String, String> {
   }
 
   /** Waits until this replica has caught up with the one that replied, and returns the result. */
-  String after(String answer) {
-    int space = answer.indexOf(' ');
-    while (appliedCount < Integer.parseInt(answer.substring(0, space))) {
+  String after(String reply) {
+    int space = reply.indexOf(' ');
+    while (appliedCount < Integer.parseInt(reply.substring(0, space))) {
       env.await(progress);
     }
-    return answer.substring(space + 1);
+    return reply.substring(space + 1);
   }
 }

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,18 +14,21 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
 /**
- * Checks a state machine's save and restore without waiting for a crash.
+ * Checks that a student's state machine saves and restores its whole state, without waiting for a
+ * crash.
  *
- * <p>A spare machine, the original, applies the server's commands again. Each of its snapshots is
- * restored into a new machine, as after a crash, and into one that has missed a command, as on a
- * lagging server. These twins apply the next commands, and must return and save what the original
- * did. The server's own machine is never touched, so the check doesn't change the run.
+ * <p>The check first replays the server's {@linkplain MachineHistory recorded commands} on a new
+ * machine, the <i>original</i>, and takes a snapshot after each. It then restores these snapshots
+ * into other machines, the <i>twins</i>. A twin is either new, as after a crash, or has older
+ * state, as on a lagging server. Each twin applies the next few commands, and must produce the same
+ * results and snapshots as the original.
+ *
+ * <p>The server's own machine is never touched, so the check doesn't change the run.
  */
 public final class Twins {
-  /** The commands that a twin applies after a restore. */
-  private static final int FOLLOWED = 2;
+  private static final int COMMANDS_AFTER_RESTORE = 2;
 
-  /** Stands for a result that can't be compared; on Paxos no result has to be sent. */
+  /** Replaces a result that can't be encoded. That is legal on Paxos, where results aren't sent. */
   private static final Value UNSENDABLE = new Value.Text("(a value that can't be sent)");
 
   /** The outcome of a check that didn't simply pass. */
@@ -35,7 +37,8 @@ public final class Twins {
   /**
    * A twin differs from the original.
    *
-   * @param method of the machine's class: the one to correct
+   * @param text the explanation for the student
+   * @param method the name of the machine's method that probably has the bug
    * @param thrown what the twin threw, or null
    */
   public record Differs(String text, Class<?> machine, String method, @Nullable Throwable thrown)
@@ -44,36 +47,47 @@ public final class Twins {
   /** The check couldn't run, because constructing or replaying the original threw this. */
   public record Unchecked(Throwable thrown) implements Outcome {}
 
+  /** Whether a command is applied for the first time, or as a duplicate that the check adds. */
   private enum Arrival {
     FIRST,
-    /** Right after the first time. */
+    /** A duplicate directly after the first time. */
     RETRY,
-    /** After all other commands, when nobody waits for its result any more. */
+    /** A duplicate after all other commands. No client waits for it, so its result is ignored. */
     STALE
   }
 
-  /** A command, and the original's result and state after it. */
-  private record Step(Value command, Arrival arrival, Value result, Value state) {}
+  /** The state of a twin before it restores a snapshot. */
+  private enum TwinKind {
+    NEW,
+    LAGGING
+  }
 
-  private final Supplier<StateMachine<Object, Object, Object>> spares;
+  /** A command, and the original's result and state after it. */
+  private record AppliedCommand(Value command, Arrival arrival, Value result, Value state) {}
+
+  private final Supplier<StateMachine<Object, Object, Object>> machineFactory;
   private final NodeEnv env;
   private final Decoder decoder;
 
-  Twins(Supplier<StateMachine<Object, Object, Object>> spares, ClassLoader loader, NodeEnv env) {
-    this.spares = spares;
+  Twins(
+      Supplier<StateMachine<Object, Object, Object>> machineFactory,
+      ClassLoader loader,
+      NodeEnv env) {
+    this.machineFactory = machineFactory;
     this.env = env;
     this.decoder = new Decoder(loader);
   }
 
   /** True if the server's machine has applied a command that a check can replay. */
   public boolean haveCommands() {
-    return env.history().segments().stream().anyMatch(one -> !one.commands().isEmpty());
+    return env.history().segments().stream().anyMatch(segment -> !segment.commands().isEmpty());
   }
 
   /**
    * Replays the server's history; empty if no twin differs.
    *
-   * @param ifRestored only if the server's own machine has restored a snapshot
+   * @param ifRestored true to skip the check unless the server's own machine has restored a
+   *     snapshot
    */
   public Optional<Outcome> check(boolean ifRestored) {
     try {
@@ -82,7 +96,7 @@ public final class Twins {
       }
       return env.history().segments().stream()
           .filter(segment -> !segment.commands().isEmpty())
-          .map(segment -> compare(original(segment)))
+          .map(segment -> compareTwins(runOriginal(segment)))
           .<Outcome>flatMap(Optional::stream)
           .findFirst();
     } catch (RuntimeException e) {
@@ -90,12 +104,14 @@ public final class Twins {
     }
   }
 
-  /** A Raft may restore the initial state before the first command, which loses nothing. */
+  /**
+   * Whether the server has restored a snapshot, other than the initial state before any command.
+   */
   private boolean hasRestored() {
     boolean applied = false;
     for (Segment segment : env.history().segments()) {
       Value start = segment.start();
-      if (start != null && (applied || !start.equals(state(spare())))) {
+      if (start != null && (applied || !start.equals(snapshot(newMachine())))) {
         return true;
       }
       applied |= !segment.commands().isEmpty();
@@ -103,139 +119,187 @@ public final class Twins {
     return false;
   }
 
-  /** Runs the original machine, also with duplicate commands, to exercise duplicate detection. */
-  private List<Step> original(Segment segment) {
+  /** Replays a segment of the history, with duplicates if possible, to exercise their detection. */
+  private List<AppliedCommand> runOriginal(Segment segment) {
     try {
-      return original(segment, true);
+      return replayWithDuplicates(segment);
     } catch (RuntimeException e) {
-      // A server may know that its own commands never repeat. Any other exception recurs.
-      return original(segment, false);
+      // A machine may rely on its commands never repeating. Any other exception is thrown again.
+      return replayWithoutDuplicates(segment);
     }
   }
 
-  private List<Step> original(Segment segment, boolean duplicates) {
-    StateMachine<Object, Object, Object> machine = spare();
-    if (segment.start() != null) {
-      restore(machine, segment.start());
-    }
-    List<Step> steps = new ArrayList<>();
-    BiConsumer<Value, Arrival> step =
-        (command, arrival) ->
-            steps.add(new Step(command, arrival, apply(machine, command), state(machine)));
+  private List<AppliedCommand> replayWithDuplicates(Segment segment) {
+    StateMachine<Object, Object, Object> original = machineAtStartOf(segment);
+    List<AppliedCommand> steps = new ArrayList<>();
     for (Value command : segment.commands()) {
-      step.accept(command, Arrival.FIRST);
-      if (duplicates) {
-        step.accept(command, Arrival.RETRY);
-      }
+      steps.add(applyAndSave(original, command, Arrival.FIRST));
+      steps.add(applyAndSave(original, command, Arrival.RETRY));
     }
-    if (duplicates) {
-      segment.commands().forEach(command -> step.accept(command, Arrival.STALE));
+    for (Value command : segment.commands()) {
+      steps.add(applyAndSave(original, command, Arrival.STALE));
     }
     return steps;
   }
 
-  private Optional<Differs> compare(List<Step> steps) {
-    // All new twins come first: if they agree, an older twin can only differ because of restore.
+  private List<AppliedCommand> replayWithoutDuplicates(Segment segment) {
+    StateMachine<Object, Object, Object> original = machineAtStartOf(segment);
+    List<AppliedCommand> steps = new ArrayList<>();
+    for (Value command : segment.commands()) {
+      steps.add(applyAndSave(original, command, Arrival.FIRST));
+    }
+    return steps;
+  }
+
+  private StateMachine<Object, Object, Object> machineAtStartOf(Segment segment) {
+    StateMachine<Object, Object, Object> machine = newMachine();
+    if (segment.start() != null) {
+      restore(machine, segment.start());
+    }
+    return machine;
+  }
+
+  private AppliedCommand applyAndSave(
+      StateMachine<Object, Object, Object> machine, Value command, Arrival arrival) {
+    return new AppliedCommand(command, arrival, apply(machine, command), snapshot(machine));
+  }
+
+  /** Returns the first difference between a twin and the original's steps. */
+  private Optional<Differs> compareTwins(List<AppliedCommand> steps) {
+    // New twins come first. If they all agree, a lagging twin can differ only because of restore.
     List<StateMachine<Object, Object, Object>> twins = new ArrayList<>();
     Optional<Differs> found = Optional.empty();
-    for (int at = 0; at < steps.size() && found.isEmpty(); at++) {
-      twins.add(spare());
-      found = follow(twins.get(at), false, steps, at);
+    for (int i = 0; i < steps.size() && found.isEmpty(); i++) {
+      twins.add(newMachine());
+      found = checkTwin(twins.get(i), TwinKind.NEW, steps, i);
     }
-    for (int at = FOLLOWED + 1; at < steps.size() && found.isEmpty(); at++) {
-      if (steps.get(at).arrival() == Arrival.FIRST) {
-        found = follow(twins.get(at - FOLLOWED - 1), true, steps, at);
+    // Reuse the twins as lagging ones. Twin i - distance has stopped just before step i.
+    int distance = COMMANDS_AFTER_RESTORE + 1;
+    for (int i = distance; i < steps.size() && found.isEmpty(); i++) {
+      if (steps.get(i).arrival() == Arrival.FIRST) {
+        found = checkTwin(twins.get(i - distance), TwinKind.LAGGING, steps, i);
       }
     }
     return found;
   }
 
-  /** A twin restores the snapshot of one step, and applies the commands of the next ones. */
-  private Optional<Differs> follow(
-      StateMachine<Object, Object, Object> twin, boolean older, List<Step> steps, int at) {
-    Step saved = steps.get(at);
-    Supplier<String> restored =
-        () ->
-            "In a separate check, a %s state machine restored the snapshot taken after %s"
-                .formatted(older ? "lagging" : "new", ValueDifference.shown(saved.command()));
+  /**
+   * Makes a twin restore the snapshot of the step at {@code index}, and apply the next commands.
+   */
+  private Optional<Differs> checkTwin(
+      StateMachine<Object, Object, Object> twin,
+      TwinKind kind,
+      List<AppliedCommand> steps,
+      int index) {
+    AppliedCommand saved = steps.get(index);
+    FailureWriter failure = new FailureWriter(twin, kind, saved.command());
     try {
       restore(twin, saved.state());
-      Optional<String> wrong = otherState(twin, saved);
-      if (wrong.isPresent()) {
-        String how = "%s, and immediately differed from the original".formatted(restored.get());
-        // In a new machine nothing is left to replace, and save may be the one that is wrong.
-        String bug = older ? "doesn't replace the whole state" : "and save don't agree";
-        return differs(twin, "restore", bug, wrong.get(), how);
+      Optional<String> difference = compareSnapshot(twin, saved);
+      if (difference.isPresent()) {
+        return Optional.of(failure.afterRestore(difference.get()));
       }
-      List<Step> next = steps.subList(at + 1, Math.min(at + 1 + FOLLOWED, steps.size()));
-      for (int i = 0; i < next.size(); i++) {
-        Step step = next.get(i);
-        wrong = otherResult(twin, step).or(() -> otherState(twin, step));
-        if (wrong.isPresent()) {
-          String how =
-              "%s, applied %s, and then differed from the original"
-                  .formatted(restored.get(), applied(next.subList(0, i + 1)));
-          return older
-              ? differs(twin, "restore", "keeps some of the old state", wrong.get(), how)
-              : differs(
-                  twin, "save", "omits state, or restore doesn't rebuild it", wrong.get(), how);
+      int end = Math.min(index + 1 + COMMANDS_AFTER_RESTORE, steps.size());
+      for (int i = index + 1; i < end; i++) {
+        AppliedCommand step = steps.get(i);
+        difference = applyAndCompareResult(twin, step).or(() -> compareSnapshot(twin, step));
+        if (difference.isPresent()) {
+          return Optional.of(
+              failure.afterCommands(steps.subList(index + 1, i + 1), difference.get()));
         }
       }
       return Optional.empty();
     } catch (RuntimeException e) {
-      return Optional.of(new Differs(restored.get() + ".", twin.getClass(), "restore", e));
+      return Optional.of(failure.afterException(e));
     }
   }
 
-  private static String applied(List<Step> steps) {
-    return steps.stream()
-        .map(
-            step ->
-                switch (step.arrival()) {
-                  case FIRST -> ValueDifference.shown(step.command());
-                  case RETRY -> "that command again";
-                  case STALE -> "a stale duplicate of " + ValueDifference.shown(step.command());
-                })
-        .collect(Collectors.joining(" and "));
+  /**
+   * Writes the explanation for a twin that restored the snapshot taken after {@code lastCommand}.
+   */
+  private record FailureWriter(Object twin, TwinKind kind, Value lastCommand) {
+    Differs afterRestore(String difference) {
+      // A new machine has no old state to replace, so the bug could also be in save.
+      String bug =
+          kind == TwinKind.LAGGING ? "doesn't replace the whole state" : "and save don't agree";
+      String scenario =
+          "%s, and immediately differed from the original".formatted(describeRestore());
+      return blame("restore", bug, difference, scenario);
+    }
+
+    Differs afterCommands(List<AppliedCommand> steps, String difference) {
+      String scenario =
+          "%s, applied %s, and then differed from the original"
+              .formatted(describeRestore(), describeCommands(steps));
+      return kind == TwinKind.LAGGING
+          ? blame("restore", "keeps some of the old state", difference, scenario)
+          : blame("save", "omits state, or restore doesn't rebuild it", difference, scenario);
+    }
+
+    Differs afterException(RuntimeException thrown) {
+      return new Differs(describeRestore() + ".", twin.getClass(), "restore", thrown);
+    }
+
+    private String describeRestore() {
+      return "In a separate check, a %s state machine restored the snapshot taken after %s"
+          .formatted(
+              kind == TwinKind.LAGGING ? "lagging" : "new", ValueDifference.shown(lastCommand));
+    }
+
+    private static String describeCommands(List<AppliedCommand> steps) {
+      return steps.stream()
+          .map(
+              step ->
+                  switch (step.arrival()) {
+                    case FIRST -> ValueDifference.shown(step.command());
+                    case RETRY -> "that command again";
+                    case STALE -> "a stale duplicate of " + ValueDifference.shown(step.command());
+                  })
+          .collect(Collectors.joining(" and "));
+    }
+
+    private Differs blame(String method, String bug, String difference, String scenario) {
+      String text =
+          "%s %s: %s. %s.".formatted(Machines.name(twin, method), bug, difference, scenario);
+      return new Differs(text, twin.getClass(), method, /* thrown= */ null);
+    }
   }
 
-  private static Optional<Differs> differs(
-      Object twin, String method, String bug, String difference, String how) {
-    String text = "%s %s: %s. %s.".formatted(Machines.name(twin, method), bug, difference, how);
-    return Optional.of(new Differs(text, twin.getClass(), method, null));
-  }
-
-  private Optional<String> otherResult(StateMachine<Object, Object, Object> twin, Step step) {
+  private Optional<String> applyAndCompareResult(
+      StateMachine<Object, Object, Object> twin, AppliedCommand step) {
     Value result = apply(twin, step.command());
     return step.arrival() == Arrival.STALE
         ? Optional.empty()
         : difference("apply's result", result, step.result());
   }
 
-  private Optional<String> otherState(StateMachine<Object, Object, Object> twin, Step step) {
-    return difference("the snapshot of a restored machine", state(twin), step.state());
+  private Optional<String> compareSnapshot(
+      StateMachine<Object, Object, Object> twin, AppliedCommand step) {
+    return difference("the snapshot of a restored machine", snapshot(twin), step.state());
   }
 
-  private static Optional<String> difference(String what, Value actual, Value expected) {
+  private static Optional<String> difference(String subject, Value actual, Value expected) {
     if (actual.equals(expected)) {
       return Optional.empty();
     }
     String name =
         actual instanceof Value.Struct record
-            ? "in %s, %s".formatted(what, ValueDifference.simpleName(record))
-            : what;
+            ? "in %s, %s".formatted(subject, ValueDifference.simpleName(record))
+            : subject;
     return ValueDifference.of(name, actual, expected);
   }
 
-  private StateMachine<Object, Object, Object> spare() {
-    return env.muted("the constructor", spares);
+  // The student's code is called through env.muted, which drops its output, tasks and timers.
+
+  private StateMachine<Object, Object, Object> newMachine() {
+    return env.muted("the constructor", machineFactory);
   }
 
   private Value apply(StateMachine<Object, Object, Object> machine, Value command) {
-    return env.muted("apply", () -> comparable(machine.apply(copy(command))));
+    return env.muted("apply", () -> encodeResult(machine.apply(decode(command))));
   }
 
-  private static Value comparable(Object result) {
+  private static Value encodeResult(Object result) {
     try {
       return Encoder.encode(result);
     } catch (Encoder.UnsendableException e) {
@@ -243,7 +307,7 @@ public final class Twins {
     }
   }
 
-  private Value state(StateMachine<Object, Object, Object> machine) {
+  private Value snapshot(StateMachine<Object, Object, Object> machine) {
     return env.muted("save", () -> Encoder.encode(machine.save()));
   }
 
@@ -252,12 +316,12 @@ public final class Twins {
         env.muted(
             "restore",
             () -> {
-              machine.restore(copy(state));
+              machine.restore(decode(state));
               return machine;
             });
   }
 
-  private Object copy(Value value) {
+  private Object decode(Value value) {
     return Objects.requireNonNull(decoder.toObject(value), "a command or a snapshot");
   }
 }

@@ -10,7 +10,7 @@ import paxoslab.wire.ValueText;
 
 /** Compares two values. The order of a list doesn't count, because it may come from a map. */
 final class ValueDifference {
-  private static final int LONGEST = 100;
+  private static final int MAX_TEXT_LENGTH = 100;
 
   private ValueDifference() {}
 
@@ -22,15 +22,17 @@ final class ValueDifference {
   static Optional<String> of(String name, Value actual, Value expected) {
     if (actual.equals(expected)) {
       return Optional.empty();
-    } else if (actual instanceof Value.Sequence is && expected instanceof Value.Sequence was) {
-      return ofLists(name, is.items(), was.items());
-    } else if (actual instanceof Value.Struct is
-        && expected instanceof Value.Struct was
-        && is.type().equals(was.type())) {
+    } else if (actual instanceof Value.Sequence actualList
+        && expected instanceof Value.Sequence expectedList) {
+      return compareLists(name, actualList.items(), expectedList.items());
+    } else if (actual instanceof Value.Struct actualRecord
+        && expected instanceof Value.Struct expectedRecord
+        && actualRecord.type().equals(expectedRecord.type())) {
       Optional<String> first = Optional.empty();
-      for (int i = 0; i < is.fields().size() && first.isEmpty(); i++) {
-        Value.Field field = is.fields().get(i);
-        first = of(name + "." + field.name(), field.value(), was.fields().get(i).value());
+      for (int i = 0; i < actualRecord.fields().size() && first.isEmpty(); i++) {
+        Value.Field field = actualRecord.fields().get(i);
+        first =
+            of(name + "." + field.name(), field.value(), expectedRecord.fields().get(i).value());
       }
       return first;
     }
@@ -43,21 +45,24 @@ final class ValueDifference {
                 lookEqual ? Brief.beside(expected, actual) : shown(expected)));
   }
 
-  private static Optional<String> ofLists(String name, List<Value> actual, List<Value> expected) {
+  private static Optional<String> compareLists(
+      String name, List<Value> actual, List<Value> expected) {
     List<Value> extra = without(actual, expected);
     List<Value> missing = without(expected, actual);
     if (extra.size() > missing.size()) {
-      return Optional.of(unequal(name, actual, expected, "also has", extra, missing));
+      return Optional.of(describeLengths(name, actual, expected, "also has", extra, missing));
     } else if (missing.size() > extra.size()) {
-      return Optional.of(unequal(name, actual, expected, "lacks", missing, extra));
+      return Optional.of(describeLengths(name, actual, expected, "lacks", missing, extra));
     }
     return extra.isEmpty()
         ? Optional.empty()
         : of(name + "[" + actual.indexOf(extra.get(0)) + "]", extra.get(0), missing.get(0));
   }
 
-  /** Lists of different lengths. An item is named only if it can't be a changed one. */
-  private static String unequal(
+  /**
+   * Describes lists of different lengths. A surplus item is named only if all other items match.
+   */
+  private static String describeLengths(
       String name,
       List<Value> actual,
       List<Value> expected,
@@ -70,25 +75,26 @@ final class ValueDifference {
   }
 
   private static List<Value> without(List<Value> items, List<Value> others) {
-    List<String> left = new ArrayList<>(others.stream().map(ValueDifference::sorted).toList());
+    List<String> unmatched =
+        new ArrayList<>(others.stream().map(ValueDifference::canonicalText).toList());
     List<Value> rest = new ArrayList<>();
     for (Value item : items) {
-      if (!left.remove(sorted(item))) {
+      if (!unmatched.remove(canonicalText(item))) {
         rest.add(item);
       }
     }
     return rest;
   }
 
-  private static String sorted(Value value) {
+  private static String canonicalText(Value value) {
     if (value instanceof Value.Sequence list) {
       return list.items().stream()
-          .map(ValueDifference::sorted)
+          .map(ValueDifference::canonicalText)
           .sorted()
           .collect(Collectors.joining(",", "[", "]"));
     } else if (value instanceof Value.Struct struct) {
       return struct.fields().stream()
-          .map(field -> sorted(field.value()))
+          .map(field -> canonicalText(field.value()))
           .collect(Collectors.joining(",", struct.type() + "(", ")"));
     }
     return ValueText.of(value, "");
@@ -96,18 +102,20 @@ final class ValueDifference {
 
   /** A value as a student's own code would print it, on one short line. */
   static String shown(Value value) {
-    return Brief.fit(Brief.escaped(named(value).toString()), LONGEST);
+    return Brief.fit(Brief.escaped(withSimpleNames(value).toString()), MAX_TEXT_LENGTH);
   }
 
   /** The same value, whose nested types have their simple names. */
-  private static Value named(Value value) {
+  private static Value withSimpleNames(Value value) {
     if (value instanceof Value.Struct struct) {
       return new Value.Struct(
           simpleName(struct),
-          struct.fields().stream().map(f -> new Value.Field(f.name(), named(f.value()))).toList());
+          struct.fields().stream()
+              .map(field -> new Value.Field(field.name(), withSimpleNames(field.value())))
+              .toList());
     }
     return value instanceof Value.Sequence list
-        ? new Value.Sequence(list.items().stream().map(ValueDifference::named).toList())
+        ? new Value.Sequence(list.items().stream().map(ValueDifference::withSimpleNames).toList())
         : value;
   }
 

@@ -14,7 +14,7 @@ import paxoslab.host.StageTest;
 import paxoslab.host.Stimulus;
 import paxoslab.wire.Value;
 
-/** Who follows the advice on an endless loop must not break the next rule. */
+/** A student who follows the hint for an endless loop must not violate another rule. */
 class LoopAdviceTest {
   @ParameterizedTest
   @CsvSource(
@@ -24,7 +24,7 @@ class LoopAdviceTest {
         "env.spawn(() -> { while (true) max++; });         | wait with env.sleep or for a future",
         "env.spawn(() -> {}); for (;;) { if (seq < 0) break; } | because start must not wait"
       })
-  void onlyATaskIsToldToWait(String loop, String advice) {
+  void endlessLoopMessageSuggestsWaitingOnlyInATask(String loop, String advice) {
     String code = "public void start(int seq, Object value) { " + loop + " }";
     try (CarrierPool pool = new CarrierPool()) {
       Stage stage = new Stage(pool);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A frame names the method in which its line stands. */
+/** A frame names the method that contains its line. */
 class StudentCodeTest {
   @ParameterizedTest
   @CsvSource({
@@ -17,7 +17,7 @@ class StudentCodeTest {
     "lambda$static$0, the static initializer of PaxosPeer.Slot",
     "lambda$0, PaxosPeer.Slot.lambda$0", // Eclipse's compiler doesn't tell the method.
   })
-  void methodIsTheOneInTheSource(String compiled, String shown) {
+  void frameNamesTheEnclosingSourceMethod(String compiled, String shown) {
     StackTraceElement frame =
         new StackTraceElement("paxoslab.student.PaxosPeer$Slot", compiled, "PaxosPeer.java", 41);
     assertThat(StudentCode.describe(frame)).isEqualTo(shown + ", PaxosPeer.java:41");
@@ -31,7 +31,7 @@ class StudentCodeTest {
     "Server$12Local, Server.Local",
     "Server2$Slot3$1, Server2.Slot3",
   })
-  void classHasNoNumberThatTheCompilerGaveIt(String compiled, String shown) {
+  void frameOmitsCompilerGeneratedClassNumbers(String compiled, String shown) {
     StackTraceElement frame = new StackTraceElement("a." + compiled, "apply", "Server.java", 4);
     assertThat(StudentCode.describe(frame)).isEqualTo(shown + ".apply, Server.java:4");
   }

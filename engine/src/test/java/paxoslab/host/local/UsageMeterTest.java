@@ -20,7 +20,7 @@ class UsageMeterTest {
   }
 
   @Test
-  void charactersThatAreTooManyOnlyTogetherAreNamedTogether() {
+  void limitExceededBySendsPlusWritesNamesBoth() {
     Value text = new Value.Text("x".repeat(1_000_000));
     for (int i = 0; i < 29; i++) {
       assertThat(meter.effect(new Effect.DiskWrite("a", text, null), i)).isNull();
@@ -30,7 +30,7 @@ class UsageMeterTest {
   }
 
   @Test
-  void tooManyEffectsAreNamedByTheKindsThatTheTurnHad() {
+  void exceededEffectLimitNamesTheTurnsKindsOfEffect() {
     meter.effect(new Effect.DiskSync(0, null), 0);
     meter.newTurn();
     meter.effect(START, 0);

@@ -13,7 +13,7 @@ import paxoslab.host.StageTest;
 import paxoslab.host.Stimulus;
 import paxoslab.wire.Value;
 
-/** Which of a peer's answers are news. */
+/** A host reports a peer's status only when it changes. */
 class WatchesTest {
   private static final String CODE =
       """
@@ -29,7 +29,7 @@ class WatchesTest {
       """;
 
   @Test
-  void valueIsNewsOnlyIfItDiffers() {
+  void statusIsReportedOnlyIfItsValueChanges() {
     try (CarrierPool pool = new CarrierPool()) {
       Stage stage = new Stage(pool);
       LocalHost host = new LocalHost(stage, PeerSource.peer(CODE), NodeList.peers(1), 0, 1);

@@ -38,7 +38,7 @@ class LogClientTest {
   private String leader = "s2";
 
   @Test
-  void theLeaderChangesPlacesWithTheFirstServerOnceTheClientHasForgottenIt() {
+  void clientThatForgetsTheLeaderIsRedirectedToIt() {
     assertThat(callsOfAnOperation()).containsExactly("s0", "s1", "s2");
     assertThat(callsOfAnOperation()).containsExactly("s0", "s1", "s2");
     assertThat(callsOfAnOperation()).containsExactly("s2");
