@@ -2,9 +2,12 @@ package paxoslab.host;
 
 import paxoslab.solution.Solution;
 
-/** Which copy of its classes each peer of a run gets. */
+/**
+ * Selects the copy of the solution's classes that a node gets. Each node has its own class loader,
+ * and later runs reuse these copies.
+ */
 public enum ClassCopy {
-  /** Any that is free. */
+  /** Any copy that no other node is using. */
   ANY,
 
   /**

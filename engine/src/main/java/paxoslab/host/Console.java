@@ -10,10 +10,10 @@ import paxoslab.wire.OutputLine;
  */
 final class Console {
   private static final int MAX_LINES = 5_000;
-  private static final int MAX_LETTERS = 300_000;
+  private static final int MAX_CHARACTERS = 300_000;
 
   private int lines;
-  private long letters;
+  private long characters;
   private boolean full;
   private volatile boolean quiet = true;
 
@@ -21,8 +21,8 @@ final class Console {
     return quiet;
   }
 
-  void quiet(boolean now) {
-    quiet = now;
+  void quiet(boolean quiet) {
+    this.quiet = quiet;
   }
 
   /** Shows a node's text, or reports once that the limit is reached. */
@@ -30,11 +30,11 @@ final class Console {
     if (full || quiet) {
       return;
     }
-    letters += text.length();
-    full = ++lines > MAX_LINES || letters > MAX_LETTERS;
+    characters += text.length();
+    full = ++lines > MAX_LINES || characters > MAX_CHARACTERS;
     if (full) {
       String notice = "lab: no more output is shown after %,d lines or %,d characters%n";
-      stream.printf(Locale.ROOT, notice, MAX_LINES, MAX_LETTERS);
+      stream.printf(Locale.ROOT, notice, MAX_LINES, MAX_CHARACTERS);
     } else {
       OutputLine.of(micros, node, text).forEach(stream::println);
     }

@@ -13,7 +13,8 @@ import java.util.Set;
  */
 final class FullCollection {
   /** The full collectors that drop requests: the serial and the parallel one. */
-  private static final Set<String> DROPPING = Set.of("MarkSweepCompact", "PS MarkSweep");
+  private static final Set<String> UNRELIABLE_COLLECTORS =
+      Set.of("MarkSweepCompact", "PS MarkSweep");
 
   private FullCollection() {}
 
@@ -26,7 +27,7 @@ final class FullCollection {
    */
   static void run(Runnable request) {
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
-      if (DROPPING.contains(collector.getName())) {
+      if (UNRELIABLE_COLLECTORS.contains(collector.getName())) {
         long before = collector.getCollectionCount();
         do {
           request.run();

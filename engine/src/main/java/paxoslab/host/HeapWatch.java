@@ -15,62 +15,64 @@ final class HeapWatch {
   /** More than the peers and the simulator together need for the largest test. */
   static final long MOST_BYTES = 500L << 20;
 
-  private final long mostBytes;
-  private final String tooMuch;
-  private long usedBefore;
-  private long turn = -1;
+  private final long maxBytes;
+  private final String limitMessage;
+  private long usedBeforeRun;
+  private long sampledTurn = -1;
   private long usedBeforeTurn;
+
+  /** The message for the limit that was exceeded; null until that happens. */
   private volatile @Nullable String excess;
 
   // Written before the volatile field above, and constant once that is set.
-  private long usedAtLook;
+  private long usedAtLastSample;
 
   /**
-   * A watch over one run.
+   * Creates the watch for one run.
    *
-   * @param mostBytes what the peers may keep; a fifth of it while no time passes, so that a loop
-   *     that keeps on taking memory ends early
-   * @param alone false if other runs share the heap. Then the limit applies to all together, so
-   *     that the memory which they release can't hide what this one takes
+   * @param maxBytes the memory that the peers may retain. One turn may add only a fifth of it, so
+   *     that a loop that keeps allocating ends early
+   * @param isOnlyRun false if other runs share the heap. The limit then applies to all runs
+   *     together, because memory that the others release could hide this run's growth
    */
-  HeapWatch(long mostBytes, boolean alone) {
-    this.usedBefore = alone ? used() : 0;
-    this.mostBytes = mostBytes;
-    this.tooMuch = Limits.tooMuchMemory(mostBytes);
+  HeapWatch(long maxBytes, boolean isOnlyRun) {
+    this.usedBeforeRun = isOnlyRun ? used() : 0;
+    this.maxBytes = maxBytes;
+    this.limitMessage = Limits.tooMuchMemory(maxBytes);
   }
 
   /**
    * Measures the heap; called several times a second while tasks run. If the measurement itself
    * runs out of memory, the tasks have exceeded the limit.
    *
-   * @param now the number of the current {@linkplain Host turn}
+   * @param currentTurn the number of the current {@linkplain Host turn}
    * @return true once the tasks retain too much
    */
-  boolean look(long now) {
+  boolean look(long currentTurn) {
     try {
-      measure(now);
+      measure(currentTurn);
     } catch (OutOfMemoryError e) {
-      excess = tooMuch;
+      excess = limitMessage;
     }
     return excess != null;
   }
 
-  private void measure(long now) {
+  private void measure(long currentTurn) {
     if (excess != null) {
       return;
     }
-    usedAtLook = used();
+    usedAtLastSample = used();
     // The garbage of earlier runs must not raise this run's limit once it is collected.
-    usedBefore = Math.min(usedBefore, usedAtLook);
-    if (now != turn) {
-      turn = now;
-      usedBeforeTurn = usedAtLook;
+    usedBeforeRun = Math.min(usedBeforeRun, usedAtLastSample);
+    if (currentTurn != sampledTurn) {
+      sampledTurn = currentTurn;
+      usedBeforeTurn = usedAtLastSample;
     }
-    if (excess(usedAtLook) != null) {
+    if (describeExcess(usedAtLastSample) != null) {
       FullCollection.run();
-      usedAtLook = kept();
-      excess = excess(usedAtLook);
-      usedBeforeTurn = Math.min(usedBeforeTurn, usedAtLook);
+      usedAtLastSample = usedAfterCollection();
+      excess = describeExcess(usedAtLastSample);
+      usedBeforeTurn = Math.min(usedBeforeTurn, usedAtLastSample);
     }
   }
 
@@ -78,16 +80,17 @@ final class HeapWatch {
    * True if tasks that exceed the limit must stop immediately. Until then they may take a few more
    * steps, which locate their loop.
    */
-  boolean isOverrun(long now) {
-    return excess != null && (now != turn || used() - usedAtLook > mostBytes / 2);
+  boolean isOverrun(long currentTurn) {
+    return excess != null
+        && (currentTurn != sampledTurn || used() - usedAtLastSample > maxBytes / 2);
   }
 
-  private @Nullable String excess(long used) {
-    if (used - usedBefore > mostBytes) {
-      return tooMuch;
+  private @Nullable String describeExcess(long used) {
+    if (used - usedBeforeRun > maxBytes) {
+      return limitMessage;
     }
-    return used - usedBeforeTurn > mostBytes / 5
-        ? Limits.tooMuchMemory(mostBytes / 5) + ", taken while no time passed"
+    return used - usedBeforeTurn > maxBytes / 5
+        ? Limits.tooMuchMemory(maxBytes / 5) + ", taken while no time passed"
         : null;
   }
 
@@ -96,7 +99,7 @@ final class HeapWatch {
   }
 
   /** The memory that the latest collection left in use; the tasks have used more since. */
-  private static long kept() {
+  private static long usedAfterCollection() {
     return ManagementFactory.getMemoryPoolMXBeans().stream()
         .filter(pool -> pool.getType() == MemoryType.HEAP)
         .map(MemoryPoolMXBean::getCollectionUsage)

@@ -9,11 +9,11 @@ public interface HostFactory {
    * The hosts of one run; release them when it is over.
    *
    * @param stage runs the tasks of the hosts in this JVM
-   * @param cast the nodes that take part
+   * @param nodes the nodes that take part
    * @param seeds the seed of each node's own random numbers
    * @param copy the classes that each peer gets
    */
-  List<Host> hosts(Stage stage, NodeList cast, List<Long> seeds, ClassCopy copy);
+  List<Host> hosts(Stage stage, NodeList nodes, List<Long> seeds, ClassCopy copy);
 
   /**
    * True if a peer can learn of others only through its host; false if peers may share memory, so
@@ -24,7 +24,7 @@ public interface HostFactory {
   }
 
   /** Identifies the run that the next {@link #hosts} are for; the peers can't see this. */
-  default void newRun(String lesson, long seed) {}
+  default void newRun(String testId, long seed) {}
 
   /**
    * Called after the run of the latest hosts: if one of its peers was chosen for a check, replays

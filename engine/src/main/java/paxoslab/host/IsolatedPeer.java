@@ -42,12 +42,13 @@ public final class IsolatedPeer implements Conductor {
   /**
    * Runs a fresh host with turns that depend on its effects so far.
    *
-   * @param world supplies the turns; receives the list to which the effects of each turn are added
+   * @param turnSource supplies the turns; receives the list to which the effects of each turn are
+   *     added
    */
   public static List<List<Effect>> play(
-      Stage stage, Host host, Function<List<List<Effect>>, Iterator<Turn>> world) {
+      Stage stage, Host host, Function<List<List<Effect>>, Iterator<Turn>> turnSource) {
     List<List<Effect>> effects = new ArrayList<>();
-    stage.run(new IsolatedPeer(host, world.apply(effects), effects));
+    stage.run(new IsolatedPeer(host, turnSource.apply(effects), effects));
     return effects;
   }
 

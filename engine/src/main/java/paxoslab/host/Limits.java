@@ -1,10 +1,10 @@
 package paxoslab.host;
 
 /**
- * Limits on a peer's work while no time passes, and on the text that it may produce in one run.
- * They are far above a correct solution's needs. They depend only on counts, so a peer reaches a
- * limit at the same line on every machine. Memory can't be counted, so {@link HeapWatch} samples
- * it.
+ * Limits on a peer's work in one turn, which handles one input while no virtual time passes, and on
+ * the text that it may produce in one run. They are far above a correct solution's needs. They
+ * depend only on counts, so a peer reaches a limit at the same line on every machine. Memory can't
+ * be counted, so {@link HeapWatch} samples it.
  */
 public final class Limits {
 
@@ -32,7 +32,9 @@ public final class Limits {
   /** Loop iterations and calls while no time passes; reached within a second. */
   public static final int MOST_STEPS = 20_000_000;
 
-  /** New tasks while no time passes, and as many effects, such as messages and timers. */
+  /**
+   * The limit on the new tasks of one turn, and also on its effects, such as messages and timers.
+   */
   public static final int MOST_EFFECTS = 100_000;
 
   /**

@@ -24,7 +24,9 @@ public record NodeList(List<String> names, List<String> clients) {
     return peers(numbered("p", count));
   }
 
-  /** A store: servers s0 and up, clients c0 and up, one at least. */
+  /**
+   * The nodes of a store: servers s0, s1, … and clients c0, c1, …. It needs at least one client.
+   */
   public static NodeList store(int servers, int clients) {
     return new NodeList(numbered("s", servers), numbered("c", clients));
   }

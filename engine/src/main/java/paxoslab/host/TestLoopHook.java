@@ -4,15 +4,17 @@ import java.lang.ref.WeakReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a run check each loop iteration of a test that the user wrote. The test method has the
- * runner's thread, but its network rules run on carriers, so all threads of a pool share one hook.
+ * Lets a run check each loop iteration of a test that the user wrote, so that it can end an endless
+ * loop. The test method runs on the runner's thread, but its network rules run on the threads of a
+ * {@link CarrierPool}, so all of these threads share one hook.
  */
 public final class TestLoopHook {
   private static final ThreadLocal<TestLoopHook> CURRENT =
       ThreadLocal.withInitial(TestLoopHook::new);
 
   /**
-   * Weak, or a node would seem to retain the whole run, through its task's carrier and this hook.
+   * The reference is weak because a node's tasks can reach this hook through their threads. With a
+   * strong one, the node would seem to retain the whole run.
    */
   private volatile WeakReference<@Nullable Runnable> check = new WeakReference<>(null);
 
@@ -27,8 +29,8 @@ public final class TestLoopHook {
   }
 
   /**
-   * Sets or removes the check for this thread and the pool's carriers. It throws to end a loop. The
-   * caller must keep it reachable.
+   * Sets or removes the check for this thread and the pool's threads. The check throws to end a
+   * loop. The caller must keep a strong reference to it.
    */
   public void set(@Nullable Runnable next) {
     attach();

@@ -41,7 +41,7 @@ public final class ThreadRefusedException extends RuntimeException {
         && stack[0].getClassName().equals(Thread.class.getName());
   }
 
-  /** Names the test. */
+  /** Returns a copy whose message names the test. */
   public ThreadRefusedException in(String test) {
     return new ThreadRefusedException(" in test " + test + circumstances);
   }
@@ -56,14 +56,14 @@ public final class ThreadRefusedException extends RuntimeException {
         .stream()
         .max(Map.Entry.comparingByValue())
         .map(
-            most ->
+            commonest ->
                 String.format(
                     Locale.ROOT,
                     "%s, while %,d tasks were waiting, %,d of them at %s",
                     circumstances,
                     tasks.size(),
-                    most.getValue(),
-                    most.getKey()))
+                    commonest.getValue(),
+                    commonest.getKey()))
         .map(ThreadRefusedException::new)
         .orElse(this);
   }

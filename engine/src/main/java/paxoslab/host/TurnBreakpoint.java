@@ -25,8 +25,8 @@ public final class TurnBreakpoint {
   }
 
   /** Call this before each turn of any node. */
-  public void turnBegins(int itsNode, int itsPosition, long now) {
-    due = !reached && itsNode == node && itsPosition == position && now == micros;
+  public void turnBegins(int turnNode, int turnPosition, long now) {
+    due = !reached && turnNode == node && turnPosition == position && now == micros;
     reached |= due;
   }
 

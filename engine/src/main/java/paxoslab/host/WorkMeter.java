@@ -3,9 +3,10 @@ package paxoslab.host;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Adds up the work of runs that their events don't show, so that a search for an explanation can be
- * charged for it. The unit is the cost of one Paxos event. Amounts are rounded down to whole
- * blocks, because an event's own price covers ordinary work.
+ * Adds up the work that a run's number of events doesn't reflect, such as the student's loops. The
+ * search for a failure's explanation replays many runs, and this work counts against its budget.
+ * The unit is the cost of simulating one Paxos event. Amounts are rounded down to whole blocks,
+ * because the cost of an event already includes an ordinary amount of work.
  */
 public final class WorkMeter {
   /** The cost of a run that got stuck or lost its process. It ends any search. */
@@ -34,8 +35,8 @@ public final class WorkMeter {
    * Adds a turn's loop iterations and calls, its disk reads, and its sent and written characters.
    */
   public void addTurn(long steps, long reads, long characters) {
-    long all = steps + reads * STEPS_PER_READ + characters / CHARACTERS_PER_STEP;
-    add(all / STEPS_PER_BLOCK * COST_OF_STEP_BLOCK);
+    long weightedSteps = steps + reads * STEPS_PER_READ + characters / CHARACTERS_PER_STEP;
+    add(weightedSteps / STEPS_PER_BLOCK * COST_OF_STEP_BLOCK);
   }
 
   /** Adds the configurations that a run's linearizability checks examined. */

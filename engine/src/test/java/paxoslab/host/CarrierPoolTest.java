@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class CarrierPoolTest {
   @Test
-  void carriersThatAreToldToEndNoLongerCountHoweverLateTheirThreadsRun() {
+  void dismissedCarriersStopCountingBeforeTheirThreadsEnd() {
     CarrierPool pool = new CarrierPool();
     try (pool) {
       Stream.generate(pool::take).limit(143).toList().forEach(pool::release);

@@ -12,10 +12,13 @@ import paxoslab.junit.TestLevel;
 class CarrierTest {
   private static final int HANDS = TestLevel.CI ? 200_000 : 20_000;
 
-  /** The main thread looks now and then whether a task is stuck, and may be handed it meanwhile. */
+  /**
+   * The main thread stops waiting regularly to check for a stuck task, and may get control just
+   * then.
+   */
   @Test
   @Timeout(value = 60, unit = TimeUnit.SECONDS, threadMode = ThreadMode.SEPARATE_THREAD)
-  void batonHandedJustAsTheWaiterGivesUpIsNotLost() throws InterruptedException {
+  void handOverJustAsTheWaitTimesOutIsNotLost() throws InterruptedException {
     Carrier waiter = new Carrier(Thread.currentThread());
     AtomicInteger received = new AtomicInteger();
     Thread hander =

@@ -28,7 +28,7 @@ class ConsoleTest {
   }
 
   @Test
-  void loopThatPrintsIsCutOnce() {
+  void outputBeyondTheLimitIsCutOffWithOneNotice() {
     console.quiet(false);
     for (int i = 0; i < 10_000; i++) {
       console.show(stream, 0, "p0", "again");

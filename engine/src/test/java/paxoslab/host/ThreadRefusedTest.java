@@ -72,7 +72,7 @@ class ThreadRefusedTest {
   }
 
   @Test
-  void briefShortageChangesNothing() {
+  void briefThreadShortageDoesNotAffectTheRun() {
     try (CarrierPool pool = refusing(thread -> thread == 10 || thread == 11)) {
       assertThat(run(pool).passed()).isTrue();
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What blocks for real though Java takes it for running. */
+/** The watchdog detects a blocked thread that Java reports as running. */
 class WatchdogTest {
   private static final CountDownLatch BEGUN = new CountDownLatch(1);
   private static final CountDownLatch END = new CountDownLatch(1);
