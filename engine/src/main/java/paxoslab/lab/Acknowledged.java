@@ -30,38 +30,40 @@ import java.util.Map;
 public final class Acknowledged<K> {
   private record Latest(long upTo, Moment since) {}
 
-  private final Map<K, Map<String, Latest>> all = new HashMap<>();
+  private final Map<K, Map<String, Latest>> acknowledgements = new HashMap<>();
 
   /**
    * Records that the {@linkplain Moment#other other node} acknowledges everything up to a number. A
    * lower number than before changes nothing.
    */
-  public void add(K what, long upTo, Moment now) {
-    all.computeIfAbsent(what, any -> new HashMap<>())
-        .merge(now.other(), new Latest(upTo, now), (old, its) -> its.upTo > old.upTo ? its : old);
+  public void add(K key, long upTo, Moment now) {
+    acknowledgements
+        .computeIfAbsent(key, any -> new HashMap<>())
+        .merge(
+            now.other(), new Latest(upTo, now), (old, next) -> next.upTo > old.upTo ? next : old);
   }
 
   /** The highest number that at least this many nodes have acknowledged; 0 if there is none. */
-  public long upTo(K what, int nodes) {
+  public long upTo(K key, int nodes) {
     if (nodes == 0) {
       return Long.MAX_VALUE;
     }
-    Collection<Latest> latest = of(what).values();
+    Collection<Latest> latest = latestByNode(key).values();
     long[] numbers = new long[latest.size()];
     int next = 0;
-    for (Latest one : latest) {
-      numbers[next++] = one.upTo;
+    for (Latest acknowledgement : latest) {
+      numbers[next++] = acknowledgement.upTo;
     }
     Arrays.sort(numbers);
     return nodes > numbers.length ? 0 : numbers[numbers.length - nodes];
   }
 
   /** The moments of the latest acknowledgements, which may be none. */
-  public List<Moment> evidence(K what) {
-    return of(what).values().stream().map(Latest::since).toList();
+  public List<Moment> evidence(K key) {
+    return latestByNode(key).values().stream().map(Latest::since).toList();
   }
 
-  private Map<String, Latest> of(K what) {
-    return all.getOrDefault(what, Collections.emptyMap());
+  private Map<String, Latest> latestByNode(K key) {
+    return acknowledgements.getOrDefault(key, Collections.emptyMap());
   }
 }

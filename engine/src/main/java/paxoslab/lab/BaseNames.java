@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * Rewrites a lab's handout to name the consensus protocol (the base) that a course has chosen.
  *
- * @param protocols those that the handout may name
+ * @param protocols the protocols that the handout may name
  */
 record BaseNames(List<ConsensusProtocol> protocols, ConsensusProtocol base) {
   /** Follows a protocol's title where the base is meant. Markdown doesn't display it. */
@@ -18,20 +18,23 @@ record BaseNames(List<ConsensusProtocol> protocols, ConsensusProtocol base) {
   String in(String page) {
     String marked = page.contains(MARKER) ? page : withMarkers(page);
     return marked.replaceAll(
-        any(ConsensusProtocol::title) + MARKER, Matcher.quoteReplacement(base.title()));
+        anyProtocolRegex(ConsensusProtocol::title) + MARKER,
+        Matcher.quoteReplacement(base.title()));
   }
 
-  /** The adapter for existing handouts, which rely on fixed phrases and on old option names. */
+  /** Converts an older handout: marks phrases such as "your Raft", and updates option names. */
   private String withMarkers(String page) {
     return page.replaceAll(
-            "\\b(?:your|reference|staff's)\\s+" + any(ConsensusProtocol::title) + "\\b",
+            "\\b(?:your|reference|staff's)\\s+"
+                + anyProtocolRegex(ConsensusProtocol::title)
+                + "\\b",
             "$0" + MARKER)
-        .replaceAll("--" + any(ConsensusProtocol::name) + "\\b", "--base");
+        .replaceAll("--" + anyProtocolRegex(ConsensusProtocol::name) + "\\b", "--base");
   }
 
-  private String any(Function<ConsensusProtocol, String> word) {
+  private String anyProtocolRegex(Function<ConsensusProtocol, String> spelling) {
     return protocols.stream()
-        .map(word)
+        .map(spelling)
         .map(Pattern::quote)
         .collect(Collectors.joining("|", "(?:", ")"));
   }

@@ -24,30 +24,34 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 
 /**
- * Keeps suspected violations for each client operation. One is reported only if the operation later
- * returns a wrong result or stalls, or if its server throws an index exception.
+ * Stores the suspicious actions that invariants mark with {@link Moment#explains}, and finds the
+ * one that caused a failure.
+ *
+ * <p>A correct solution may compensate for such an action, so it isn't a violation by itself. It is
+ * reported, in place of the symptom, only if its client operation later returns a wrong result or
+ * stalls, or if its server throws an index-out-of-bounds exception.
  */
 final class CandidateCauses {
   private final RunIndex run;
 
-  /** By client: its latest operation. */
-  private final Map<Integer, Call> latest = new HashMap<>();
+  /** Each client's latest operation. */
+  private final Map<Integer, Call> latestCalls = new HashMap<>();
 
-  /** By client, the event at which its last operation returned. */
-  private final Map<Integer, Integer> returned = new HashMap<>();
+  /** For each client, the id of the event at which its last operation returned. */
+  private final Map<Integer, Integer> lastReturnIds = new HashMap<>();
 
-  /** By the Send of a client's request: the operation that it belongs to. */
-  private final Map<Integer, Call> operations = new HashMap<>();
+  /** The operation for which a client sent each request. */
+  private final Map<Integer, Call> callsBySendId = new HashMap<>();
 
-  /** A suspected violation, and the reply that it explains; null if the moment was no reply. */
-  private record Explained(@Nullable Reply reply, Supplier<Finding> breach) {}
+  /** A suspected violation, and the reply that it affected; null if the event wasn't a reply. */
+  private record SuspectReply(@Nullable Reply reply, Supplier<Finding> violation) {}
 
-  private final Map<Call, List<Explained>> breaches = new HashMap<>();
+  private final Map<Call, List<SuspectReply>> suspectReplies = new HashMap<>();
 
   /** A suspected cause of an index exception, kept until the node next sends to the other one. */
-  private record WrongIndex(int node, int other, Supplier<Finding> breach) {}
+  private record SuspectIndex(int node, int other, Supplier<Finding> violation) {}
 
-  private final List<WrongIndex> indexes = new ArrayList<>();
+  private final List<SuspectIndex> suspectIndexes = new ArrayList<>();
 
   CandidateCauses(RunIndex run) {
     this.run = run;
@@ -55,23 +59,26 @@ final class CandidateCauses {
 
   void on(TraceEvent event) {
     if (event instanceof Call call && call.isStores()) {
-      latest.put(call.peer(), call);
+      latestCalls.put(call.peer(), call);
     } else if (event instanceof Result result && result.isStores()) {
-      returned.put(result.peer(), result.id());
-    } else if (event instanceof Send send && latest.containsKey(send.from())) {
-      operations.put(send.id(), latest.get(send.from()));
-    } else if (event instanceof Send send && !indexes.isEmpty()) {
-      indexes.removeIf(its -> its.node() == send.from() && its.other() == send.to());
+      lastReturnIds.put(result.peer(), result.id());
+    } else if (event instanceof Send send && latestCalls.containsKey(send.from())) {
+      callsBySendId.put(send.id(), latestCalls.get(send.from()));
+    } else if (event instanceof Send send && !suspectIndexes.isEmpty()) {
+      suspectIndexes.removeIf(
+          suspect -> suspect.node() == send.from() && suspect.other() == send.to());
     }
   }
 
+  /** The client operation to which a message belongs; empty for a message between servers. */
   Optional<Call> operation(TraceEvent message) {
-    return run.request(message).map(send -> operations.get(send.id()));
+    return run.request(message).map(send -> callsBySendId.get(send.id()));
   }
 
+  /** Whether a message belongs to a client operation that hasn't returned yet. */
   boolean isPending(TraceEvent message) {
     return operation(message)
-        .filter(call -> returned.getOrDefault(call.peer(), TraceEvent.NONE) < call.id())
+        .filter(call -> lastReturnIds.getOrDefault(call.peer(), TraceEvent.NONE) < call.id())
         .isPresent();
   }
 
@@ -87,80 +94,90 @@ final class CandidateCauses {
   }
 
   /** Keeps a suspected violation. It is built lazily, because few of thousands are reported. */
-  void add(TraceEvent answer, int node, int other, Supplier<Finding> breach) {
-    operation(answer)
-        .ifPresentOrElse(
-            call ->
-                breaches
-                    .computeIfAbsent(call, any -> new ArrayList<>())
-                    .add(
-                        new Explained(
-                            run.reply(answer).orElse(null),
-                            () -> breach.get().at(answer.id(), node))),
-            () -> indexes.add(new WrongIndex(node, other, breach)));
+  void add(TraceEvent message, int node, int other, Supplier<Finding> violation) {
+    Optional<Call> call = operation(message);
+    if (call.isEmpty()) {
+      suspectIndexes.add(new SuspectIndex(node, other, violation));
+      return;
+    }
+    Reply reply = run.reply(message).orElse(null);
+    suspectReplies
+        .computeIfAbsent(call.get(), key -> new ArrayList<>())
+        .add(new SuspectReply(reply, () -> violation.get().at(message.id(), node)));
   }
 
-  /**
-   * The suspected violation that explains a wrong result or a stalled operation; the given
-   * violation itself if there is none.
-   */
-  Finding explained(Finding finding) {
-    Finding deed =
-        indexes.stream()
-            .filter(its -> its.node() == finding.peer())
+  /** Returns the suspected violation that caused a failure, or else the failure itself. */
+  Finding explained(Finding failure) {
+    Optional<Finding> wrongIndex =
+        suspectIndexes.stream()
+            .filter(suspect -> suspect.node() == failure.peer())
             .findFirst()
-            .map(its -> its.breach().get())
-            .orElse(null);
-    if (deed != null && Cause.BAD_INDEX.id().equals(finding.cause())) {
-      // The trace shows only that the exception came later, not that it came from that reply.
-      int shown = Math.max(deed.at(), finding.at());
-      Finding.Step escapes = new Finding.Step(shown, "Then an index is out of bounds");
-      return deed.withSteps(escapes)
-          .followedBy("Then " + finding.sentence().words())
-          .at(shown, deed.peer())
-          .shownBy(deed.evidence(), finding.where())
-          .because(deed.rule());
+            .map(suspect -> suspect.violation().get());
+    if (wrongIndex.isPresent() && Cause.BAD_INDEX.id().equals(failure.cause())) {
+      return withException(wrongIndex.get(), failure);
     }
-    if (Cause.MADE_UP.id().equals(finding.cause())) {
-      return finding; // No reply had that result.
+    if (Cause.MADE_UP.id().equals(failure.cause())) {
+      return failure; // The client returned a result that no reply had.
     }
-    TraceEvent shows = run.event(finding.at()).orElse(null);
-    Optional<Call> asked =
-        shows instanceof Result result
-            ? run.before(result.id(), Call.class)
-                .filter(call -> call.peer() == result.peer() && call.seq() == result.seq())
-                .reduce((earlier, later) -> later)
-            : Optional.ofNullable(shows).flatMap(this::operation).or(() -> waiting(finding));
-    int shown = shows instanceof Result ? finding.at() : -1;
-    return asked.stream()
-        .flatMap(call -> breaches.getOrDefault(call, List.of()).stream())
-        .filter(its -> its.reply() == null || leadsTo(its.reply(), shows))
+    TraceEvent symptom = run.event(failure.at()).orElse(null);
+    int resultId = symptom instanceof Result ? failure.at() : -1;
+    return failedOperation(failure, symptom).stream()
+        .flatMap(call -> suspectReplies.getOrDefault(call, List.of()).stream())
+        .filter(suspect -> suspect.reply() == null || canCause(suspect.reply(), symptom))
         .reduce((earlier, later) -> later)
-        .map(its -> its.breach().get())
-        .map(breach -> explained(breach, Math.max(shown, breach.at()), finding.severity()))
-        .orElse(finding);
+        .map(suspect -> suspect.violation().get())
+        .map(cause -> reportedAt(cause, Math.max(resultId, cause.at()), failure.severity()))
+        .orElse(failure);
   }
 
-  /** A result can come only from an ok reply, and a rejection explains only a stall. */
-  private boolean leadsTo(Reply explained, @Nullable TraceEvent shows) {
-    if (shows instanceof Result) {
-      return !isRejection(explained)
-          && run.before(shows.id(), DeliverReply.class)
-              .filter(arrival -> arrival.to() == explained.to() && arrival.id() > explained.id())
-              .flatMap(arrival -> run.reply(arrival).stream())
-              .anyMatch(reply -> reply.msg().equals(explained.msg()));
+  /** Appends the index exception to the violation that probably caused it. */
+  private static Finding withException(Finding cause, Finding exception) {
+    // The text says only "then", because the trace doesn't prove that one led to the other.
+    int lastId = Math.max(cause.at(), exception.at());
+    return cause
+        .withSteps(new Finding.Step(lastId, "Then an index is out of bounds"))
+        .followedBy("Then " + exception.sentence().words())
+        .at(lastId, cause.peer())
+        .shownBy(cause.evidence(), exception.where())
+        .because(cause.rule());
+  }
+
+  /** The client operation that a failure is about. The symptom is the event of the failure. */
+  private Optional<Call> failedOperation(Finding failure, @Nullable TraceEvent symptom) {
+    if (symptom instanceof Result result) {
+      return run.before(result.id(), Call.class)
+          .filter(call -> call.peer() == result.peer() && call.seq() == result.seq())
+          .reduce((earlier, later) -> later);
     }
-    return shows instanceof Reply reply && !isRejection(reply)
-        ? reply.msg().equals(explained.msg())
-        : isRejection(explained);
+    return Optional.ofNullable(symptom)
+        .flatMap(this::operation)
+        .or(() -> stalledOperation(failure));
+  }
+
+  /** A wrong result can come only from a successful reply, and a stall only from a rejection. */
+  private boolean canCause(Reply suspect, @Nullable TraceEvent symptom) {
+    if (symptom instanceof Result) {
+      return !isRejection(suspect) && reachedClientBefore(suspect, symptom);
+    }
+    return symptom instanceof Reply reply && !isRejection(reply)
+        ? reply.msg().equals(suspect.msg())
+        : isRejection(suspect);
+  }
+
+  /** Whether this reply, or an equal one, arrived at the client before it returned its result. */
+  private boolean reachedClientBefore(Reply suspect, TraceEvent result) {
+    return run.before(result.id(), DeliverReply.class)
+        .filter(arrival -> arrival.to() == suspect.to() && arrival.id() > suspect.id())
+        .flatMap(arrival -> run.reply(arrival).stream())
+        .anyMatch(reply -> reply.msg().equals(suspect.msg()));
   }
 
   private static boolean isRejection(Reply reply) {
     return reply.msg() instanceof LabReply lab && lab.isRefusal();
   }
 
-  /** The operation that is not complete when time is up. */
-  private Optional<Call> waiting(Finding finding) {
+  /** The operation that didn't complete in time, which is the first call in the evidence. */
+  private Optional<Call> stalledOperation(Finding finding) {
     return finding.evidence().stream()
         .flatMap(id -> run.event(id).stream())
         .filter(Call.class::isInstance)
@@ -168,13 +185,17 @@ final class CandidateCauses {
         .findFirst();
   }
 
-  private static Finding explained(Finding breach, int shown, Severity severity) {
+  /** Moves a violation to the given event, and adds that event to its evidence. */
+  private static Finding reportedAt(Finding violation, int eventId, Severity severity) {
     List<Integer> proof =
-        Stream.concat(breach.evidence().stream(), Stream.of(shown)).sorted().distinct().toList();
-    return breach
+        Stream.concat(violation.evidence().stream(), Stream.of(eventId))
+            .sorted()
+            .distinct()
+            .toList();
+    return violation
         .as(severity)
-        .at(shown, breach.peer())
-        .shownBy(proof, breach.where())
+        .at(eventId, violation.peer())
+        .shownBy(proof, violation.where())
         .marking(proof);
   }
 }

@@ -13,25 +13,27 @@ import paxoslab.wire.Value;
  * invariants query it often.
  */
 final class ChosenRecords {
-  private record Known(int node, Value record) {}
+  private record NodeAndRecord(int node, Value record) {}
 
   private final List<TraceEvent> run;
-  private final Map<Known, Integer> firstInstance = new HashMap<>();
-  private int read;
+  private final Map<NodeAndRecord, Integer> firstInstance = new HashMap<>();
+  private int eventsRead;
 
   /** Follows a run as it grows. */
   ChosenRecords(List<TraceEvent> run) {
     this.run = run;
   }
 
-  /** The first instance whose value is or contains this unqualified record. */
+  /** The first instance whose value is or contains this record, whose types have no packages. */
   OptionalInt instance(int node, Value record) {
-    for (; read < run.size(); read++) {
-      if (run.get(read) instanceof Result result && result.isChosen() && result.value() != null) {
+    for (; eventsRead < run.size(); eventsRead++) {
+      if (run.get(eventsRead) instanceof Result result
+          && result.isChosen()
+          && result.value() != null) {
         add(result, result.value().unqualified());
       }
     }
-    Integer seq = firstInstance.get(new Known(node, record));
+    Integer seq = firstInstance.get(new NodeAndRecord(node, record));
     return seq == null ? OptionalInt.empty() : OptionalInt.of(seq);
   }
 
@@ -39,7 +41,7 @@ final class ChosenRecords {
     if (value instanceof Value.Sequence list) {
       list.items().forEach(item -> add(chosen, item));
     } else if (value instanceof Value.Struct record) {
-      firstInstance.merge(new Known(chosen.peer(), record), chosen.seq(), Math::min);
+      firstInstance.merge(new NodeAndRecord(chosen.peer(), record), chosen.seq(), Math::min);
       record.fields().forEach(field -> add(chosen, field.value()));
     }
   }

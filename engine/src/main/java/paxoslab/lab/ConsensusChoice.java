@@ -15,8 +15,10 @@ import paxoslab.config.JsonFile.Fields;
 import paxoslab.intake.DecodedText;
 
 /**
- * The protocols that a course offers as the base of one lab: the one that {@code "on"} names in
- * {@code course.json}, or else those that the course teaches or hands out.
+ * The consensus protocols that a course offers as the <i>base</i> of one lab, that is, to replicate
+ * the lab's servers. If {@code course.json} names one in a field {@code "on"}, only that one is
+ * offered. Otherwise they are the protocols that the course teaches, or whose reference solution it
+ * hands out.
  *
  * @param offered their names, the preferred one last; empty if the course leaves it to the lab
  */
@@ -37,43 +39,59 @@ record ConsensusChoice(List<String> offered) {
 
   /** Reads a lab's consensus protocol from a course's file, which need not exist. */
   static ConsensusChoice in(Path file, String lab, Path root) {
-    Fields course = course(file);
+    Fields course = readCourse(file);
     List<Fields> labs = course.named("labs", "lab", "a lab");
-    Optional<String> named =
-        Stream.concat(labs.stream().filter(one -> text(one, "lab").equals(lab)), Stream.of(course))
-            .map(one -> text(one, "on"))
+    // The lab's own "on" overrides the one for the whole course.
+    Stream<Fields> labEntries =
+        labs.stream().filter(entry -> lowerCaseField(entry, "lab").equals(lab));
+    Optional<String> explicitBase =
+        Stream.concat(labEntries, Stream.of(course))
+            .map(fields -> lowerCaseField(fields, "on"))
             .filter(on -> !on.isEmpty())
             .findFirst();
-    if (named.isPresent()) {
-      return only(named.get());
+    if (explicitBase.isPresent()) {
+      return only(explicitBase.get());
     }
     List<String> taught =
         labs.stream()
-            .map(one -> text(one, "lab"))
+            .map(entry -> lowerCaseField(entry, "lab"))
             .map(name -> name.equals(PART_A) ? Role.PAXOS : name)
             .toList();
-    int place = taught.contains(lab) ? taught.indexOf(lab) : taught.size();
-    // Students have the earlier ones at the lab's start. One only handed out is meant for this lab.
+    List<ConsensusProtocol> available =
+        ConsensusProtocol.all(root).stream()
+            .filter(protocol -> course.has(protocol.name()) || taught.contains(protocol.name()))
+            .toList();
+    return new ConsensusChoice(rank(available, taught, lab));
+  }
+
+  /**
+   * Orders protocols from least to most preferred: those taught after the lab, those taught before
+   * it, and those that are only handed out. A protocol is left out if students already have one
+   * that supersedes it.
+   *
+   * @param taught the course's labs, in order
+   */
+  private static List<String> rank(
+      List<ConsensusProtocol> protocols, List<String> taught, String lab) {
+    int labPosition = taught.contains(lab) ? taught.indexOf(lab) : taught.size();
     List<ConsensusProtocol> earlier = new ArrayList<>();
     List<ConsensusProtocol> later = new ArrayList<>();
-    for (ConsensusProtocol one : ConsensusProtocol.all(root)) {
-      if (!course.has(one.name()) && !taught.contains(one.name())) {
-        continue;
-      }
-      if (taught.indexOf(one.name()) < place) {
-        earlier.add(one);
+    for (ConsensusProtocol protocol : protocols) {
+      // A protocol that is only handed out has the index -1, so it counts as earlier.
+      if (taught.indexOf(protocol.name()) < labPosition) {
+        earlier.add(protocol);
       } else {
-        later.add(one);
+        later.add(protocol);
       }
     }
     earlier.sort(
         Comparator.comparingInt(
-            one -> taught.contains(one.name()) ? taught.indexOf(one.name()) : place));
-    return new ConsensusChoice(
-        Stream.concat(later.stream(), earlier.stream())
-            .map(ConsensusProtocol::name)
-            .filter(name -> earlier.stream().noneMatch(one -> one.supersedes().equals(name)))
-            .toList());
+            protocol ->
+                taught.contains(protocol.name()) ? taught.indexOf(protocol.name()) : labPosition));
+    return Stream.concat(later.stream(), earlier.stream())
+        .map(ConsensusProtocol::name)
+        .filter(name -> earlier.stream().noneMatch(protocol -> name.equals(protocol.supersedes())))
+        .toList();
   }
 
   /** The base to use: the declared one, unless the course offers only others. */
@@ -85,22 +103,25 @@ record ConsensusChoice(List<String> offered) {
 
   /** True if a course hands out the reference of a protocol instead of teaching it. */
   static boolean usesReference(Path file, ConsensusProtocol protocol) {
-    Fields course = course(file);
+    Fields course = readCourse(file);
     List<Fields> labs = course.named("labs", "lab", "a lab");
-    List<String> own = protocol.isPaxos() ? List.of(PART_A, PART_D) : List.of(protocol.name());
+    List<String> teachingLabs =
+        protocol.isPaxos() ? List.of(PART_A, PART_D) : List.of(protocol.name());
     return course.has(protocol.name())
         && !labs.isEmpty()
-        && labs.stream().noneMatch(one -> own.contains(text(one, "lab")));
+        && labs.stream().noneMatch(entry -> teachingLabs.contains(lowerCaseField(entry, "lab")));
   }
 
+  /** True if students get a protocol's reference solution, as with {@code "raft": "reference"}. */
   static boolean handsOut(Path file, ConsensusProtocol protocol) {
-    return course(file).has(protocol.name());
+    return readCourse(file).has(protocol.name());
   }
 
   /**
-   * The course's fields; empty if the file is missing or invalid. Its full parser reports errors.
+   * Reads the course's fields. A missing or invalid file counts as empty, because the full parser
+   * of {@code course.json} reports its errors.
    */
-  private static Fields course(Path file) {
+  private static Fields readCourse(Path file) {
     try {
       String text =
           Files.isRegularFile(file) ? DecodedText.of(Files.readAllBytes(file)).text() : "{}";
@@ -110,7 +131,7 @@ record ConsensusChoice(List<String> offered) {
     }
   }
 
-  private static String text(Fields object, String field) {
+  private static String lowerCaseField(Fields object, String field) {
     return Objects.requireNonNullElse(object.text(field), "").toLowerCase(Locale.ROOT);
   }
 }

@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param name its name in {@code course.json} and in traces: the lab's name, or {@link Role#PAXOS}
  * @param title the name that students read
  * @param supersedes the name of the protocol that later labs no longer use once students have this
- *     one; "" if there is none
+ *     one; null if there is none
  */
-public record ConsensusProtocol(String name, String title, String supersedes) {
+public record ConsensusProtocol(String name, String title, @Nullable String supersedes) {
   public static final String FILE = "consensus.properties";
 
   /** The Paxos of parts A and D. */
-  public static final ConsensusProtocol PAXOS = new ConsensusProtocol(Role.PAXOS, "Paxos", "");
+  public static final ConsensusProtocol PAXOS =
+      new ConsensusProtocol(Role.PAXOS, "Paxos", /* supersedes= */ null);
 
   /** Paxos, and the project's labs that declare themselves a protocol. */
   public static List<ConsensusProtocol> all(Path root) {
@@ -28,27 +29,30 @@ public record ConsensusProtocol(String name, String title, String supersedes) {
             Stream.of(PAXOS),
             Labs.folders(root).values().stream()
                 .filter(folder -> Files.isRegularFile(folder.resolve(FILE)))
-                .map(ConsensusProtocol::in))
+                .map(ConsensusProtocol::read))
         .toList();
   }
 
   /**
    * The base of a lab whose servers are replicated.
    *
-   * @param lab null for part B
+   * @param lab null for the key/value store on Paxos (part B), which has no lab folder
    */
   public static ConsensusProtocol below(@Nullable InstalledLab lab) {
-    return lab == null || lab.below() == null ? PAXOS : in(lab.below().folder());
+    return lab == null || lab.below() == null ? PAXOS : read(lab.below().folder());
   }
 
-  /** A lab that is named as a base explicitly needs no such file. */
-  private static ConsensusProtocol in(Path folder) {
+  /**
+   * Reads a lab's {@value #FILE}. The file may be missing if the lab was named as a base
+   * explicitly.
+   */
+  private static ConsensusProtocol read(Path folder) {
     String name = folder.getFileName().toString();
-    String title = Continuation.property(folder.resolve(FILE), "name");
+    Path file = folder.resolve(FILE);
     return new ConsensusProtocol(
         name,
-        title.isEmpty() ? InstalledLab.title(folder, name) : title,
-        Continuation.property(folder.resolve(FILE), "supersedes"));
+        Continuation.property(file, "name").orElseGet(() -> InstalledLab.title(folder, name)),
+        Continuation.property(file, "supersedes").orElse(null));
   }
 
   public boolean isPaxos() {

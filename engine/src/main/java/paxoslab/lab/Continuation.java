@@ -35,30 +35,31 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
     if (!Files.isRegularFile(folder.resolve(FILE))) {
       return Optional.empty();
     }
-    String shown = "%s/%s/%s".formatted(Labs.FOLDER, folder.getFileName(), FILE);
-    String lab = line(folder, "lab");
-    String begunWith = line(folder, "begunWith");
-    if (lab.isEmpty() || begunWith.isEmpty()) {
+    String displayPath = "%s/%s/%s".formatted(Labs.FOLDER, folder.getFileName(), FILE);
+    String lab = setting(folder, "lab").orElse(null);
+    String begunWith = setting(folder, "begunWith").orElse(null);
+    if (lab == null || begunWith == null) {
       throw new SolutionException(
-          shown + " needs two lines, \"lab = EARLIER_LAB\" and \"begunWith = CLASS_NAME\"");
+          displayPath + " needs two lines, \"lab = EARLIER_LAB\" and \"begunWith = CLASS_NAME\"");
     } else if (!Files.isDirectory(folder.resolveSibling(lab).resolve(InstalledLab.API))) {
       throw new SolutionException(
-          "%s: there is no lab %s with messages of its own beside this one".formatted(shown, lab));
+          "%s: there is no lab %s with messages of its own beside this one"
+              .formatted(displayPath, lab));
     }
-    List<String> brings = List.of(line(folder, "brings").split("\\s+"));
+    List<String> brings = List.of(setting(folder, "brings").orElse("").split("\\s+"));
     return Optional.of(new Continuation(folder.resolveSibling(lab), begunWith, brings));
   }
 
   /** Whether a source's code contains {@code begunWith}. A mention in a comment doesn't count. */
   public boolean isBegunIn(String source) {
-    String mark = Intake.tokens(begunWith).strip();
-    if (!mark.replace(" ", "").equals(begunWith.replaceAll("\\s", ""))) {
+    String marker = Intake.tokens(begunWith).strip();
+    if (!marker.replace(" ", "").equals(begunWith.replaceAll("\\s", ""))) {
       // The marker itself is a comment, a literal or an import.
       return source.contains(begunWith);
     }
     // A class name must not match a part of a variable's name, such as logSnapshot.
-    boolean isClass = brings.contains(InstalledLab.API + "." + mark);
-    return Intake.tokens(source).contains(isClass ? " " + mark : mark);
+    boolean isClass = brings.contains(InstalledLab.API + "." + marker);
+    return Intake.tokens(source).contains(isClass ? " " + marker : marker);
   }
 
   /** The folder of a lab that continues this one and has a solution; else this folder itself. */
@@ -67,7 +68,7 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
     try (Stream<Path> others = Files.list(folder.resolve("..").normalize())) {
       return others
           .filter(other -> Files.isRegularFile(other.resolve(FILE)))
-          .filter(other -> line(other, "lab").equals(name))
+          .filter(other -> setting(other, "lab").equals(Optional.of(name)))
           .filter(other -> Files.isDirectory(other.resolve(InstalledLab.REFERENCE)))
           .sorted()
           .findFirst()
@@ -77,21 +78,23 @@ public record Continuation(Path base, String begunWith, List<String> brings) {
     }
   }
 
-  private static String line(Path folder, String key) {
+  private static Optional<String> setting(Path folder, String key) {
     return property(folder.resolve(FILE), key);
   }
 
-  /** A value in a properties file; "" if the file or the key is missing. */
-  static String property(Path file, String key) {
+  /** Reads a value from a properties file; empty if the file or key is missing, or it is blank. */
+  static Optional<String> property(Path file, String key) {
     if (!Files.isRegularFile(file)) {
-      return "";
+      return Optional.empty();
     }
-    Properties lines = new Properties();
+    Properties properties = new Properties();
     try {
-      lines.load(new StringReader(DecodedText.of(Files.readAllBytes(file)).text()));
+      properties.load(new StringReader(DecodedText.of(Files.readAllBytes(file)).text()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return lines.getProperty(key, "").strip();
+    return Optional.ofNullable(properties.getProperty(key))
+        .map(String::strip)
+        .filter(value -> !value.isEmpty());
   }
 }

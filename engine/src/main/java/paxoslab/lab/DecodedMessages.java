@@ -20,66 +20,76 @@ import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Value;
 
-/** Decodes a run's messages into the lab's own records. Paxos messages need no decoding. */
+/**
+ * Decodes a run's messages into the lab's own records, for its invariants. A trace holds them as
+ * generic {@link Value}s, except for Paxos messages, which need no decoding.
+ *
+ * <p>A <i>link</i> is a pair of sender and receiver, numbered {@code sender * nodeCount +
+ * receiver}.
+ */
 final class DecodedMessages {
   private record Decoded(Value.Struct body, Object record) {}
 
   private final RunIndex run;
   private final Decoder decoder;
-  private final Set<String> types;
-  private final int nodes;
+  private final Set<String> checkedTypes;
+  private final int nodeCount;
 
   /** By a request's type name in the trace: whether any invariant checks that type. */
-  private final Map<String, Boolean> wanted = new HashMap<>();
+  private final Map<String, Boolean> isCheckedByType = new HashMap<>();
 
-  /** By the position of its Send or Reply in the run. */
+  /** The decoded messages, by the position of their Send or Reply event in the run. */
   private final List<@Nullable Object> records = new ArrayList<>();
 
   /** A cache by link, because most messages are heartbeats or replies that equal the last one. */
-  private final @Nullable Decoded[] latest;
+  private final @Nullable Decoded[] lastDecoded;
 
   /** By link: the latest request since the sender's last restart. */
-  private final @Nullable Object[] requests;
+  private final @Nullable Object[] lastRequests;
 
   /**
    * Creates the decoder for one run.
    *
-   * @param types the simple names of the request types that invariants check
+   * @param checkedTypes the simple names of the request types that invariants check
    */
-  DecodedMessages(RunIndex run, Decoder decoder, Set<String> types, int nodes) {
-    this.types = types;
-    this.requests = new Object[nodes * nodes];
+  DecodedMessages(RunIndex run, Decoder decoder, Set<String> checkedTypes, int nodeCount) {
+    this.checkedTypes = checkedTypes;
+    this.lastRequests = new Object[nodeCount * nodeCount];
     this.run = run;
     this.decoder = decoder;
-    this.nodes = nodes;
-    this.latest = new Decoded[nodes * nodes];
+    this.nodeCount = nodeCount;
+    this.lastDecoded = new Decoded[nodeCount * nodeCount];
   }
 
-  private static String type(Send send) {
+  private static String typeName(Send send) {
     return send.msg() instanceof LabRequest lab
         ? lab.body().type()
         : send.msg().getClass().getName();
   }
 
+  /**
+   * Whether an invariant checks this request's type. None checks a type that a student declared.
+   */
   boolean isWanted(Send send) {
     if (send.msg() instanceof LabRequest lab && lab.own()) {
       return false;
     }
-    String type = type(send);
-    Boolean known = wanted.get(type);
-    if (known == null) {
-      known = types.contains(Value.shortType(type));
-      wanted.put(type, known);
+    String type = typeName(send);
+    Boolean cached = isCheckedByType.get(type);
+    if (cached == null) {
+      cached = checkedTypes.contains(Value.shortType(type));
+      isCheckedByType.put(type, cached);
     }
-    return known;
+    return cached;
   }
 
   /** True if a message of another protocol woke the node that sends this one. */
   boolean reactsToBase(TraceEvent message) {
     for (int id = message.id(); id >= 0; id--) {
-      TraceEvent event = run.event(id).filter(it -> it.peer() == message.peer()).orElse(null);
+      TraceEvent event =
+          run.event(id).filter(candidate -> candidate.peer() == message.peer()).orElse(null);
       if (event instanceof Deliver || event instanceof DeliverReply) {
-        return event.t() == message.t() && !api(event).equals(api(message));
+        return event.t() == message.t() && !requestPackage(event).equals(requestPackage(message));
       } else if (event instanceof Timer || event instanceof Timeout) {
         return false;
       }
@@ -88,50 +98,50 @@ final class DecodedMessages {
   }
 
   /** The package of a message's request. */
-  private String api(TraceEvent message) {
-    String type = type(run.request(message).orElseThrow());
+  private String requestPackage(TraceEvent message) {
+    String type = typeName(run.request(message).orElseThrow());
     return type.substring(0, type.lastIndexOf('.') + 1);
   }
 
   /** Whether a request equals the previous one on its link. Call once per request, in order. */
   boolean repeats(Send send, Object request) {
-    int link = send.from() * nodes + send.to();
-    Object before = requests[link];
-    requests[link] = request;
-    return request == before || request.equals(before);
+    int link = send.from() * nodeCount + send.to();
+    Object previous = lastRequests[link];
+    lastRequests[link] = request;
+    return request == previous || request.equals(previous);
   }
 
   void restarted(int node) {
-    Arrays.fill(requests, node * nodes, (node + 1) * nodes, null);
+    Arrays.fill(lastRequests, node * nodeCount, (node + 1) * nodeCount, null);
   }
 
   Object of(Send send) {
     return send.msg() instanceof LabRequest request
-        ? record(send, request.body(), send.from() * nodes + send.to())
+        ? decodeBody(send, request.body(), send.from() * nodeCount + send.to())
         : send.msg();
   }
 
   Object of(Reply reply) {
-    return reply.msg() instanceof LabReply answer
-        ? record(reply, answer.body(), reply.from() * nodes + reply.to())
+    return reply.msg() instanceof LabReply labReply
+        ? decodeBody(reply, labReply.body(), reply.from() * nodeCount + reply.to())
         : reply.msg();
   }
 
-  private Object record(TraceEvent sent, Value.Struct body, int link) {
-    int place = run.atOrBefore(sent.id());
-    while (records.size() <= place) {
+  private Object decodeBody(TraceEvent sent, Value.Struct body, int link) {
+    int position = run.atOrBefore(sent.id());
+    while (records.size() <= position) {
       records.add(null);
     }
-    Object known = records.get(place);
-    if (known != null) {
-      return known;
+    Object cached = records.get(position);
+    if (cached != null) {
+      return cached;
     }
-    Decoded decoded = latest[link];
+    Decoded decoded = lastDecoded[link];
     if (decoded == null || !decoded.body.equals(body)) {
       decoded = new Decoded(body, decoder.record(body));
-      latest[link] = decoded;
+      lastDecoded[link] = decoded;
     }
-    records.set(place, decoded.record);
+    records.set(position, decoded.record);
     return decoded.record;
   }
 }

@@ -18,6 +18,7 @@ import paxoslab.wire.Value;
  * solution's message or record caused it.
  */
 record FailedLaw(Law law, RuntimeException thrown) {
+  /** Returns the exception that reports a bug in the lab. */
   SolutionException defect() {
     return new SolutionException(
         "the lab's invariant %s ended with %s (%s); tell your staff"
@@ -33,31 +34,36 @@ record FailedLaw(Law law, RuntimeException thrown) {
         .orElse("in no file of the lab");
   }
 
-  /** The violation for a null in a request or its reply. A null that no invariant reads is fine. */
-  Finding nullIn(TraceEvent.Send send, TraceEvent.@Nullable Reply reply, LawChecks run) {
-    if (reply != null && reply.msg() instanceof LabReply answer && hasNull(answer.body())) {
-      return nullIn(answer.body(), reply, run);
+  /** Returns the violation for a null in a request or its reply, as {@link #nullInRecord} does. */
+  Finding nullInMessage(TraceEvent.Send send, TraceEvent.@Nullable Reply reply, NodeStates nodes) {
+    if (reply != null && reply.msg() instanceof LabReply labReply && hasNull(labReply.body())) {
+      return nullInRecord(labReply.body(), reply, nodes);
     } else if (send.msg() instanceof LabRequest request) {
-      return nullIn(request.body(), send, run);
+      return nullInRecord(request.body(), send, nodes);
     }
     throw defect();
   }
 
-  /** The violation for a null in a record that a node sent or wrote in this event. */
-  Finding nullIn(Value value, TraceEvent source, LawChecks run) {
+  /**
+   * Returns the violation for a null in a record that a node sent or wrote in the event {@code
+   * source}.
+   *
+   * @throws SolutionException if no null from the student's code can have caused the exception
+   */
+  Finding nullInRecord(Value value, TraceEvent source, NodeStates nodes) {
     if (!(thrown instanceof NullPointerException)
         || !(value instanceof Value.Struct record)
         || !hasNull(record)
-        || run.isScripted(source.peer())) {
+        || nodes.isScripted(source.peer())) {
       throw defect();
     }
     String text =
         "%s %s %s with null in %s."
             .formatted(
-                run.name(source.peer()),
+                nodes.name(source.peer()),
                 source instanceof TraceEvent.Disk ? "wrote" : "sent",
                 Value.shortType(record.type()),
-                nulls("", record).distinct().collect(joining(" and ")));
+                nullPaths("", record).distinct().collect(joining(" and ")));
     return Finding.of(HostRules.UNSENDABLE_VALUE, text)
         .at(source.id(), source.peer())
         .by(HostRules.UNSENDABLE_VALUE.asks("Where does {p} get that null from?"))
@@ -65,16 +71,17 @@ record FailedLaw(Law law, RuntimeException thrown) {
   }
 
   private static boolean hasNull(Value value) {
-    return nulls("", value).findAny().isPresent();
+    return nullPaths("", value).findAny().isPresent();
   }
 
   /** The paths of the null fields in a value, such as {@code entries.word}. */
-  private static Stream<String> nulls(String path, Value value) {
+  private static Stream<String> nullPaths(String path, Value value) {
     if (value instanceof Value.Struct struct) {
       String prefix = path.isEmpty() ? "" : path + ".";
-      return struct.fields().stream().flatMap(field -> nulls(prefix + field.name(), field.value()));
+      return struct.fields().stream()
+          .flatMap(field -> nullPaths(prefix + field.name(), field.value()));
     } else if (value instanceof Value.Sequence list) {
-      return list.items().stream().flatMap(item -> nulls(path, item));
+      return list.items().stream().flatMap(item -> nullPaths(path, item));
     }
     return value instanceof Value.Nil ? Stream.of(path) : Stream.empty();
   }

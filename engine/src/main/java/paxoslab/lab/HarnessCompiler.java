@@ -35,16 +35,23 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.files.Folders;
 
-/** Compiles the tests and labs that instructors and students write against the engine. */
+/**
+ * Compiles labs and user-written tests at run time, so that they need no Maven build. This code is
+ * the <i>harness</i> around a solution and may use the engine's classes. Solutions themselves are
+ * compiled by {@link SolutionCompiler}.
+ *
+ * <p>The class files stay in memory, as a map from binary name to bytes, from which a {@link
+ * Loader} loads them.
+ */
 public final class HarnessCompiler {
-  /** The jar with a folder's compiled classes, for those whose sources students don't get. */
+  /** The jar in a lab's folder that holds the classes whose sources students don't get. */
   public static final String COMPILED = "compiled.jar";
 
   private HarnessCompiler() {}
 
   /** The Java files in a folder and its subfolders, sorted by path, without hidden ones. */
   public static List<Path> sources(Path folder) {
-    // The folder itself may be a link to a place outside the project.
+    // With "." appended, the search enters the folder even if it is a symbolic link.
     Path inside = folder.resolve(".");
     try {
       return Folders.files(inside, Integer.MAX_VALUE, false).stream()
@@ -59,19 +66,20 @@ public final class HarnessCompiler {
   /**
    * Compiles sources.
    *
-   * @param name the folder's name in messages
+   * @param displayName the folder's name in messages
    * @return class bytes by binary name, in the order in which javac wrote them
    * @throws SolutionException if they don't compile
    */
-  public static Map<String, byte[]> compile(String name, Path folder, List<Path> sources) {
-    return compile(name, List.of(folder), sources);
+  public static Map<String, byte[]> compile(String displayName, Path folder, List<Path> sources) {
+    return compile(displayName, List.of(folder), sources);
   }
 
   /** Compiles the sources of several folders. Error messages give paths relative to the first. */
-  static Map<String, byte[]> compile(String name, List<Path> folders, List<Path> sources) {
+  static Map<String, byte[]> compile(String displayName, List<Path> folders, List<Path> sources) {
     List<Path> jars =
         folders.stream().map(folder -> folder.resolve(COMPILED)).filter(Files::exists).toList();
-    Map<String, byte[]> classes = compile(name, folders.get(0), sources, jars, List.of());
+    Map<String, byte[]> classes =
+        runJavac(displayName, folders.get(0), sources, jars, /* sourcePath= */ List.of());
     jars.forEach(jar -> classes.putAll(ClassFiles.inJar(jar)));
     return classes;
   }
@@ -81,52 +89,67 @@ public final class HarnessCompiler {
    *
    * @param folder the lab's folder, which is named after its package
    */
-  static Map<String, byte[]> compileOnly(String name, Path folder, List<Path> sources) {
-    return compile(name, folder, sources, List.of(), List.of(folder.resolveSibling(".")));
+  static Map<String, byte[]> compileOnly(String displayName, Path folder, List<Path> sources) {
+    List<Path> sourcePath = List.of(folder.resolveSibling("."));
+    return runJavac(displayName, folder, sources, /* jars= */ List.of(), sourcePath);
   }
 
-  private static Map<String, byte[]> compile(
-      String name, Path folder, List<Path> sources, List<Path> compiled, List<Path> sourcePath) {
+  private static Map<String, byte[]> runJavac(
+      String displayName, Path folder, List<Path> sources, List<Path> jars, List<Path> sourcePath) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw new SolutionException("this Java has no compiler; use a JDK, 17 or newer");
     }
-    DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
+    DiagnosticCollector<JavaFileObject> diagnostics = new DiagnosticCollector<>();
 
     String classPath =
         System.getProperty("java.class.path")
-            + compiled.stream().map(jar -> File.pathSeparator + jar).collect(joining());
-    boolean plain = compiled.isEmpty() && sourcePath.isEmpty();
+            + jars.stream().map(jar -> File.pathSeparator + jar).collect(joining());
+    // In the common case, javac can use the shared file manager for the engine's libraries.
+    boolean needsOnlyEngine = jars.isEmpty() && sourcePath.isEmpty();
     List<String> options =
-        plain ? Javac.options() : Javac.options("-classpath", classPath, "-implicit:none");
+        needsOnlyEngine
+            ? Javac.options()
+            : Javac.options("-classpath", classPath, "-implicit:none");
     try (StandardJavaFileManager files =
-            compiler.getStandardFileManager(found, Locale.ROOT, StandardCharsets.UTF_8);
-        Memory memory = new Memory(plain ? Javac.libraries(compiler) : files)) {
+            compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8);
+        InMemoryFileManager output =
+            new InMemoryFileManager(needsOnlyEngine ? Javac.libraries(compiler) : files)) {
       // Without a source path, javac would compile the sources that our jars hold for editors.
       files.setLocationFromPaths(StandardLocation.SOURCE_PATH, sourcePath);
       var units = files.getJavaFileObjectsFromPaths(sources);
-      if (!compiler.getTask(null, memory, found, options, null, units).call()) {
-        throw new SolutionException(
-            found.getDiagnostics().stream()
-                .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
-                .map(error -> "\n  " + describe(folder, error))
-                .collect(joining("", name + " does not compile", "")),
-            name + " does not compile" + CompileErrorText.of(found, file -> nameOf(file, folder)));
+      if (!compiler.getTask(null, output, diagnostics, options, null, units).call()) {
+        throw compileFailure(displayName, folder, diagnostics);
       }
       Map<String, byte[]> classes = new LinkedHashMap<>();
-      memory.classes.forEach((type, bytes) -> classes.put(type, bytes.toByteArray()));
+      output.classes.forEach((type, bytes) -> classes.put(type, bytes.toByteArray()));
       return classes;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static String nameOf(JavaFileObject file, Path folder) {
+  /** Builds an exception with two texts: one with a line per error, and a detailed one. */
+  private static SolutionException compileFailure(
+      String displayName, Path folder, DiagnosticCollector<JavaFileObject> diagnostics) {
+    String heading = displayName + " does not compile";
+    String errorLines =
+        diagnostics.getDiagnostics().stream()
+            .filter(error -> error.getKind() == Diagnostic.Kind.ERROR)
+            .map(error -> "\n  " + describeError(folder, error))
+            .collect(joining());
+    return new SolutionException(
+        heading + errorLines,
+        heading + CompileErrorText.of(diagnostics, file -> relativePath(file, folder)));
+  }
+
+  private static String relativePath(JavaFileObject file, Path folder) {
     return folder.relativize(Path.of(file.toUri())).toString();
   }
 
-  private static String describe(Path folder, Diagnostic<? extends JavaFileObject> error) {
-    // Of the overloads that don't match, showing the first is enough.
+  private static String describeError(Path folder, Diagnostic<? extends JavaFileObject> error) {
+    // javac lists every overload that doesn't match, and two lines include the first of them.
+    // An error about a newer Java's feature needs only its first line.
     String message =
         error
             .getMessage(Locale.ROOT)
@@ -136,17 +159,20 @@ public final class HarnessCompiler {
             .collect(joining("; "));
     return error.getSource() == null
         ? message
-        : "%s:%d: %s".formatted(nameOf(error.getSource(), folder), error.getLineNumber(), message);
+        : "%s:%d: %s"
+            .formatted(relativePath(error.getSource(), folder), error.getLineNumber(), message);
   }
 
   /** Loads the compiled classes, with the engine's class loader as their parent. */
   public static class Loader extends ClassLoader {
     private final Map<String, byte[]> classes;
-    private final Map<String, byte[]> others = new LinkedHashMap<>();
 
-    /** Lets this lab read the messages of another one. */
+    /** Further classes that this loader can load, but that {@link #all} doesn't list. */
+    private final Map<String, byte[]> importedClasses = new LinkedHashMap<>();
+
+    /** Makes further classes loadable, such as the messages of another lab. */
     void add(Map<String, byte[]> api) {
-      others.putAll(api);
+      importedClasses.putAll(api);
     }
 
     public Loader(Map<String, byte[]> classes) {
@@ -168,10 +194,10 @@ public final class HarnessCompiler {
 
     /** Loads all compiled classes, in order. */
     public List<Class<?>> all() {
-      return classes.keySet().stream().<Class<?>>map(this::named).toList();
+      return classes.keySet().stream().<Class<?>>map(this::loadCompiled).toList();
     }
 
-    private Class<?> named(String name) {
+    private Class<?> loadCompiled(String name) {
       try {
         return loadClass(name);
       } catch (ClassNotFoundException e) {
@@ -181,16 +207,17 @@ public final class HarnessCompiler {
 
     /** True for a class that comes from this loader even if the class path has it too. */
     protected boolean provides(String name) {
-      return classes.containsKey(name) || others.containsKey(name);
+      return classes.containsKey(name) || importedClasses.containsKey(name);
     }
 
     /**
-     * Maven and IDEs put a student's copy of a lab's API on the class path. That copy can't see the
-     * lab's other classes, such as the messages of its base.
+     * Prefers this loader's classes to the parent's. Maven and IDEs put a student's copy of a lab's
+     * API on the class path, and that copy couldn't see the lab's other classes.
      */
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      // Maven and IDEs put the student's classes there too, and a message can name any class.
+      // The student's classes may be on the class path too, and a message can name any class.
+      // Only the student's own nodes may load them.
       if (name.startsWith("paxoslab.student.")) {
         throw new ClassNotFoundException(name);
       }
@@ -206,7 +233,7 @@ public final class HarnessCompiler {
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-      byte[] bytes = classes.getOrDefault(name, others.get(name));
+      byte[] bytes = classes.getOrDefault(name, importedClasses.get(name));
       if (bytes == null) {
         throw new ClassNotFoundException(name);
       }
@@ -214,17 +241,18 @@ public final class HarnessCompiler {
       return defineClass(name, loaded, 0, loaded.length);
     }
 
-    /** The class file to load in place of a compiled one. */
+    /** Lets a subclass instrument a class file before it is loaded. */
     protected byte[] rewritten(byte[] compiled) {
       return compiled;
     }
   }
 
   /** Keeps the class files that javac writes. */
-  private static final class Memory extends ForwardingJavaFileManager<JavaFileManager> {
+  private static final class InMemoryFileManager
+      extends ForwardingJavaFileManager<JavaFileManager> {
     private final Map<String, ByteArrayOutputStream> classes = new LinkedHashMap<>();
 
-    Memory(JavaFileManager files) {
+    InMemoryFileManager(JavaFileManager files) {
       super(files);
     }
 

@@ -35,7 +35,22 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Decoder;
 
 /**
- * A lab that has been compiled and loaded from its folder.
+ * A lab that has been compiled and loaded from its folder. It creates the checks for the lab's
+ * runs, and finds the sources of its solutions.
+ *
+ * <p>A lab can depend on another in two ways:
+ *
+ * <ul>
+ *   <li>Its servers may be replicated by a consensus protocol, which is called its <i>base</i>.
+ *       That is either another lab, such as Raft, or the built-in Paxos assignment. A complete
+ *       solution then includes a solution of the base.
+ *   <li>It may {@linkplain Continuation continue} an earlier lab, its <i>origin</i>, whose classes
+ *       students extend. Any other lab is its own origin.
+ * </ul>
+ *
+ * <p>In the methods, {@code root} is the project's directory, and {@code spec} selects a solution:
+ * {@code skeleton} for the student's working copy, {@code reference} for the instructor's, or the
+ * path of a directory or an archive.
  *
  * @param name the name of its folder and of its package
  * @param title the first heading of its handout
@@ -44,8 +59,10 @@ import paxoslab.wire.Decoder;
  * @param client the interface of its clients
  * @param classes its compiled classes, including its tests
  * @param declaration the author's declaration
- * @param crashing the kinds of server that a search may crash; empty for all
- * @param below the consensus lab that replicates this lab's servers; null if there is none
+ * @param crashing the names of the server classes that a randomized search for bugs may crash;
+ *     empty for all
+ * @param below the lab that is this lab's base; null if the base is Paxos, or the servers aren't
+ *     replicated
  */
 public record InstalledLab(
     String name,
@@ -108,17 +125,16 @@ public record InstalledLab(
     return crashing.isEmpty() || crashing.contains(kit.role(server, serverNodes).simpleName());
   }
 
-  /** Its invariants as rules, in the author's order. */
+  // ---- Checking runs ----
+
+  /** The descriptions of the lab's invariants, in the author's order. */
   public List<RuleEntry> laws() {
     return declaration.laws().stream().map(Law::rule).toList();
   }
 
   /** As {@link #laws}, without those that a later lab teaches. */
   public List<RuleEntry> taughtLaws() {
-    return declaration.laws().stream()
-        .filter(law -> law.taughtIn.isEmpty() || law.taughtIn.equals(name))
-        .map(Law::rule)
-        .toList();
+    return declaration.laws().stream().filter(law -> law.isTaughtIn(name)).map(Law::rule).toList();
   }
 
   /** All rules that its runs can violate, with its invariants first. */
@@ -134,36 +150,39 @@ public record InstalledLab(
     return checks(header, sink, configurations -> {});
   }
 
-  /** The same with a meter for the configurations that the linearizability check examines. */
+  /**
+   * As {@link #checks(Header, Consumer)}, and reports the linearizability check's work to a meter.
+   */
   public Consumer<TraceEvent> checks(Header header, Consumer<Finding> sink, LongConsumer meter) {
     List<TraceEvent> run = new ArrayList<>();
-    LawChecks messages = checksOf(declaration.laws(), header, run, sink);
-    ServiceChecks answers = new ServiceChecks(header, new RunIndex(run), model, sink, meter);
-    List<Consumer<TraceEvent>> groups =
+    LawChecks lawChecks = newLawChecks(declaration.laws(), header, run, sink);
+    ServiceChecks resultChecks = new ServiceChecks(header, new RunIndex(run), model, sink, meter);
+    List<Consumer<TraceEvent>> baseChecks =
         below == null
             ? List.of()
             : kit.groups(header.peers()).stream()
-                .map(group -> below.lawsOfGroup(header, group, run, sink))
+                .map(group -> below.checksForGroup(header, group, run, sink))
                 .toList();
     return event -> {
       run.add(event);
-      for (int i = 0; i < groups.size(); i++) {
-        groups.get(i).accept(event);
+      for (int i = 0; i < baseChecks.size(); i++) {
+        baseChecks.get(i).accept(event);
       }
-      messages.on(event);
-      answers.on(event);
+      lawChecks.on(event);
+      resultChecks.on(event);
     };
   }
 
-  /** This lab's invariants, applied to a group of another lab's servers that it replicates. */
-  private Consumer<TraceEvent> lawsOfGroup(
+  /** Applies the invariants of this lab, as a base, to one replica group of another lab's run. */
+  private Consumer<TraceEvent> checksForGroup(
       Header header, List<Integer> group, List<TraceEvent> run, Consumer<Finding> sink) {
+    // Nodes outside the group are presented as clients, so that they don't count for a majority.
     List<Node> nodes = new ArrayList<>();
     for (Node node : header.nodes()) {
-      boolean votes = group.contains(nodes.size());
-      nodes.add(votes ? node : new Node(node.name(), Node.CLIENT));
+      boolean isMember = group.contains(nodes.size());
+      nodes.add(isMember ? node : new Node(node.name(), Node.CLIENT));
     }
-    LawChecks laws = checksOf(declaration.laws(), header.with(nodes), run, sink);
+    LawChecks laws = newLawChecks(declaration.laws(), header.with(nodes), run, sink);
     return event -> {
       if (group.contains(event.peer())) {
         laws.on(event);
@@ -173,36 +192,39 @@ public record InstalledLab(
 
   /**
    * Replaces each violation that reports a wrong result or a stall by the invariant violation that
-   * explains it, if there is one.
+   * caused it, if there is one. To find that, the finished run is passed through the invariants
+   * again. Facts about rejected requests and about writes lost in a crash are added.
    */
   public List<Finding> explained(List<Finding> findings, Header header, List<TraceEvent> run) {
     if (findings.stream().allMatch(finding -> finding.law() != null)) {
       return findings;
     }
-    List<TraceEvent> seen = new ArrayList<>();
+    List<TraceEvent> eventsSoFar = new ArrayList<>();
     List<Law> laws = declaration.laws();
-    LawChecks messages = checksOf(laws, header, seen, finding -> {});
+    LawChecks lawChecks = newLawChecks(laws, header, eventsSoFar, finding -> {});
     for (TraceEvent event : run) {
-      seen.add(event);
-      messages.on(event);
+      eventsSoFar.add(event);
+      lawChecks.on(event);
     }
     return findings.stream()
-        .map(messages::explained)
+        .map(lawChecks::explained)
         .map(finding -> RejectionContext.addedTo(finding, laws, header, run))
         .map(finding -> UndoneWrite.addedTo(finding, header, run))
         .toList();
   }
 
-  private LawChecks checksOf(
+  private LawChecks newLawChecks(
       List<Law> laws, Header header, List<TraceEvent> run, Consumer<Finding> sink) {
     Decoder decoder = new Decoder(client.getClassLoader(), kit.apiPackage());
     return new LawChecks(header, laws, decoder, kit.needsPeers(), run, sink);
   }
 
+  // ---- Adapting the lab's files to a course ----
+
   /**
    * Adapts a page for students to the base that their course has chosen for this lab.
    *
-   * @param protocols those that the page may name
+   * @param protocols the protocols that the page may name
    */
   public String inCourse(String page, List<ConsensusProtocol> protocols) {
     return kit.needsPeers()
@@ -210,16 +232,21 @@ public record InstalledLab(
         : page;
   }
 
-  /** Adapts a source file of this lab, so that its roles name the course's base. */
+  /** Rewrites calls such as {@code .on("raft", 3)} in a source file to name the course's base. */
   public String sourceInCourse(String source) {
-    String call = ".on(\"%s\",";
+    String callFormat = ".on(\"%s\",";
     return LabLoader.declaredBase(declaration)
-        .map(call::formatted)
-        .map(own -> source.replace(own, call.formatted(ConsensusProtocol.below(this).name())))
+        .map(callFormat::formatted)
+        .map(
+            declaredCall ->
+                source.replace(
+                    declaredCall, callFormat.formatted(ConsensusProtocol.below(this).name())))
         .orElse(source);
   }
 
-  /** The folder of the student's own classes, below the project's. */
+  // ---- Finding solutions ----
+
+  /** The folder in which the student writes this lab's classes. */
   public Path students(Path root) {
     return root.resolve(SolutionFinder.SKELETON_SOURCES).resolve(kit.origin());
   }
@@ -231,13 +258,15 @@ public record InstalledLab(
 
   /** The reference solution, moved into the package of the student's files. */
   public Sources referenceAsStudents(Path root) {
-    Sources staff = sources(REFERENCE, root);
+    Sources reference = sources(REFERENCE, root);
     Map<String, String> files = new TreeMap<>();
-    staff
+    reference
         .files()
         .forEach(
-            (file, text) -> files.put(file, text.replace(staff.packageName(), studentPackage())));
-    return new Sources(staff.name(), studentPackage(), files, staff.leftOut(), kit, staff.peers());
+            (file, text) ->
+                files.put(file, text.replace(reference.packageName(), studentPackage())));
+    return new Sources(
+        reference.name(), studentPackage(), files, reference.leftOut(), kit, reference.peers());
   }
 
   /** The folder of the seeded bugs, each of which patches the reference solution. */
@@ -246,26 +275,26 @@ public record InstalledLab(
   }
 
   /**
-   * Finds the sources of a solution.
+   * Finds the sources of a solution, including those of its base. The base comes from the same
+   * {@code spec}, unless the course gives students the reference base instead of teaching it.
    *
-   * @param spec {@code skeleton}, {@code reference}, a directory or an archive
    * @throws SolutionException if there is none, or it is rejected
    */
   public Sources sources(String spec, Path root) {
-    Sources own = withoutPeers(spec, root);
+    Sources service = withoutPeers(spec, root);
     if (!kit.needsPeers()) {
-      return own;
+      return service;
     }
-    Optional<Sources> staffs = Labs.referenceBase(this, root);
-    if (staffs.isPresent()) {
-      return own.on(staffs.get(), false);
+    Optional<Sources> referenceBase = Labs.referenceBase(this, root);
+    if (referenceBase.isPresent()) {
+      return service.on(referenceBase.get(), false);
     }
-    boolean together = !List.of("skeleton", REFERENCE).contains(spec);
+    boolean inSameSubmission = !List.of("skeleton", REFERENCE).contains(spec);
     if (below != null) {
-      return own.on(below.asCarrier(spec, root), together);
+      return service.on(below.asCarrier(spec, root), inSameSubmission);
     }
     try {
-      return own.on(SolutionFinder.sources(peers(spec, root), root), together);
+      return service.on(SolutionFinder.sources(peers(spec, root), root), inSameSubmission);
     } catch (SolutionException e) {
       throw new SolutionException(
           "lab %s builds on the Paxos of part A: %s".formatted(name, e.getMessage()));
@@ -283,15 +312,16 @@ public record InstalledLab(
   }
 
   /**
-   * The name of the solution that provides the peers. Durable servers need the durable reference.
+   * Returns the spec of the Paxos solution to use as the base. Paxos has a second reference
+   * solution that survives crashes, which is needed if servers may restart.
    */
   public String peers(String spec, Path root) {
-    boolean others =
+    boolean needsDurableReference =
         spec.equals(REFERENCE) && !durable().isEmpty() && SolutionFinder.hasDurable(root);
-    return others ? SolutionFinder.DURABLE : spec;
+    return needsDurableReference ? SolutionFinder.DURABLE : spec;
   }
 
-  /** The kinds of server that need a durable base, such as the peers of part D. */
+  /** The names of the server classes whose base must survive crashes. */
   public Set<String> durable() {
     return declaration.servers().stream()
         .filter(Role::durable)
@@ -299,31 +329,33 @@ public record InstalledLab(
         .collect(Collectors.toSet());
   }
 
-  /** As {@link #sources}, but without the consensus protocol, which another solution provides. */
+  /** As {@link #sources}, but without the sources of the base. */
   public Sources withoutPeers(String spec, Path root) {
-    Path own = students(root);
+    Path studentFolder = students(root);
     return switch (spec) {
       case "skeleton" ->
-          Files.isDirectory(own)
-              ? SolutionFinder.read(spec, own, studentPackage(), kit)
+          Files.isDirectory(studentFolder)
+              ? SolutionFinder.read(spec, studentFolder, studentPackage(), kit)
               : SolutionFinder.read(spec, origin().resolve(STUB), kit.origin() + "." + STUB, kit);
-      case "reference" -> reference(folder);
+      case "reference" -> readReference(folder);
       default -> SolutionFinder.read(spec, Path.of(spec), studentPackage(), kit);
     };
   }
 
-  /** The folder of the lab in which students begin these classes. */
+  /** The folder of this lab's origin, which holds the stubs and the API. */
   public Path origin() {
     return folder.resolveSibling(kit.origin());
   }
 
-  /** The reference in a folder. A lab that continues another has only the files that differ. */
-  private Sources reference(Path of) {
-    String begun = kit.origin() + "." + REFERENCE;
-    Sources first = SolutionFinder.read(REFERENCE, origin().resolve(REFERENCE), begun, kit);
-    return of.equals(origin())
-        ? first
-        : first.continuedIn(of.resolve(REFERENCE), of.getFileName() + "." + REFERENCE);
+  /** Reads a lab's reference solution. A continuing lab's files replace those of its origin. */
+  private Sources readReference(Path labFolder) {
+    String originPackage = kit.origin() + "." + REFERENCE;
+    Sources originSources =
+        SolutionFinder.read(REFERENCE, origin().resolve(REFERENCE), originPackage, kit);
+    return labFolder.equals(origin())
+        ? originSources
+        : originSources.continuedIn(
+            labFolder.resolve(REFERENCE), labFolder.getFileName() + "." + REFERENCE);
   }
 
   /**
@@ -331,6 +363,8 @@ public record InstalledLab(
    * that continues this one.
    */
   public Sources asCarrier(String spec, Path root) {
-    return spec.equals(REFERENCE) ? reference(Continuation.furthest(folder)) : sources(spec, root);
+    return spec.equals(REFERENCE)
+        ? readReference(Continuation.furthest(folder))
+        : sources(spec, root);
   }
 }

@@ -60,9 +60,10 @@ public interface Lab {
   }
 
   /**
-   * Labels that replace {@link #words} in the rows of a report, where no diagram shows the servers'
-   * state beside them. The text after {@code " | "} is used if all lists of the label are empty, or
-   * if it has no list and an empty string. Rejections keep their usual label.
+   * Labels that replace {@link #words} in the rows of a report. They can say more, because no
+   * diagram shows the servers' state there. The text after {@code " | "} is used if all lists that
+   * the label names are empty or, in a label without lists, if a string is empty. Rejections keep
+   * their usual label.
    */
   default Map<Class<? extends Record>, String> reportWords() {
     return Map.of();
@@ -105,7 +106,8 @@ public interface Lab {
    * The fields that the cluster view shows for every server without a click. Each is a heading and
    * a field of the server or of one of its objects, such as {@code view {view.number}}. After a
    * collection, a name selects that field of each item. Fields that a student's server doesn't have
-   * are left out, and of equal headings the first that it has is used.
+   * are left out. If several fields have the same heading, the first one that the server has is
+   * used.
    */
   default List<String> fields() {
     return List.of();
@@ -140,24 +142,25 @@ public interface Lab {
   }
 
   /**
-   * Whether any majority of the servers must make progress without the others. A swarm test then
-   * heals only a bare majority. For servers that form groups, this always holds within each group.
+   * Whether any majority of the servers must make progress without the others. A swarm test, which
+   * injects random faults, then reconnects only a bare majority. For servers that form groups, this
+   * always holds within each group.
    */
   default boolean needsOnlyMajority() {
     return false;
   }
 
   /**
-   * The optional inputs and faults of swarm tests that this lab's handout allows. Name each one, so
-   * that an upgrade adds none.
+   * The optional inputs and faults of swarm tests that this lab's handout allows. List them one by
+   * one, so that a later version of the simulator adds none unnoticed.
    */
   default Set<SwarmExtra> swarmExtras() {
     return Set.of();
   }
 
   /**
-   * True if a crashed server may restart with its disk, so that the cluster view offers that.
-   * Servers on a durable log need no mention.
+   * True if a crashed server may restart with its disk, so that the cluster view offers a restart.
+   * A lab whose servers are {@linkplain Role#durable durable} replicas need not override this.
    */
   default boolean serversRestart() {
     return false;

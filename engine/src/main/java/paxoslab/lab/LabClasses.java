@@ -19,20 +19,23 @@ public final class LabClasses {
   private final List<Path> folders;
   private final List<Path> sources;
   private final List<Path> jars;
+
+  /** A hash of the sources and jars, which shows whether stored classes are up to date. */
   private final String digest;
 
   /** Reads the sources of a lab, and of the one that it continues. */
   public LabClasses(Path folder) {
     name = folder.getFileName().toString();
     if (LabLoader.sources(folder).isEmpty()) {
-      throw new SolutionException(shown() + " has no Java file; ./lab new NAME writes a whole lab");
+      throw new SolutionException(
+          displayPath() + " has no Java file; ./lab new NAME writes a whole lab");
     }
     Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
     folders = Stream.of(folder, origin).distinct().toList();
-    sources = folders.stream().flatMap(one -> LabLoader.sources(one).stream()).toList();
+    sources = folders.stream().flatMap(labFolder -> LabLoader.sources(labFolder).stream()).toList();
     jars =
         folders.stream()
-            .map(one -> one.resolve(HarnessCompiler.COMPILED))
+            .map(labFolder -> labFolder.resolve(HarnessCompiler.COMPILED))
             .filter(Files::exists)
             .toList();
     Map<String, String> texts = LabLoader.texts(folder, sources);
@@ -42,13 +45,14 @@ public final class LabClasses {
     digest = Digest.ofTexts(texts);
   }
 
-  /** The name of the file with the classes. Staff cache the students' version beside their own. */
+  /** The name of the cache file. The students' version of a lab has a separate one. */
   public String fileName() {
     return "compiled-lab-" + name + (lacksSources() ? ".students" : "");
   }
 
   /**
-   * The content of that file in a packaged distribution, which has it beside the engine's jar.
+   * Returns the content of the cache file for a packaged distribution, which keeps it beside the
+   * engine's jar.
    *
    * @throws SolutionException if the lab doesn't compile
    */
@@ -56,7 +60,7 @@ public final class LabClasses {
     return CompileCache.encode(digest, get(cache));
   }
 
-  /** True if some classes come only compiled, as students get a lab's scripted servers. */
+  /** True if some classes come in a jar without sources, as in the students' version of a lab. */
   boolean lacksSources() {
     return !jars.isEmpty();
   }
@@ -67,10 +71,10 @@ public final class LabClasses {
 
   /** Class bytes by binary name. Nothing is cached unless the folder {@code cache} exists. */
   Map<String, byte[]> get(Path cache) {
-    return packaged().orElseGet(() -> cached(cache));
+    return packaged().orElseGet(() -> readCacheOrCompile(cache));
   }
 
-  private Map<String, byte[]> cached(Path cache) {
+  private Map<String, byte[]> readCacheOrCompile(Path cache) {
     return CompileCache.classes(
         cache.resolve(fileName()),
         CompileCache.harness() + " " + digest,
@@ -78,12 +82,12 @@ public final class LabClasses {
   }
 
   private Map<String, byte[]> compile() {
-    Map<String, byte[]> classes = HarnessCompiler.compile(shown(), folders, sources);
+    Map<String, byte[]> classes = HarnessCompiler.compile(displayPath(), folders, sources);
     classes.replaceAll((type, bytes) -> RecordMethods.writtenOut(bytes));
     return classes;
   }
 
-  private String shown() {
+  private String displayPath() {
     return Labs.FOLDER + "/" + name;
   }
 }

@@ -9,6 +9,7 @@ import java.lang.reflect.Modifier;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,10 +26,17 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionRole;
 import paxoslab.wire.Words;
 
-/** Compiles the folder of a lab, and rejects a declaration that the engine can't run. */
+/**
+ * Turns a lab's folder into an {@link InstalledLab}. It compiles the sources, instantiates the one
+ * class that implements {@link Lab}, and validates what that class declares. If the lab's servers
+ * are replicated by another lab's consensus protocol, its <i>base</i>, that lab is loaded too.
+ *
+ * <p>An error in a lab is thrown as a {@link SolutionException} for its author. Most messages begin
+ * with a {@code displayPath} such as {@code labs/raft}.
+ */
 final class LabLoader {
-  /** The folders whose sources are no part of the lab itself. */
-  private static final List<String> SOLUTIONS =
+  /** The subfolders with solutions and example tests, which are compiled separately. */
+  private static final List<String> EXCLUDED_FOLDERS =
       List.of(InstalledLab.STUB, InstalledLab.REFERENCE, InstalledLab.OWN_LESSONS);
 
   /** The folders into which a large lab may sort its own sources. */
@@ -39,62 +47,42 @@ final class LabLoader {
   /**
    * Compiles a lab and reads its declaration.
    *
-   * @param kept the folder that caches its classes, if it exists
+   * @param cache the folder that caches its classes, if it exists
    * @throws SolutionException if it doesn't compile, or lacks a part
    */
-  static InstalledLab load(Path folder, Path kept) {
-    return load(folder, kept, ConsensusChoice.NONE);
+  static InstalledLab load(Path folder, Path cache) {
+    return load(folder, cache, ConsensusChoice.NONE);
   }
 
   /** Compiles a lab for a course that offers these bases. */
-  static InstalledLab load(Path folder, Path kept, ConsensusChoice bases) {
+  static InstalledLab load(Path folder, Path cache, ConsensusChoice bases) {
     String name = folder.getFileName().toString();
-    String shown = Labs.FOLDER + "/" + name;
+    String displayPath = Labs.FOLDER + "/" + name;
+    // A lab that continues an earlier one is compiled with it, and uses its declaration and API.
     Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
-    Map<String, byte[]> compiled = new LabClasses(folder).get(kept);
+    Map<String, byte[]> compiled = new LabClasses(folder).get(cache);
     Loader loader = new Loader(compiled);
-    Lab lab = declaration(shown, loader.all());
+    Lab lab = declaration(displayPath, loader.all());
     // The tests of a lab that this one continues don't belong to it.
     List<Class<?>> classes =
         loader.all().stream()
             .filter(type -> origin.equals(folder) || type.getName().startsWith(name + "."))
             .toList();
-    // An author may return null despite the annotations.
-    if (Stream.of(
-            lab.servers(),
-            lab.client(),
-            lab.model(),
-            lab.words(),
-            lab.reportWords(),
-            lab.leaders(),
-            lab.columns(),
-            lab.parts())
-        .anyMatch(Objects::isNull)) {
-      throw new SolutionException(shown + ": no method of the lab's class may return null");
+    requireNonNullResults(displayPath, lab);
+    LabKit kit = createKit(displayPath, name, lab, apiClasses(origin, compiled));
+    String baseName = declaredBase(lab).map(bases::baseFor).orElse(Role.PAXOS);
+    // Paxos is built into the engine, so it has no lab to load.
+    InstalledLab baseLab =
+        baseName.equals(Role.PAXOS)
+            ? null
+            : loadBase(displayPath, folder.resolveSibling(baseName), cache);
+    if (baseLab != null) {
+      loader.add(baseLab.kit().api());
+      kit = kit.on(baseLab.kit());
     }
-    Map<String, byte[]> api = new LinkedHashMap<>();
-    compiled.forEach(
-        (type, bytes) -> {
-          if (type.startsWith(origin.getFileName() + "." + InstalledLab.API + ".")) {
-            api.put(type, bytes);
-          }
-        });
-    List<SolutionRole> servers =
-        lab.servers().stream().map(role -> role(shown, role, api, true)).toList();
-    if (servers.isEmpty()) {
-      throw new SolutionException(shown + ": servers() is empty; a lab needs a kind of server");
-    }
-    LabKit kit = new LabKit(name, servers, List.of(role(shown, lab.client(), api, false)), api);
-    String base = declaredBase(lab).map(bases::baseFor).orElse(Role.PAXOS);
-    InstalledLab below =
-        base.equals(Role.PAXOS) ? null : carrier(shown, folder.resolveSibling(base), kept);
-    if (below != null) {
-      loader.add(below.kit().api());
-      kit = kit.on(below.kit());
-    }
-    Model model = new LabModel(shown, lab.model(), lab.client().type());
-    DeclaredLaws.check(shown, lab);
-    registerLabels(shown, lab);
+    Model model = new LabModel(displayPath, lab.model(), lab.client().type());
+    DeclaredLaws.check(displayPath, lab);
+    registerLabels(displayPath, lab);
     return new InstalledLab(
         name,
         InstalledLab.title(folder, name),
@@ -105,21 +93,66 @@ final class LabLoader {
         classes,
         lab,
         Set.of(),
-        below);
+        baseLab);
+  }
+
+  /** An author's code may return null despite the annotations. */
+  private static void requireNonNullResults(String displayPath, Lab lab) {
+    Stream<Object> results =
+        Stream.of(
+            lab.servers(),
+            lab.client(),
+            lab.model(),
+            lab.words(),
+            lab.reportWords(),
+            lab.leaders(),
+            lab.columns(),
+            lab.parts());
+    if (results.anyMatch(Objects::isNull)) {
+      throw new SolutionException(displayPath + ": no method of the lab's class may return null");
+    }
+  }
+
+  /** Selects the class files of a lab's API package, such as {@code raft.api}. */
+  private static Map<String, byte[]> apiClasses(Path folder, Map<String, byte[]> compiled) {
+    String prefix = folder.getFileName() + "." + InstalledLab.API + ".";
+    Map<String, byte[]> api = new LinkedHashMap<>(compiled);
+    api.keySet().removeIf(type -> !type.startsWith(prefix));
+    return api;
+  }
+
+  /**
+   * Validates the roles, which are the classes that students write, and bundles them with the API.
+   */
+  private static LabKit createKit(
+      String displayPath, String name, Lab lab, Map<String, byte[]> api) {
+    List<SolutionRole> servers = new ArrayList<>();
+    for (Role server : lab.servers()) {
+      requireApiInterface(displayPath, server, api);
+      requireHandlers(displayPath, server.type());
+      servers.add(toSolutionRole(server));
+    }
+    if (servers.isEmpty()) {
+      throw new SolutionException(
+          displayPath + ": servers() is empty; a lab needs a kind of server");
+    }
+    Role client = lab.client();
+    requireApiInterface(displayPath, client, api);
+    return new LabKit(name, servers, List.of(toSolutionRole(client)), api);
   }
 
   /** Validates the lab's message labels, and registers them for reports and diagrams. */
-  static void registerLabels(String shown, Lab lab) {
-    Sentences.check(shown, lab);
-    lab.words()
-        .forEach((type, sentence) -> Words.keys(type).forEach(key -> Words.add(key, sentence)));
+  static void registerLabels(String displayPath, Lab lab) {
+    Sentences.check(displayPath, lab);
+    lab.words().forEach((type, label) -> Words.keys(type).forEach(key -> Words.add(key, label)));
     lab.reportWords()
         .forEach((type, label) -> Words.keys(type).forEach(key -> Words.addForReports(key, label)));
   }
 
+  /** Lists the Java files of the lab itself. */
   static List<Path> sources(Path folder) {
     return HarnessCompiler.sources(folder).stream()
-        .filter(file -> !SOLUTIONS.contains(folder.relativize(file).getName(0).toString()))
+        .filter(file -> !EXCLUDED_FOLDERS.contains(folder.relativize(file).getName(0).toString()))
         .filter(file -> !hasMoved(folder, file))
         .toList();
   }
@@ -134,8 +167,9 @@ final class LabLoader {
             .anyMatch(name -> Files.exists(folder.resolve(name).resolve(file.getFileName())));
   }
 
-  /** The base that a lab asks for; empty if none of its servers is replicated. */
+  /** The base that a lab's roles name; empty if none of its servers is replicated. */
   static Optional<String> declaredBase(Lab lab) {
+    // If the roles disagree, any lab wins over Paxos, which sorts first as the empty string.
     return lab.servers().stream()
         .filter(role -> role.replicas() > 0)
         .map(role -> role.below().equals(Role.PAXOS) ? "" : role.below())
@@ -144,25 +178,28 @@ final class LabLoader {
   }
 
   /** Loads a consensus lab, and checks that it can replicate another lab's servers. */
-  private static InstalledLab carrier(String shown, Path folder, Path kept) {
+  private static InstalledLab loadBase(String displayPath, Path folder, Path cache) {
     String name = folder.getFileName().toString();
     if (!Files.isDirectory(folder.resolve(InstalledLab.API))) {
       throw new SolutionException(
-          "%s builds on lab %s, which isn't in the folder %s".formatted(shown, name, Labs.FOLDER));
+          "%s builds on lab %s, which isn't in the folder %s"
+              .formatted(displayPath, name, Labs.FOLDER));
     }
-    InstalledLab other = load(folder, kept);
-    if (Stream.of(other.client().getMethods())
-        .noneMatch(
-            method ->
-                method.getReturnType() == String.class
-                    && List.of(method.getParameterTypes()).equals(List.of(String.class)))) {
+    InstalledLab base = load(folder, cache);
+    if (Stream.of(base.client().getMethods()).noneMatch(LabLoader::takesAndReturnsString)) {
       throw new SolutionException(
           "%s can't build on lab %s, whose clients have no operation that takes a string and returns one"
-              .formatted(shown, name));
+              .formatted(displayPath, name));
     }
-    return other;
+    return base;
   }
 
+  private static boolean takesAndReturnsString(Method method) {
+    return method.getReturnType() == String.class
+        && List.of(method.getParameterTypes()).equals(List.of(String.class));
+  }
+
+  /** Reads source files, and returns their contents by their paths relative to the folder. */
   static Map<String, String> texts(Path folder, List<Path> sources) {
     Map<String, String> texts = new TreeMap<>();
     for (Path source : sources) {
@@ -182,7 +219,8 @@ final class LabLoader {
     return folder.relativize(file).toString().replace(File.separatorChar, '/');
   }
 
-  static Lab declaration(String shown, List<Class<?>> classes) {
+  /** Creates an instance of the one class that implements {@link Lab}. */
+  static Lab declaration(String displayPath, List<Class<?>> classes) {
     List<Class<?>> labs =
         classes.stream()
             .filter(type -> Lab.class.isAssignableFrom(type))
@@ -190,7 +228,8 @@ final class LabLoader {
             .toList();
     if (labs.size() != 1) {
       throw new SolutionException(
-          "%s: %d classes implement paxoslab.lab.Lab; a lab has one".formatted(shown, labs.size()));
+          "%s: %d classes implement paxoslab.lab.Lab; a lab has one"
+              .formatted(displayPath, labs.size()));
     }
     try {
       Constructor<?> constructor = labs.get(0).getDeclaredConstructor();
@@ -199,46 +238,54 @@ final class LabLoader {
     } catch (NoSuchMethodException e) {
       throw new SolutionException(
           "%s: %s needs a constructor without parameters"
-              .formatted(shown, labs.get(0).getSimpleName()));
+              .formatted(displayPath, labs.get(0).getSimpleName()));
     } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
       throw new SolutionException(
-          "%s: %s can't be made: %s".formatted(shown, labs.get(0).getSimpleName(), e.getCause()));
+          "%s: %s can't be made: %s"
+              .formatted(displayPath, labs.get(0).getSimpleName(), e.getCause()));
     }
   }
 
-  private static SolutionRole role(
-      String shown, Role role, Map<String, byte[]> api, boolean serves) {
+  private static void requireApiInterface(String displayPath, Role role, Map<String, byte[]> api) {
     Class<?> type = role.type();
     if (!type.isInterface() || !api.containsKey(type.getName())) {
       throw new SolutionException(
           "%s: %s of %s is no interface of the folder %s"
-              .formatted(shown, type.getSimpleName(), role.className(), InstalledLab.API));
+              .formatted(displayPath, type.getSimpleName(), role.className(), InstalledLab.API));
     }
-    MessageTypes messages = new MessageTypes(shown);
-    for (Method method : type.getMethods()) {
-      if (serves && !isHandler(method)) {
-        throw new SolutionException(
-            "%s: %s.%s is no handler; it needs one parameter, a Request<REPLY>, and returns REPLY"
-                .formatted(shown, type.getSimpleName(), method.getName()));
-      } else if (serves) {
-        messages.require(method.getParameterTypes()[0]);
-        messages.require(method.getReturnType());
-      }
-    }
-    return SolutionRole.ofLab(role.className(), type, role.count(), role.replicas());
   }
 
+  /** Checks that each method of a server's interface is a handler whose messages can be sent. */
+  private static void requireHandlers(String displayPath, Class<?> type) {
+    MessageTypes messages = new MessageTypes(displayPath);
+    for (Method method : type.getMethods()) {
+      if (!isHandler(method)) {
+        throw new SolutionException(
+            "%s: %s.%s is no handler; it needs one parameter, a Request<REPLY>, and returns REPLY"
+                .formatted(displayPath, type.getSimpleName(), method.getName()));
+      }
+      messages.require(method.getParameterTypes()[0]);
+      messages.require(method.getReturnType());
+    }
+  }
+
+  /**
+   * Whether a method takes one record that implements {@code Request<R>}, and returns the record R.
+   */
   private static boolean isHandler(Method method) {
-    return method.getParameterCount() == 1
-        && method.getParameterTypes()[0].isRecord()
-        && method.getReturnType().isRecord()
-        && Stream.of(method.getParameterTypes()[0].getGenericInterfaces())
-            .anyMatch(
-                type ->
-                    type.getTypeName()
-                        .equals(
-                            "%s<%s>"
-                                .formatted(
-                                    Request.class.getName(), method.getReturnType().getName())));
+    if (method.getParameterCount() != 1) {
+      return false;
+    }
+    Class<?> request = method.getParameterTypes()[0];
+    Class<?> reply = method.getReturnType();
+    String requiredInterface = "%s<%s>".formatted(Request.class.getName(), reply.getName());
+    return request.isRecord()
+        && reply.isRecord()
+        && Stream.of(request.getGenericInterfaces())
+            .anyMatch(type -> type.getTypeName().equals(requiredInterface));
+  }
+
+  private static SolutionRole toSolutionRole(Role role) {
+    return SolutionRole.ofLab(role.className(), role.type(), role.count(), role.replicas());
   }
 }

@@ -17,70 +17,71 @@ import paxoslab.solution.CompileCache;
  * invariants and tests, which take most of the time to compile, are compiled only if they are used.
  */
 record LabOutline(Lab declaration, Model model) {
-  private static final Pattern DECLARES = Pattern.compile("\\bimplements\\s+Lab\\b");
+  private static final Pattern IMPLEMENTS_LAB = Pattern.compile("\\bimplements\\s+Lab\\b");
 
   /**
    * Compiles the class that implements {@link Lab}, and the API.
    *
-   * @param kept the folder that caches the classes, if it exists
+   * @param cache the folder that caches the classes, if it exists
    * @throws paxoslab.solution.SolutionException if these don't compile alone, or declare no lab
    */
-  static LabOutline load(Path folder, Path kept) {
-    String shown = Labs.FOLDER + "/" + folder.getFileName();
+  static LabOutline load(Path folder, Path cache) {
+    String displayPath = Labs.FOLDER + "/" + folder.getFileName();
     Path origin = Continuation.of(folder).map(Continuation::base).orElse(folder);
-    LabClasses whole = new LabClasses(folder);
+    LabClasses wholeLab = new LabClasses(folder);
     Map<String, byte[]> outline =
-        whole.lacksSources()
-            ? whole.get(kept)
-            : whole.packaged().orElseGet(() -> compile(shown, origin, folder, kept));
-    Loader loader = new OnDemand(outline, () -> whole.get(kept));
-    Lab lab = LabLoader.declaration(shown, loader.all());
-    LabLoader.registerLabels(shown, lab);
-    return new LabOutline(lab, new LabModel(shown, lab.model(), lab.client().type()));
+        wholeLab.lacksSources()
+            ? wholeLab.get(cache)
+            : wholeLab.packaged().orElseGet(() -> compile(displayPath, origin, folder, cache));
+    Loader loader = new OnDemandLoader(outline, () -> wholeLab.get(cache));
+    Lab lab = LabLoader.declaration(displayPath, loader.all());
+    LabLoader.registerLabels(displayPath, lab);
+    return new LabOutline(lab, new LabModel(displayPath, lab.model(), lab.client().type()));
   }
 
-  private static Map<String, byte[]> compile(String shown, Path origin, Path folder, Path kept) {
-    List<Path> all =
+  private static Map<String, byte[]> compile(
+      String displayPath, Path origin, Path folder, Path cache) {
+    List<Path> sources =
         Stream.of(folder, origin)
             .distinct()
-            .flatMap(one -> LabLoader.sources(one).stream())
+            .flatMap(labFolder -> LabLoader.sources(labFolder).stream())
             .toList();
-    Map<String, String> texts = LabLoader.texts(folder, all);
+    Map<String, String> texts = LabLoader.texts(folder, sources);
     List<Path> needed =
-        all.stream()
+        sources.stream()
             .filter(
                 file ->
                     file.startsWith(origin.resolve(InstalledLab.API))
-                        || DECLARES
+                        || IMPLEMENTS_LAB
                             .matcher(texts.getOrDefault(LabLoader.relative(folder, file), ""))
                             .find())
             .toList();
     String digest = "outline-" + Digest.ofTexts(texts);
     return CompileCache.classes(
-        kept.resolve("compiled-outline-" + folder.getFileName()),
+        cache.resolve("compiled-outline-" + folder.getFileName()),
         CompileCache.harness() + " " + digest,
         () ->
             CompileCache.shared(
-                () -> digest, () -> HarnessCompiler.compileOnly(shown, folder, needed)));
+                () -> digest, () -> HarnessCompiler.compileOnly(displayPath, folder, needed)));
   }
 
   /** Compiles the whole lab when the declaration uses another of its classes. */
-  private static final class OnDemand extends Loader {
+  private static final class OnDemandLoader extends Loader {
     private final Map<String, byte[]> outline;
-    private final Supplier<Map<String, byte[]>> whole;
-    private @Nullable Map<String, byte[]> rest;
+    private final Supplier<Map<String, byte[]>> wholeLab;
+    private @Nullable Map<String, byte[]> allClasses;
 
-    OnDemand(Map<String, byte[]> outline, Supplier<Map<String, byte[]>> whole) {
+    OnDemandLoader(Map<String, byte[]> outline, Supplier<Map<String, byte[]>> wholeLab) {
       super(outline);
       this.outline = outline;
-      this.whole = whole;
+      this.wholeLab = wholeLab;
     }
 
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
-      if (rest == null && !outline.containsKey(name)) {
-        rest = whole.get();
-        add(rest);
+      if (allClasses == null && !outline.containsKey(name)) {
+        allClasses = wholeLab.get();
+        add(allClasses);
       }
       return super.findClass(name);
     }

@@ -21,18 +21,28 @@ import paxoslab.solution.Sources;
 import paxoslab.trace.Header;
 import paxoslab.trace.files.OutputFolder;
 
-/** Finds and loads the labs of a project, which are the subfolders of {@code labs}. */
+/**
+ * Finds, loads and caches the labs of a project, which are the subfolders of {@code labs}. In all
+ * methods, {@code root} is the project's directory.
+ *
+ * <p>Some labs' servers are replicated by a consensus protocol, the lab's <i>base</i>. A course can
+ * choose that protocol in its {@code course.json}, and can give students its reference solution. So
+ * a lab is always loaded for a particular choice of base.
+ *
+ * <p>The Paxos assignments are built into the engine and have no folder. Where a lab may be null,
+ * null stands for one of them: the key/value store on Paxos (part B).
+ */
 public final class Labs {
   /** The directory of all labs, below the project's. */
   public static final String FOLDER = "labs";
 
   /** A lab, and the bases that its course offers. */
-  private record Loaded(Path folder, ConsensusChoice bases) {}
+  private record CacheKey(Path folder, ConsensusChoice bases) {}
 
   /** The loaded labs; each is compiled once per process. */
-  private static final Map<Loaded, InstalledLab> LOADED = new ConcurrentHashMap<>();
+  private static final Map<CacheKey, InstalledLab> LOADED = new ConcurrentHashMap<>();
 
-  /** The labs that have been loaded only for showing runs, by name. */
+  /** The labs of which only the declaration and model were loaded, to show recorded runs. */
   private static final Map<String, LabOutline> OUTLINES = new ConcurrentHashMap<>();
 
   private Labs() {}
@@ -48,10 +58,10 @@ public final class Labs {
    */
   static SortedMap<String, Path> folders(Path root) {
     SortedMap<String, Path> labs = new TreeMap<>();
-    for (Path place : List.of(Path.of(""), root)) {
-      Path all = place.resolve(FOLDER).toAbsolutePath().normalize();
-      if (Files.isDirectory(all)) {
-        try (Stream<Path> folders = Files.list(all)) {
+    for (Path parent : List.of(Path.of(""), root)) {
+      Path labsFolder = parent.resolve(FOLDER).toAbsolutePath().normalize();
+      if (Files.isDirectory(labsFolder)) {
+        try (Stream<Path> folders = Files.list(labsFolder)) {
           folders
               .filter(Labs::isLab)
               .forEach(folder -> labs.put(folder.getFileName().toString(), folder));
@@ -98,58 +108,60 @@ public final class Labs {
     if (!lab.isEmpty()) {
       return find(lab, root).sources(spec, root);
     }
-    Sources own = SolutionFinder.sources(spec, root);
-    return referenceBase(null, root).map(staffs -> own.on(staffs, false)).orElse(own);
+    Sources solution = SolutionFinder.sources(spec, root);
+    return referenceBase(null, root)
+        .map(referenceBase -> solution.on(referenceBase, false))
+        .orElse(solution);
   }
 
   /**
    * Whether a course runs a lab's servers on the reference of their base, because its students
    * don't implement that protocol.
-   *
-   * @param lab null for part B
-   * @param course the course's file
    */
-  public static boolean runsOnStaffs(@Nullable InstalledLab lab, Path course) {
+  public static boolean runsOnStaffs(@Nullable InstalledLab lab, Path courseFile) {
     return (lab == null || lab.kit().needsPeers())
-        && ConsensusChoice.usesReference(course, ConsensusProtocol.below(lab));
+        && ConsensusChoice.usesReference(courseFile, ConsensusProtocol.below(lab));
   }
 
   /** The protocols whose reference a course gives to students. */
-  public static List<ConsensusProtocol> handedOut(Path course, Path root) {
+  public static List<ConsensusProtocol> handedOut(Path courseFile, Path root) {
     return ConsensusProtocol.all(root).stream()
-        .filter(protocol -> ConsensusChoice.handsOut(course, protocol))
+        .filter(protocol -> ConsensusChoice.handsOut(courseFile, protocol))
         .toList();
   }
 
-  /** True if a course gives students the reference of a lab's base, or of part B's if null. */
-  public static boolean handsOutStaffs(@Nullable InstalledLab lab, Path course) {
-    return ConsensusChoice.handsOut(course, ConsensusProtocol.below(lab));
+  /** Whether a course gives students the reference solution of a lab's base. */
+  public static boolean handsOutStaffs(@Nullable InstalledLab lab, Path courseFile) {
+    return ConsensusChoice.handsOut(courseFile, ConsensusProtocol.below(lab));
   }
 
   /**
-   * The course's file, which need not exist. The staff's package may be read-only and serve many
-   * courses, so without its own file it uses the one in the working directory.
+   * The path of {@code course.json}, which need not exist. It is normally in the project's
+   * directory. But the instructors' packaged distribution may be read-only and serve many courses,
+   * so if that has no such file, the one in the working directory is used.
    */
   public static Path courseFile(Path root) {
-    Path own = root.resolve(ConsensusChoice.FILE);
-    boolean isStaffsPackage =
+    Path projectFile = root.resolve(ConsensusChoice.FILE);
+    boolean isInstructorDistribution =
         Files.exists(root.resolve("lib/jars.txt"))
             && Files.exists(root.resolve("reference-solution"));
-    return isStaffsPackage && !Files.exists(own)
+    return isInstructorDistribution && !Files.exists(projectFile)
         ? Path.of(ConsensusChoice.FILE).toAbsolutePath()
-        : own;
+        : projectFile;
   }
 
   /**
-   * The placeholder for the reference base, in the students' tree of a course that hands it out.
+   * Returns placeholder sources that stand for the precompiled reference solution of a lab's base.
+   * The result is empty unless the project has that jar, and its course {@linkplain #runsOnStaffs
+   * runs the lab on it}.
    */
   static Optional<Sources> referenceBase(@Nullable InstalledLab lab, Path root) {
-    return ReferencePeers.standIn(
-            lab == null || lab.below() == null ? LabKit.PAXOS : lab.below().kit(), root)
-        .filter(staffs -> runsOnStaffs(lab, root.resolve(ConsensusChoice.FILE)));
+    LabKit baseKit = lab == null || lab.below() == null ? LabKit.PAXOS : lab.below().kit();
+    return ReferencePeers.standIn(baseKit, root)
+        .filter(referenceBase -> runsOnStaffs(lab, root.resolve(ConsensusChoice.FILE)));
   }
 
-  /** As {@link #use(String, Path)}, with the base that a run had, whatever the course's is. */
+  /** As {@link #use(String, Path)}, for the lab and the base that a recorded run's header names. */
   public static void use(Header run, Path root) {
     try {
       find(run, root);
@@ -173,9 +185,10 @@ public final class Labs {
    * faster.
    */
   public static void useToShow(Header run, Path root) {
-    for (String name : List.of(run.lab(), run.params().getOrDefault(Header.ON, ""))) {
+    String baseName = run.params().getOrDefault(Header.ON, "");
+    for (String name : List.of(run.lab(), baseName)) {
       Path folder = folders(root).get(name);
-      if (folder != null && loaded(name).isEmpty()) {
+      if (folder != null && findLoaded(name).isEmpty()) {
         try {
           OUTLINES.computeIfAbsent(name, any -> LabOutline.load(folder, OutputFolder.of(root)));
         } catch (RuntimeException e) {
@@ -191,36 +204,36 @@ public final class Labs {
     if (name.isEmpty()) {
       return Optional.empty();
     }
-    return loaded(name)
+    return findLoaded(name)
         .map(InstalledLab::declaration)
         .or(() -> outline(name).map(LabOutline::declaration));
   }
 
   /** A lab's sequential model, if the lab has been loaded. */
   public static Optional<Model> model(String name) {
-    return loaded(name).map(InstalledLab::model).or(() -> outline(name).map(LabOutline::model));
+    return findLoaded(name).map(InstalledLab::model).or(() -> outline(name).map(LabOutline::model));
   }
 
   private static Optional<LabOutline> outline(String name) {
     return Optional.ofNullable(OUTLINES.get(name));
   }
 
-  private static Optional<InstalledLab> loaded(String name) {
+  /** Finds a lab that has been loaded completely, by itself or as the base of another. */
+  private static Optional<InstalledLab> findLoaded(String name) {
     for (InstalledLab lab : LOADED.values()) {
-      InstalledLab below = lab.below();
+      InstalledLab base = lab.below();
       if (lab.name().equals(name)) {
         return Optional.of(lab);
-      } else if (below != null && below.name().equals(name)) {
-        return Optional.of(below);
+      } else if (base != null && base.name().equals(name)) {
+        return Optional.of(base);
       }
     }
     return Optional.empty();
   }
 
   /**
-   * A lab by its name.
+   * Loads the lab with this name, on the base that the project's course chooses.
    *
-   * @param root the project's directory
    * @throws SolutionException if there is none, or it can't be used
    */
   public static InstalledLab find(String name, Path root) {
@@ -230,25 +243,26 @@ public final class Labs {
   /** As {@link #find(String, Path)}, with the base from this course file, if that offers one. */
   public static InstalledLab find(String name, Path root, Path course) {
     ConsensusChoice bases = ConsensusChoice.in(course, name, root);
-    return find(
-        name,
-        root,
-        bases.equals(ConsensusChoice.NONE)
-            ? ConsensusChoice.in(root.resolve(ConsensusChoice.FILE), name, root)
-            : bases);
+    if (bases.equals(ConsensusChoice.NONE)) {
+      bases = ConsensusChoice.in(root.resolve(ConsensusChoice.FILE), name, root);
+    }
+    return find(name, root, bases);
   }
 
   /** The lab of a recorded run, on the base that the run used. */
   public static InstalledLab find(Header run, Path root) {
-    String on =
-        run.params()
-            .getOrDefault(Header.ON, run.params().containsKey(Header.GROUPS) ? Role.PAXOS : "");
-    return on.isEmpty() ? find(run.lab(), root) : find(run.lab(), root, ConsensusChoice.only(on));
+    // A run that has replica groups but names no base used Paxos.
+    String defaultBase = run.params().containsKey(Header.GROUPS) ? Role.PAXOS : null;
+    String base = run.params().getOrDefault(Header.ON, defaultBase);
+    if (base == null || base.isEmpty()) {
+      return find(run.lab(), root);
+    }
+    return find(run.lab(), root, ConsensusChoice.only(base));
   }
 
   private static InstalledLab find(String name, Path root, ConsensusChoice bases) {
     Path folder = folder(name, root);
     return LOADED.computeIfAbsent(
-        new Loaded(folder, bases), key -> LabLoader.load(folder, OutputFolder.of(root), bases));
+        new CacheKey(folder, bases), key -> LabLoader.load(folder, OutputFolder.of(root), bases));
   }
 }

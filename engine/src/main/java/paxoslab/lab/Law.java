@@ -38,11 +38,16 @@ import paxoslab.trace.TraceEvent.Send;
  *         });
  * }</pre>
  *
- * <p>A check gets the {@link Moment} first, then the message as the lab's own record. An invariant
- * may keep more state in variables, because {@link Lab#laws} is called for each run.
+ * <p>This class is a builder for lab authors. Methods such as {@link #sends} and {@link #answers}
+ * register a check for one type of event. The others describe the invariant for reports and
+ * diagrams. {@link LawChecks} runs the checks.
+ *
+ * <p>A check gets the event as a {@link Moment}, through which it reports a violation, and then the
+ * message as the lab's own record. It may keep state in captured variables, because {@link
+ * Lab#laws} creates new invariants for each run.
  */
 public final class Law {
-  /** A check of a request. */
+  /** A check of a request, or of a record that is written to disk. */
   @FunctionalInterface
   public interface OfRequest<Q> {
     void judge(Moment now, Q request);
@@ -51,14 +56,15 @@ public final class Law {
   /** A check of a reply, together with its request. */
   @FunctionalInterface
   public interface OfAnswer<Q, A> {
-    void judge(Moment now, Q request, A answer);
+    void judge(Moment now, Q request, A reply);
   }
 
   /**
    * A check, and the kind of event and type of request that trigger it.
    *
    * @param skipsRepeats true if it is skipped when a node repeats a request
-   * @param ofRequest null if it checks replies
+   * @param ofRequest the check if it takes only a request or a written record; else null
+   * @param ofAnswer the check if it also takes a reply; else null
    */
   record Clause(
       Class<? extends TraceEvent> when,
@@ -68,31 +74,33 @@ public final class Law {
       @Nullable OfAnswer<?, ?> ofAnswer) {
     /** Checks a request of this clause's type. The reply is null unless one is sent or arrives. */
     @SuppressWarnings("unchecked") // A lab's servers reply to a Request<A> with an A.
-    void judge(Moment now, Object request, @Nullable Object answer) {
+    void judge(Moment now, Object request, @Nullable Object reply) {
       if (ofRequest != null) {
         ((OfRequest<Object>) ofRequest).judge(now, request);
       } else {
         ((OfAnswer<Object, Object>) requireNonNull(ofAnswer))
-            .judge(now, request, requireNonNull(answer));
+            .judge(now, request, requireNonNull(reply));
       }
     }
   }
 
+  // The registered checks. Clauses check messages and disk writes.
   final List<Clause> clauses = new ArrayList<>();
   final List<Consumer<Moment>> restarts = new ArrayList<>();
   final List<Consumer<Moment>> stalls = new ArrayList<>();
   final List<Function<String, Optional<RejectionContext>>> contexts = new ArrayList<>();
-  final List<String> shown = new ArrayList<>();
+
+  /** The invariant's id, severity and texts, as reports show them. */
   private RuleEntry rule;
 
-  /** False if its facts must be guessed from its id and its sentences. */
+  // The facts for the diagram of a violation. The methods that set them explain them.
+  final List<String> shown = new ArrayList<>();
   boolean declaresFacts;
-
   boolean countsVotes;
   boolean aboutDuplicates;
 
-  /** The continuing lab that teaches this invariant; "" for the lab that declares it. */
-  String taughtIn = "";
+  /** The later lab that teaches this invariant; null if the lab that declares it does. */
+  private @Nullable String taughtIn;
 
   private Law(RuleEntry rule) {
     this.rule = rule;
@@ -108,23 +116,21 @@ public final class Law {
     return new Law(RuleEntry.ofLab(Severity.HARD, id, sentence, "the lab's rules", ""));
   }
 
-  /**
-   * Makes it a warning: a run that violates it continues, and the report mentions it at no cost.
-   */
+  /** Makes a violation only a warning. The run continues, and loses no points. */
   public Law asAdvice() {
-    return with(Severity.ADVICE, rule.source(), rule.question());
+    return replaceRule(Severity.ADVICE, rule.source(), rule.question());
   }
 
   /** Sets the invariant's source, such as "Raft, figure 2". */
   public Law from(String source) {
-    return with(rule.severity(), source, rule.question());
+    return replaceRule(rule.severity(), source, rule.question());
   }
 
   /**
    * Adds a question that guides the student; {@code {p}} is the node that violated the invariant.
    */
   public Law asks(String question) {
-    return with(rule.severity(), rule.source(), question);
+    return replaceRule(rule.severity(), rule.source(), question);
   }
 
   /** Names the message fields whose values the diagram of a violation should show. */
@@ -134,15 +140,17 @@ public final class Law {
   }
 
   /**
-   * Makes diagrams use only the facts that the invariant and its moments declare. Without this,
-   * they are guessed from its id and its sentences.
+   * Declares that the invariant states all <i>facts</i> that its diagram needs, such as the fields
+   * and nodes to show. It states them with {@link #shows}, {@link #countsVotes}, {@link
+   * #aboutDuplicates} and the methods of {@link Moment}. Without this call, the simulator also
+   * guesses facts from the invariant's id and sentences.
    */
   public Law declaresFacts() {
     declaresFacts = true;
     return this;
   }
 
-  /** Declares that a violation lacks a quorum, so its diagram keeps the servers that are silent. */
+  /** Declares that a violation means a missing quorum, so its diagram also shows silent servers. */
   public Law countsVotes() {
     countsVotes = true;
     return this;
@@ -157,14 +165,14 @@ public final class Law {
     return this;
   }
 
-  private Law with(Severity severity, String source, String question) {
+  private Law replaceRule(Severity severity, String source, String question) {
     rule = RuleEntry.ofLab(severity, rule.id(), rule.sentence(), source, question);
     return this;
   }
 
   /** Adds a check for when a node sends a request of this type. */
-  public <Q extends Request<?>> Law sends(Class<Q> type, OfRequest<? super Q> judge) {
-    return on(Send.class, type, judge);
+  public <Q extends Request<?>> Law sends(Class<Q> type, OfRequest<? super Q> check) {
+    return addClause(Send.class, type, check);
   }
 
   /**
@@ -172,14 +180,14 @@ public final class Law {
    * receiver, unless the node has restarted since. Most heartbeats and retries do, so this is much
    * faster for an invariant that learns nothing from them.
    */
-  public <Q extends Request<?>> Law sendsNew(Class<Q> type, OfRequest<? super Q> judge) {
-    clauses.add(new Clause(Send.class, type, true, judge, null));
+  public <Q extends Request<?>> Law sendsNew(Class<Q> type, OfRequest<? super Q> check) {
+    clauses.add(new Clause(Send.class, type, /* skipsRepeats= */ true, check, null));
     return this;
   }
 
   /** Adds a check for when a node receives a request of this type, before it replies. */
-  public <Q extends Request<?>> Law receives(Class<Q> type, OfRequest<? super Q> judge) {
-    return on(Deliver.class, type, judge);
+  public <Q extends Request<?>> Law receives(Class<Q> type, OfRequest<? super Q> check) {
+    return addClause(Deliver.class, type, check);
   }
 
   /**
@@ -187,57 +195,71 @@ public final class Law {
    * of the request isn't checked again, because the node may have cached it.
    */
   public <A extends Record, Q extends Request<A>> Law answers(
-      Class<Q> type, OfAnswer<? super Q, ? super A> judge) {
-    return on(Reply.class, type, judge);
+      Class<Q> type, OfAnswer<? super Q, ? super A> check) {
+    return addClause(Reply.class, type, check);
   }
 
   /** Adds a check for when a node receives the reply to its own request of this type. */
   public <A extends Record, Q extends Request<A>> Law receivesAnswer(
-      Class<Q> type, OfAnswer<? super Q, ? super A> judge) {
-    return on(DeliverReply.class, type, judge);
+      Class<Q> type, OfAnswer<? super Q, ? super A> check) {
+    return addClause(DeliverReply.class, type, check);
   }
 
   /**
    * Adds a check for when a node writes a record of this type to its disk, alone or nested in
    * another. A record that it writes again under the same name is checked only once.
    */
-  public <R extends Record> Law writes(Class<R> type, OfRequest<? super R> judge) {
-    return on(Disk.class, type, judge);
+  public <R extends Record> Law writes(Class<R> type, OfRequest<? super R> check) {
+    return addClause(Disk.class, type, check);
   }
 
   /**
-   * Applies the checks added so far for one type of request to another type, too.
+   * Applies the checks added so far for one type of request to another type, too. For example,
+   * Raft's invariants treat a snapshot as a heartbeat.
    *
-   * @param request converts a request of the other type to the first type
-   * @param answer converts its reply
+   * @param convertRequest converts a request of the other type to the first type
+   * @param convertReply converts its reply
    */
   public <A extends Record, Q extends Request<A>, B extends Record, R extends Request<B>> Law alike(
       Class<Q> type,
-      Class<R> other,
-      Function<? super R, Q> request,
-      BiFunction<? super R, ? super B, A> answer) {
+      Class<R> otherType,
+      Function<? super R, Q> convertRequest,
+      BiFunction<? super R, ? super B, A> convertReply) {
     for (Clause clause : List.copyOf(clauses)) {
-      if (clause.type() == type && clause.ofRequest() != null) {
-        OfRequest<R> same = (now, its) -> clause.judge(now, request.apply(its), null);
-        clauses.add(new Clause(clause.when(), other, clause.skipsRepeats(), same, null));
-      } else if (clause.type() == type) {
-        OfAnswer<R, B> same =
-            (now, its, reply) -> clause.judge(now, request.apply(its), answer.apply(its, reply));
-        on(clause.when(), other, same);
+      if (clause.type() != type) {
+        continue;
+      }
+      if (clause.ofRequest() != null) {
+        OfRequest<R> adapted =
+            (now, request) -> clause.judge(now, convertRequest.apply(request), /* reply= */ null);
+        clauses.add(new Clause(clause.when(), otherType, clause.skipsRepeats(), adapted, null));
+      } else {
+        OfAnswer<R, B> adapted =
+            (now, request, reply) ->
+                clause.judge(
+                    now, convertRequest.apply(request), convertReply.apply(request, reply));
+        addClause(clause.when(), otherType, adapted);
       }
     }
     return this;
   }
 
-  /** Names the continuing lab that teaches this invariant. Only that lab's students see it. */
+  /**
+   * Names the later lab that teaches this invariant, as {@code snapshots} does for some of Raft's.
+   * Only that lab lists the invariant for its students.
+   */
   public Law taughtIn(String lab) {
-    taughtIn = lab;
+    taughtIn = lab.isEmpty() ? null : lab;
     return this;
   }
 
+  boolean isTaughtIn(String lab) {
+    return taughtIn == null || taughtIn.equals(lab);
+  }
+
   /** Adds a check for when a server restarts from its disk after a crash. */
-  public Law restarts(Consumer<Moment> judge) {
-    restarts.add(judge);
+  public Law restarts(Consumer<Moment> check) {
+    restarts.add(check);
     return this;
   }
 
@@ -248,16 +270,17 @@ public final class Law {
    * a violation} here replaces the symptom, even if it is otherwise {@linkplain #asAdvice a
    * warning}.
    *
-   * <p>The check can't make a run fail. Its violation counts as a missed bound, which allows
-   * partial credit where the failed expectation would not.
+   * <p>The check can't make a passing run fail. Its violation has the severity {@link
+   * Severity#BOUND}, like a missed time limit. Unlike a failed expectation, that severity allows
+   * partial credit.
    */
-  public Law stalls(Consumer<Moment> judge) {
-    stalls.add(judge);
+  public Law stalls(Consumer<Moment> check) {
+    stalls.add(check);
     return this;
   }
 
   /**
-   * Adds facts to the report of an operation that servers keep rejecting or ignoring, if no
+   * Adds sentences to the report of an operation that servers keep rejecting or ignoring, if no
    * invariant explains that. The function gets the client's name when the run is over. It changes
    * neither the violated rule nor the points.
    */
@@ -266,17 +289,17 @@ public final class Law {
     return this;
   }
 
-  private Law on(Class<? extends TraceEvent> when, Class<?> type, OfRequest<?> judge) {
-    clauses.add(new Clause(when, type, false, judge, null));
+  private Law addClause(Class<? extends TraceEvent> when, Class<?> type, OfRequest<?> check) {
+    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, check, null));
     return this;
   }
 
-  private Law on(Class<? extends TraceEvent> when, Class<?> type, OfAnswer<?, ?> judge) {
-    clauses.add(new Clause(when, type, false, null, judge));
+  private Law addClause(Class<? extends TraceEvent> when, Class<?> type, OfAnswer<?, ?> check) {
+    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, null, check));
     return this;
   }
 
-  /** The rule with another question, or with its own if that is null. */
+  /** Returns the rule with this question for the student, or unchanged if the question is null. */
   RuleEntry asking(@Nullable String question) {
     return question == null ? rule : new Law(rule).asks(question).rule;
   }

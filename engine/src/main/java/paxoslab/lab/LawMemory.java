@@ -5,61 +5,61 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The values and numbers that one invariant remembers during a run. */
+/** Implements {@link Moment#mustStay} and {@link Moment#mustNotFall} for one invariant and run. */
 final class LawMemory {
-  private record Fixed(Object value, Moment since) {}
+  private record FirstValue(Object value, Moment since) {}
 
-  private record Known(long number, Moment since) {}
+  private record Maximum(long number, Moment since) {}
 
-  private final Map<Object, Fixed> staying = new HashMap<>();
+  private final Map<Object, FirstValue> firstValues = new HashMap<>();
 
-  /** Each list is in ascending order. */
-  private final Map<Object, List<Known>> rising = new HashMap<>();
+  /** For each key, every number that was higher than all before it, in ascending order. */
+  private final Map<Object, List<Maximum>> maximaByKey = new HashMap<>();
 
-  void mustStay(Moment now, Object what, Object value, String sentence) {
-    Fixed before = staying.putIfAbsent(what, new Fixed(value, now));
+  void mustStay(Moment now, Object key, Object value, String sentence) {
+    FirstValue before = firstValues.putIfAbsent(key, new FirstValue(value, now));
     if (before != null && !before.value.equals(value)) {
-      now.breaks(filled(sentence, value, before.value), before.since);
+      now.breaks(fillTemplate(sentence, value, before.value), before.since);
     }
   }
 
-  void mustNotFall(Moment now, Object what, long number, String sentence) {
-    List<Known> all = known(what);
-    for (int i = all.size() - 1; i >= 0 && all.get(i).number > number; i--) {
-      Known known = all.get(i);
-      if (now.follows(known.since)) {
-        now.breaks(filled(sentence, number, known.number), known.since);
+  void mustNotFall(Moment now, Object key, long number, String sentence) {
+    List<Maximum> maxima = maximaOf(key);
+    for (int i = maxima.size() - 1; i >= 0 && maxima.get(i).number > number; i--) {
+      Maximum maximum = maxima.get(i);
+      if (now.follows(maximum.since)) {
+        now.breaks(fillTemplate(sentence, number, maximum.number), maximum.since);
         break;
       }
     }
-    learns(now, all, number);
+    addIfHigher(now, maxima, number);
   }
 
-  void learns(Moment now, Object what, long number) {
-    learns(now, known(what), number);
+  void learns(Moment now, Object key, long number) {
+    addIfHigher(now, maximaOf(key), number);
   }
 
-  private List<Known> known(Object what) {
-    return rising.computeIfAbsent(what, any -> new ArrayList<>());
+  private List<Maximum> maximaOf(Object key) {
+    return maximaByKey.computeIfAbsent(key, any -> new ArrayList<>());
   }
 
-  private static void learns(Moment now, List<Known> all, long number) {
-    if (all.isEmpty() || number > all.get(all.size() - 1).number) {
-      all.add(new Known(number, now));
+  private static void addIfHigher(Moment now, List<Maximum> maxima, long number) {
+    if (maxima.isEmpty() || number > maxima.get(maxima.size() - 1).number) {
+      maxima.add(new Maximum(number, now));
     }
   }
 
-  private static Object shown(Object value) {
+  private static Object quoteIfEmpty(Object value) {
     return value.equals("") ? "\"\"" : value;
   }
 
-  private static String filled(String sentence, Object value, Object before) {
+  private static String fillTemplate(String sentence, Object value, Object before) {
     StringBuilder out = new StringBuilder();
     for (String part : sentence.split("(?=\\{)|(?<=})")) {
       out.append(
           switch (part) {
-            case "{new}" -> shown(value);
-            case "{old}" -> shown(before);
+            case "{new}" -> quoteIfEmpty(value);
+            case "{old}" -> quoteIfEmpty(before);
             default -> part;
           });
     }

@@ -21,46 +21,52 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
-/** Builds the violation of an invariant from the moments that prove it. */
+/**
+ * Builds the violation ({@link Finding}) of an invariant from its <i>proof</i>, which consists of
+ * the violating {@link Moment} and the other moments that serve as evidence. The violation gets a
+ * text, numbered steps, the student's source line, and the {@link Facts} that tell a diagram what
+ * to show.
+ */
 record LawViolations(Header header, RunIndex index) {
   /**
-   * Captures the evidence now, but defers the costly adaptation until the violation is reported.
+   * Captures the evidence now. The returned supplier adds the facts, which is costly and is needed
+   * only if the violation is reported.
    */
   Supplier<Finding> of(Law law, Moment violating, String sentence, List<Moment> others) {
-    TraceEvent shows = violating.event();
+    TraceEvent violatingEvent = violating.event();
     List<Integer> evidence =
         Stream.concat(others.stream(), Stream.of(violating))
             .map(moment -> moment.event().id())
             .sorted()
             .distinct()
             .toList();
-    String text = sentence.replace("{p}", header.nodes().get(shows.peer()).name());
+    String text = sentence.replace("{p}", header.nodes().get(violatingEvent.peer()).name());
     List<Finding.Step> steps =
         Stream.concat(others.stream(), Stream.of(violating))
-            .flatMap(one -> one.asStep().stream())
+            .flatMap(moment -> moment.asStep().stream())
             .toList();
     Finding plain =
         Finding.of(law.rule(), text)
-            .at(shows.id(), shows.peer())
+            .at(violatingEvent.id(), violatingEvent.peer())
             .by(law.asking(violating.question));
-    // A proof always includes the violating event. Without its own step, it gets the sentence.
+    // If only other moments have steps, withSteps makes the sentence the violating event's step.
     Finding described =
         violating.asStep().isPresent() || steps.isEmpty()
             ? plain.saying(text, steps)
             : plain.withSteps(steps.toArray(Finding.Step[]::new));
-    // If the cause has no line, the symptom's would be shown as if it belonged to the cause.
+    // Use the line of the step that is marked as the cause, even if null: another would mislead.
     TraceEvent cause =
         described
             .blamed()
             .flatMap(step -> index.event(step.event()))
             .map(event -> event instanceof DeliverReply ? request(event) : event)
-            .orElse(shows);
+            .orElse(violatingEvent);
     String line = line(cause);
     return () ->
-        adapted(described.shownBy(evidence, line).marking(evidence), law, violating, others);
+        withFacts(described.shownBy(evidence, line).marking(evidence), law, violating, others);
   }
 
-  private Finding adapted(Finding finding, Law law, Moment violating, List<Moment> others) {
+  private Finding withFacts(Finding finding, Law law, Moment violating, List<Moment> others) {
     List<Moment> proof = Stream.concat(Stream.of(violating), others.stream()).toList();
     Finding adapted =
         law.declaresFacts
@@ -110,22 +116,23 @@ record LawViolations(Header header, RunIndex index) {
         .filter(
             node -> {
               String name = header.nodes().get(node).name();
-              return names.contains(name) || proof.stream().anyMatch(it -> it.refersTo(name));
+              return names.contains(name)
+                  || proof.stream().anyMatch(moment -> moment.refersTo(name));
             })
         .boxed()
         .toList();
   }
 
   /** An event's source line. An unanswered request gets the line of the last reply to its type. */
-  private @Nullable String line(TraceEvent shows) {
-    String own = index.answer(shows.id()).map(Reply::at).orElse(shows.at());
-    if (own != null || !(shows instanceof Deliver)) {
-      return own;
+  private @Nullable String line(TraceEvent event) {
+    String ownLine = index.answer(event.id()).map(Reply::at).orElse(event.at());
+    if (ownLine != null || !(event instanceof Deliver)) {
+      return ownLine;
     }
-    String kind = Messages.name(request(shows).msg());
+    String kind = Messages.name(request(event).msg());
     return index
-        .before(shows.id(), Reply.class)
-        .filter(reply -> reply.peer() == shows.peer())
+        .before(event.id(), Reply.class)
+        .filter(reply -> reply.peer() == event.peer())
         .filter(reply -> Messages.name(request(reply).msg()).equals(kind))
         .reduce((earlier, later) -> later)
         .map(Reply::at)

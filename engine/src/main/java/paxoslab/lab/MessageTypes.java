@@ -18,16 +18,16 @@ import paxoslab.wire.RecordClass;
  * interface or as {@code Object} is checked only when {@link Encoder} encodes it.
  */
 final class MessageTypes {
-  private final String shown;
+  private final String displayPath;
   private final Set<Class<?>> seen = new HashSet<>();
 
   /**
    * Checks the messages of one lab.
    *
-   * @param shown the lab's folder, for messages
+   * @param displayPath the lab's folder, for messages
    */
-  MessageTypes(String shown) {
-    this.shown = shown;
+  MessageTypes(String displayPath) {
+    this.displayPath = displayPath;
   }
 
   /**
@@ -39,20 +39,26 @@ final class MessageTypes {
     if (!seen.add(message)) {
       return;
     }
-    for (RecordComponent part : message.getRecordComponents()) {
-      Class<?> wrong = unsendable(part.getGenericType());
-      if (wrong != null) {
+    for (RecordComponent field : message.getRecordComponents()) {
+      Class<?> unsendable = findUnsendable(field.getGenericType());
+      if (unsendable != null) {
         throw new SolutionException(
             "%s: %s.%s holds a %s, which can't be sent; use strings, numbers, booleans, enums, records, and lists of these"
-                .formatted(shown, message.getSimpleName(), part.getName(), wrong.getSimpleName()));
+                .formatted(
+                    displayPath,
+                    message.getSimpleName(),
+                    field.getName(),
+                    unsendable.getSimpleName()));
       }
     }
   }
 
-  private @Nullable Class<?> unsendable(Type declared) {
+  private @Nullable Class<?> findUnsendable(Type declared) {
     if (declared instanceof ParameterizedType generic) {
       Class<?> raw = (Class<?>) generic.getRawType();
-      return raw == List.class ? unsendable(generic.getActualTypeArguments()[0]) : unsendable(raw);
+      return raw == List.class
+          ? findUnsendable(generic.getActualTypeArguments()[0])
+          : findUnsendable(raw);
     }
     if (!(declared instanceof Class<?> type)) {
       return null;
@@ -61,10 +67,10 @@ final class MessageTypes {
       require(type);
       return null;
     }
-    boolean open =
+    boolean isCheckedLater =
         type == Object.class || type.isInterface() || Modifier.isAbstract(type.getModifiers());
-    boolean never =
+    boolean isForbidden =
         type.isArray() || Map.class.isAssignableFrom(type) || Set.class.isAssignableFrom(type);
-    return never || !(open || RecordClass.isFixed(type)) ? type : null;
+    return isForbidden || !(isCheckedLater || RecordClass.isFixed(type)) ? type : null;
   }
 }

@@ -12,68 +12,78 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
 /**
- * An event of a run, as a {@link Law} sees it: a node sends a request, receives a message, replies,
- * writes to its disk, or restarts after a crash. An invariant may keep a moment as evidence for a
- * later violation.
+ * An event of a run, as an invariant ({@link Law}) sees it: a node sends a request, receives a
+ * message, replies, writes to its disk, or restarts after a crash. Lab authors use a moment in
+ * three ways:
  *
- * <p>In message templates, {@code {p}} is the node. In the templates of {@link #mustStay} and
- * {@link #mustNotFall}, {@code {new}} is the current value, and {@code {old}} the earlier one.
+ * <ul>
+ *   <li>To query the run, with methods such as {@link #node} and {@link #hasOnDisk}.
+ *   <li>To report a violation, with {@link #breaks} or {@link #mustStay}. The violating moment and
+ *       the other moments that the invariant passes as evidence form the violation's <i>proof</i>.
+ *   <li>To describe its role in a proof for reports and diagrams, with methods such as {@link
+ *       #step}. Each returns an annotated copy.
+ * </ul>
+ *
+ * <pre>{@code
+ * now.step("{p} votes again, for {other}")
+ *     .breaks("{p} voted twice.", firstVote.step("{p} votes in term %d", term));
+ * }</pre>
+ *
+ * <p>In these texts, {@code {p}} stands for the node. In those of {@link #mustStay} and {@link
+ * #mustNotFall}, {@code {new}} is the current value, and {@code {old}} the earlier one.
  */
 public final class Moment {
   /**
    * The data that all invariants' moments share at one event.
    *
    * @param other the node at the message's other end
-   * @param since the arrival of the request that is answered, or the event itself
+   * @param startId for a reply that is sent, the id of its request's arrival; otherwise the event's
+   *     own id
    */
-  record At(
-      LawChecks checks, TraceEvent event, int id, long micros, int node, int other, int since) {}
+  record Context(
+      LawChecks checks, TraceEvent event, int id, long micros, int node, int other, int startId) {}
 
   /** A lazily formatted text, because most moments never become evidence. */
-  private record Text(String format, Object... values) {}
+  private record LazyText(String format, Object... values) {}
 
   private final Law law;
-  private final At at;
-  private @Nullable Text step;
-  private @Nullable Text label;
-  private boolean blamed;
+  private final Context context;
+
+  // The annotations. They are set only on a fresh copy, and the methods that set them explain them.
+  private @Nullable LazyText step;
+  private @Nullable LazyText label;
+  private boolean isCause;
   private Finding.Clue clue = Finding.Clue.NONE;
-
-  /** Replaces the invariant's question, if this moment violates it. */
   @Nullable String question;
-
-  /** Replaces the invariant's id as the key for grouping, if this moment is part of a proof. */
   @Nullable String bug;
-
-  // The facts that this moment adds to a violation, if it is part of the proof.
   List<String> shown = List.of();
   List<String> commands = List.of();
   int entry;
   List<String> named = List.of();
 
-  Moment(Law law, At at) {
+  Moment(Law law, Context context) {
     this.law = law;
-    this.at = at;
+    this.context = context;
   }
 
   TraceEvent event() {
-    return at.event;
+    return context.event;
   }
 
   /** The name of the node that sends, receives, replies or restarts, such as {@code s1}. */
   public String node() {
-    return at.checks.name(at.node);
+    return context.checks.nodes.name(context.node);
   }
 
   /** The name of the node at the message's other end. */
   public String other() {
-    return at.checks.name(at.other);
+    return context.checks.nodes.name(context.other);
   }
 
   /** The moment at which this moment's request was sent. */
   public Moment sent() {
-    TraceEvent.Send send = at.checks.request(at.event);
-    return new Moment(law, at.checks.at(send, send.to(), send.id()));
+    TraceEvent.Send send = context.checks.request(context.event);
+    return new Moment(law, context.checks.contextOf(send, send.to(), send.id()));
   }
 
   /**
@@ -81,66 +91,73 @@ public final class Moment {
    * violation, diagrams give it a number and a box with this text: {@code earlier.step("{p} votes
    * for %s", candidate)}.
    *
-   * @param words a format without a full stop; {@code {p}} is this moment's node, and {@code
+   * @param format a format without a full stop; {@code {p}} is this moment's node, and {@code
    *     {other}} is the node at the message's other end
    */
-  public Moment step(String words, Object... values) {
-    return withStep(false, words, values);
+  public Moment step(String format, Object... values) {
+    Moment copy = copy();
+    copy.step = new LazyText(format, values);
+    copy.isCause = false;
+    return copy;
   }
 
   /**
    * As {@link #step}, for the step that contains the bug, if a later one only exposes it. Reports
    * then name this step's line; for an arriving reply, that is the line of its call.
    *
-   * <p>A request may have several replies as possible causes. If their {@linkplain #at clue} names
-   * its wrong field, as {@code .leaderCommit()} does, a replay keeps the first reply after which
-   * the node sends that value.
+   * <p>If a node sends a wrong request, an invariant may mark several replies that the node
+   * received as possible causes. If their {@linkplain #at clue} names the wrong field, such as
+   * {@code .leaderCommit()}, the simulator replays the node, and keeps the first reply after which
+   * it sends the wrong value.
    */
-  public Moment cause(String words, Object... values) {
-    return withStep(true, words, values);
+  public Moment cause(String format, Object... values) {
+    Moment copy = step(format, values);
+    copy.isCause = true;
+    return copy;
   }
 
   /**
    * Returns this step with a diagram label of two to five words, in the format of {@link #step}.
    */
-  public Moment label(String words, Object... values) {
-    Moment labelled = copy();
-    labelled.label = new Text(words, values);
-    return labelled;
+  public Moment label(String format, Object... values) {
+    Moment copy = copy();
+    copy.label = new LazyText(format, values);
+    return copy;
   }
 
   /**
    * Returns this step with a clue to its source line. If the step is the cause, reports name the
    * first line that the node executes in it and that contains one of these names.
    *
-   * @param names {@code new Entry} for a constructor, or {@code .term()} for a method of an API or
-   *     the JDK. Also parts of the student's own names, in any letter case, and {@code term=} for a
-   *     variable that is set; but students choose other names. {@code " & "} joins several
+   * @param names each is a constructor ({@code new Entry}), a method of an API or the JDK ({@code
+   *     .term()}), an assignment ({@code term=}), or a part of an identifier in any letter case.
+   *     The last two are unreliable, because students choose their own names. {@code "log & clear"}
+   *     requires both words on one line
    */
   public Moment at(String... names) {
-    return clued(new Finding.Clue(List.of(names), false));
+    return withClue(new Finding.Clue(List.of(names), false));
   }
 
   /**
-   * As {@link #at}, for a wrong decision. It considers only the conditions that decide whether a
-   * reply is a rejection, or what another step writes to the disk. If none contains such a name,
-   * reports name the last one.
+   * As {@link #at}, for a step that takes a wrong branch. Only those conditions are searched that
+   * decide whether the reply is a rejection or, if the step isn't a reply, what it writes to the
+   * disk. If none contains one of the names, reports name the last of these conditions.
    */
   public Moment decidedAt(String... names) {
-    return clued(new Finding.Clue(List.of(names), true));
+    return withClue(new Finding.Clue(List.of(names), true));
   }
 
-  private Moment clued(Finding.Clue closer) {
-    Moment clued = copy();
-    clued.clue = closer;
-    return clued;
+  private Moment withClue(Finding.Clue newClue) {
+    Moment copy = copy();
+    copy.clue = newClue;
+    return copy;
   }
 
   /** Returns this moment with a question that fits its bug better than the invariant's own. */
-  public Moment asks(String closer) {
-    Moment asking = copy();
-    asking.question = closer;
-    return asking;
+  public Moment asks(String newQuestion) {
+    Moment copy = copy();
+    copy.question = newQuestion;
+    return copy;
   }
 
   /**
@@ -149,23 +166,23 @@ public final class Moment {
    * invariants they violate.
    */
   public Moment bug(String id) {
-    Moment named = copy();
-    named.bug = id;
-    return named;
+    Moment copy = copy();
+    copy.bug = id;
+    return copy;
   }
 
   /** This moment with further fields for the diagram, as in {@link Law#shows}. */
   public Moment shows(String... fields) {
-    Moment showing = copy();
-    showing.shown = List.of(fields);
-    return showing;
+    Moment copy = copy();
+    copy.shown = List.of(fields);
+    return copy;
   }
 
   /** Returns this moment with the log index that the diagram of its proof highlights. */
   public Moment entry(int index) {
-    Moment marking = copy();
-    marking.entry = index;
-    return marking;
+    Moment copy = copy();
+    copy.entry = index;
+    return copy;
   }
 
   /**
@@ -173,16 +190,16 @@ public final class Moment {
    * shows where servers add them to their logs.
    */
   public Moment commands(String... texts) {
-    Moment naming = copy();
-    naming.commands = Arrays.asList(texts);
-    return naming;
+    Moment copy = copy();
+    copy.commands = Arrays.asList(texts);
+    return copy;
   }
 
   /** Returns this moment with nodes that the diagram must keep, although no step involves them. */
   public Moment involves(String... nodes) {
-    Moment naming = copy();
-    naming.named = Arrays.asList(nodes);
-    return naming;
+    Moment copy = copy();
+    copy.named = Arrays.asList(nodes);
+    return copy;
   }
 
   /** Whether this moment's step has a node as its subject or as an argument. */
@@ -196,41 +213,36 @@ public final class Moment {
   }
 
   private Moment copy() {
-    Moment same = new Moment(law, at);
-    same.step = step;
-    same.label = label;
-    same.blamed = blamed;
-    same.clue = clue;
-    same.question = question;
-    same.bug = bug;
-    same.shown = shown;
-    same.commands = commands;
-    same.entry = entry;
-    same.named = named;
-    return same;
+    Moment copy = new Moment(law, context);
+    copy.step = step;
+    copy.label = label;
+    copy.isCause = isCause;
+    copy.clue = clue;
+    copy.question = question;
+    copy.bug = bug;
+    copy.shown = shown;
+    copy.commands = commands;
+    copy.entry = entry;
+    copy.named = named;
+    return copy;
   }
 
-  private Moment withStep(boolean blamed, String words, Object... values) {
-    Moment told = copy();
-    told.step = new Text(words, values);
-    told.blamed = blamed;
-    return told;
-  }
-
-  private String filled(@Nullable Text text) {
+  private String render(@Nullable LazyText text) {
     return text == null
         ? ""
         : text.format.replace("{p}", node()).replace("{other}", other()).formatted(text.values);
   }
 
+  /** Returns this moment as a step of a violation; empty if it was given no step text. */
   Optional<Finding.Step> asStep() {
     return Optional.ofNullable(step)
-        .map(words -> new Finding.Step(at.id, filled(words), filled(label), blamed, clue, null));
+        .map(
+            text -> new Finding.Step(context.id, render(text), render(label), isCause, clue, null));
   }
 
   /** This moment's request as reports show it, with the lab's {@linkplain Lab#words labels}. */
   public String words() {
-    return at.checks.words(at.event);
+    return context.checks.requestLabel(context.event);
   }
 
   /**
@@ -238,39 +250,46 @@ public final class Moment {
    * message between servers.
    */
   public String operation() {
-    return at.checks.suspicions.words(at.event);
+    return context.checks.candidateCauses.words(context.event);
   }
 
-  /** The name of that operation, such as {@code get}; "" for a message between servers. */
+  /** The method name of the {@link #operation}, such as {@code get}; "" between servers. */
   public String operationName() {
-    return at.checks.suspicions.operation(at.event).map(TraceEvent.Call::op).orElse("");
+    return context
+        .checks
+        .candidateCauses
+        .operation(context.event)
+        .map(TraceEvent.Call::op)
+        .orElse("");
   }
 
   /** True if this message belongs to a client's operation, and that has not returned yet. */
   public boolean isPending() {
-    return at.checks.suspicions.isPending(at.event);
+    return context.checks.candidateCauses.isPending(context.event);
   }
 
   /**
-   * True if the node acts on a message of the consensus protocol below, as it does when {@code
-   * submit} or {@code catchUp} returns; false after a timer or a message of this lab.
+   * True if the node was woken by a message of its base, the consensus protocol that replicates it.
+   * That is so when {@code submit} or {@code catchUp} returns, but not after a timer or a message
+   * of this lab.
    */
   public boolean reactsToBase() {
-    return at.checks.messages.reactsToBase(at.event);
+    return context.checks.messages.reactsToBase(context.event);
   }
 
   /**
-   * Virtual time since the run began. After a pause or a slow sync, a violation is ignored if the
-   * law has called this or {@link #millisSince} for the same event.
+   * Virtual time since the run began. Once a test has paused a node or slowed a disk, deadlines no
+   * longer apply. A violation is then ignored if the invariant has called this method or {@link
+   * #millisSince} for the same event.
    */
   public Duration time() {
-    at.checks.readsClock(law);
-    return Duration.ofSeconds(at.micros / 1_000_000, at.micros % 1_000_000 * 1_000);
+    context.checks.recordClockRead(law);
+    return Duration.ofSeconds(context.micros / 1_000_000, context.micros % 1_000_000 * 1_000);
   }
 
   /** The number of servers, dead ones too. */
   public int servers() {
-    return at.checks.servers;
+    return context.checks.serverCount;
   }
 
   /** More than half of the servers. */
@@ -283,17 +302,17 @@ public final class Moment {
    * arrival, because what a server learns while it handles a request need not change its reply.
    */
   public boolean follows(Moment earlier) {
-    return earlier.at.id < at.since;
+    return earlier.context.id < context.startId;
   }
 
   /** Whether the node's disk has this record, alone or nested in another, such as its log. */
   public boolean hasOnDisk(Record record) {
-    return at.checks.isOnDisk(at.node, record);
+    return context.checks.nodes.isOnDisk(context.node, record);
   }
 
   /** All records of one of the lab's types on the node's disk, including those nested in others. */
   public <R extends Record> List<R> onDisk(Class<R> type) {
-    return at.checks.onDisk(at.node, type);
+    return context.checks.nodes.recordsOnDisk(context.node, type);
   }
 
   /**
@@ -301,61 +320,65 @@ public final class Moment {
    * undone any of the node's writes since.
    */
   public Optional<Moment> lastChange(Class<? extends Record> type) {
-    return at.checks.lastChange(law, at.node, type);
+    LawChecks checks = context.checks;
+    return checks.nodes.lastChange(context.node, type).map(write -> checks.localMoment(law, write));
   }
 
   /** True if the node has crashed since an earlier moment. */
   public boolean crashedSince(Moment earlier) {
-    return at.checks.crashed(at.node, earlier.at.id, at.id);
+    return context.checks.nodes.restartedBetween(context.node, earlier.context.id, context.id);
   }
 
   /** True if the node is down at the end of the run so far. */
   public boolean isDown() {
-    return at.checks.isDown(at.node);
+    return context.checks.nodes.isDown(context.node);
   }
 
-  /** Whether the node is scripted, so that its actions say nothing about the student's code. */
+  /**
+   * Whether the test controls the node, so that its actions say nothing about the student's code.
+   */
   public boolean isPlayed() {
-    return at.checks.isScripted(at.node);
+    return context.checks.nodes.isScripted(context.node);
   }
 
   /** The milliseconds from an earlier moment to this one. */
   public long millisSince(Moment earlier) {
-    at.checks.readsClock(law);
-    return (at.micros - earlier.at.micros) / 1_000;
+    context.checks.recordClockRead(law);
+    return (context.micros - earlier.context.micros) / 1_000;
   }
 
   /**
-   * The first instance for which the node has learned by now that its Paxos chose this record,
-   * alone or in another one; empty if there is none.
+   * The first Paxos instance whose chosen value is or contains this record, among those that the
+   * node has learned so far; empty if there is none.
    */
   public OptionalInt chosenAt(Record record) {
-    return at.checks.chosenAt(at.node, record);
+    return context.checks.nodes.chosenInstance(context.node, record);
   }
 
   /**
    * Remembers a value that must never change, even across crashes. It is a violation if another
    * value was remembered before.
    *
-   * @param what the value's key, such as {@code s1's vote in term 3}: any string, number or record
+   * @param key any string, number or record that names the value, such as {@code s1's vote in term
+   *     3}
    */
-  public void mustStay(Object what, Object value, String sentence) {
-    at.checks.memory(law).mustStay(this, what, value, sentence);
+  public void mustStay(Object key, Object value, String sentence) {
+    context.checks.memory(law).mustStay(this, key, value, sentence);
   }
 
   /**
    * Remembers a number that must never decrease. It is a violation if a higher one was known
    * {@linkplain #follows before}.
    *
-   * @param what the number's key, such as {@code s1's term}
+   * @param key names the number, such as {@code s1's term}
    */
-  public void mustNotFall(Object what, long number, String sentence) {
-    at.checks.memory(law).mustNotFall(this, what, number, sentence);
+  public void mustNotFall(Object key, long number, String sentence) {
+    context.checks.memory(law).mustNotFall(this, key, number, sentence);
   }
 
   /** Remembers a number for {@link #mustNotFall}, without checking it. */
-  public void learns(Object what, long number) {
-    at.checks.memory(law).learns(this, what, number);
+  public void learns(Object key, long number) {
+    context.checks.memory(law).learns(this, key, number);
   }
 
   /**
@@ -371,26 +394,28 @@ public final class Moment {
 
   /** As {@link #breaks(String, Moment, Moment...)}, with any number of other moments. */
   public void breaks(String sentence, Collection<Moment> others) {
-    at.checks.broken(law, this, sentence, List.copyOf(others));
+    context.checks.broken(law, this, sentence, List.copyOf(others));
   }
 
   /** Reports that this message violates the invariant on its own, without other evidence. */
   public void breaksByItself(String sentence) {
-    at.checks.broken(law, this, sentence, List.of());
+    context.checks.broken(law, this, sentence, List.of());
   }
 
   /**
-   * Reports this moment as a violation only if a later reply to a client proves wrong: either no
-   * order of the operations allows that reply, or it is a rejection and the operation never
-   * completes. Use this for an action that some correct solutions compensate for.
+   * Marks this moment as suspicious. It is reported as a violation only if a later reply to a
+   * client proves harmful: either its result isn't linearizable, or it is a rejection and the
+   * operation never completes. Use this for an action that some correct solutions compensate for.
    *
-   * <p>It also explains an index exception that escapes from a server at {@code answer}, or before
-   * the server next sends something to this moment's other node.
+   * <p>If {@code reply} belongs to no client's operation, this moment is instead reported if the
+   * node throws an index-out-of-bounds exception before it next sends a request to the {@link
+   * #other} node.
    *
-   * @param answer the moment at which a server sends that reply
+   * @param reply the moment at which a server sends that reply
    * @param more other moments that the sentence mentions
    */
-  public void explains(Moment answer, String sentence, Moment... more) {
-    at.checks.explains(answer.law, this, at.other, answer, sentence, List.of(more));
+  public void explains(Moment reply, String sentence, Moment... more) {
+    context.checks.addCandidateCause(
+        reply.law, this, context.other, reply, sentence, List.of(more));
   }
 }

@@ -23,10 +23,10 @@ public final class NewLab {
   static final String TEMPLATE = "new-lab.txt";
 
   /** The initial letters that neither the tests of parts A and B nor a user's own tests use. */
-  private static final String FREE = "HIJTUVWZ";
+  private static final String FREE_ID_LETTERS = "HIJTUVWZ";
 
   /** The marker that precedes each file in the template. */
-  private static final String FILE = "==== ";
+  private static final String FILE_MARKER = "==== ";
 
   private NewLab() {}
 
@@ -35,18 +35,18 @@ public final class NewLab {
    *
    * @param name the name of its folder and its package
    * @param root the project's directory
-   * @param place the directory that gets the folder {@code labs/NAME}: the project's, if one may
+   * @param parent the directory that gets the folder {@code labs/NAME}: the project's, if one may
    *     write there
    * @return their paths below the lab's folder
    * @throws SolutionException if no lab can have this name, or one has it already
    */
-  public static List<Path> write(String name, Path root, Path place) throws IOException {
+  public static List<Path> write(String name, Path root, Path parent) throws IOException {
     if (!NAME.matcher(name).matches() || SourceVersion.isKeyword(name) || isTaken(name)) {
       throw new SolutionException(
           "a lab can't be called %s: its name is a Java package, of small letters and digits, such as lock"
               .formatted(name));
     }
-    Path folder = place.resolve(Labs.FOLDER).resolve(name);
+    Path folder = parent.resolve(Labs.FOLDER).resolve(name);
     if (Files.exists(folder)) {
       throw new SolutionException(folder + " is there already; choose another name");
     }
@@ -66,37 +66,38 @@ public final class NewLab {
   }
 
   private static Map<String, String> files(String name, Path root) throws IOException {
-    String upper = name.substring(0, 1).toUpperCase(Locale.ROOT);
-    String letters = letters(upper, root);
+    String initial = name.substring(0, 1).toUpperCase(Locale.ROOT);
+    String idPrefix = unusedIdPrefix(initial, root);
     Map<String, String> files = new TreeMap<>();
-    for (String file : template(root).split("(?m)^" + FILE)) {
+    for (String file : template(root).split("(?m)^" + FILE_MARKER)) {
       if (!file.isBlank()) {
         String text =
             file.replace("{name}", name)
-                .replace("{Name}", upper + name.substring(1))
-                .replace("{ID}", letters);
-        int first = text.indexOf('\n');
-        files.put(text.substring(0, first), text.substring(first + 1));
+                .replace("{Name}", initial + name.substring(1))
+                .replace("{ID}", idPrefix);
+        int pathEnd = text.indexOf('\n');
+        files.put(text.substring(0, pathEnd), text.substring(pathEnd + 1));
       }
     }
     return files;
   }
 
   /** A prefix for the new lab's test ids that no other lab uses. */
-  private static String letters(String first, Path root) {
+  private static String unusedIdPrefix(String preferred, Path root) {
     Set<String> taken = new HashSet<>();
     for (String lab : Labs.names(root)) {
       DeclaredIds.ofLab(lab, root).forEach(id -> taken.add(id.replaceFirst("\\d.*", "")));
     }
-    String all = FREE.contains(first) ? first + FREE : FREE;
-    return Stream.concat(letters("", all), letters("L", FREE))
-        .filter(letters -> !taken.contains(letters))
+    String letters =
+        FREE_ID_LETTERS.contains(preferred) ? preferred + FREE_ID_LETTERS : FREE_ID_LETTERS;
+    return Stream.concat(appendEach("", letters), appendEach("L", FREE_ID_LETTERS))
+        .filter(idPrefix -> !taken.contains(idPrefix))
         .findFirst()
         .orElseThrow(() -> new SolutionException("there are too many labs to begin another one"));
   }
 
-  private static Stream<String> letters(String before, String each) {
-    return each.chars().mapToObj(letter -> before + (char) letter);
+  private static Stream<String> appendEach(String prefix, String letters) {
+    return letters.chars().mapToObj(letter -> prefix + (char) letter);
   }
 
   private static String template(Path root) throws IOException {

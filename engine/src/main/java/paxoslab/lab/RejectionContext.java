@@ -25,7 +25,10 @@ public record RejectionContext(String text, List<Moment> evidence) {
     evidence = List.copyOf(evidence);
   }
 
-  /** Adds the invariants' facts to a violation that only counts requests, after the run. */
+  /**
+   * If a violation says that servers rejected or ignored an operation, adds the first context that
+   * an invariant offers.
+   */
   static Finding addedTo(Finding finding, List<Law> laws, Header header, List<TraceEvent> run) {
     // After a warning the run continued, so its end says nothing about that operation.
     if (finding.severity() == Severity.ADVICE
@@ -48,7 +51,8 @@ public record RejectionContext(String text, List<Moment> evidence) {
 
   private Finding addedTo(Finding finding) {
     List<Integer> proof =
-        Stream.concat(finding.evidence().stream(), evidence.stream().map(one -> one.event().id()))
+        Stream.concat(
+                finding.evidence().stream(), evidence.stream().map(moment -> moment.event().id()))
             .sorted()
             .distinct()
             .toList();

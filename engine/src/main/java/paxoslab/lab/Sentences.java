@@ -15,9 +15,9 @@ import paxoslab.solution.SolutionException;
 import paxoslab.wire.Words;
 
 /**
- * Defines and validates the templates with which a lab labels its records. Errors are reported
- * before the first run, because a report or diagram would otherwise show nothing, or the opposite
- * of what happened.
+ * Defines and validates the templates with which a lab labels its records, such as {@code vote in
+ * term {term}?}. {@link Lab} explains their syntax. Errors are reported before the first run,
+ * because a report or diagram would otherwise show nothing, or the opposite of what happened.
  */
 public final class Sentences {
   /**
@@ -45,109 +45,121 @@ public final class Sentences {
   /** Separates several columns of one record. */
   public static final Pattern BETWEEN = Pattern.compile("(?<=}|committed|chosen); ");
 
-  private static final Predicate<String> ANY = sentence -> true;
+  private final String displayPath;
 
-  private final String shown;
-
-  private Sentences(String shown) {
-    this.shown = shown;
+  private Sentences(String displayPath) {
+    this.displayPath = displayPath;
   }
 
   /**
    * Checks all templates of a lab.
    *
-   * @param shown the lab's folder
+   * @param displayPath the lab's folder
    * @throws SolutionException if one is invalid
    */
-  static void check(String shown, Lab lab) {
-    Sentences its = new Sentences(shown);
-    its.require("words()", lab.words(), ANY, "");
-    lab.words().forEach(its::requireBoth);
-    its.require("reportWords()", lab.reportWords(), ANY, "");
-    its.require(
+  static void check(String displayPath, Lab lab) {
+    Sentences validator = new Sentences(displayPath);
+    lab.words().forEach((type, label) -> validator.requireFields("words()", type, label));
+    lab.words().forEach(validator::requireBooleansShown);
+    lab.reportWords()
+        .forEach((type, label) -> validator.requireFields("reportWords()", type, label));
+    validator.require(
         "leaders()", lab.leaders(), LEADER.asMatchPredicate(), "{server} leads term {number}");
-    lab.leaders().forEach(its::requireSender);
-    its.require(
+    lab.leaders().forEach(validator::requireSender);
+    validator.require(
         "columns()",
         lab.columns(),
-        sentence -> BETWEEN.splitAsStream(sentence).allMatch(Sentences::isColumn),
+        template -> BETWEEN.splitAsStream(template).allMatch(Sentences::isColumn),
         "head {part}\", \"head {part} in {term}\", \"log {entries} after {number}\" or"
             + " \"log {value} at {slot} in {ballot}");
-    its.require("parts()", lab.parts().map(Parts::moves).orElse(Map.of()), ANY, "");
+    lab.parts()
+        .map(Parts::moves)
+        .orElse(Map.of())
+        .forEach((type, move) -> validator.requireFields("parts()", type, move));
   }
 
   private static boolean isColumn(String form) {
-    return Stream.of(COLUMN, SLOTS, CHOSEN).anyMatch(known -> known.matcher(form).matches());
+    return Stream.of(COLUMN, SLOTS, CHOSEN).anyMatch(pattern -> pattern.matcher(form).matches());
   }
 
   /** A record that is nested in messages, or a reply, doesn't show that its sender leads. */
-  private void requireSender(Class<? extends Record> type, String sentence) {
-    if (!sentence.startsWith("{") && !Request.class.isAssignableFrom(type)) {
-      throw wrong("leaders()", type, sentence, "it is no request, so begin with the {server}");
+  private void requireSender(Class<? extends Record> type, String template) {
+    if (!template.startsWith("{") && !Request.class.isAssignableFrom(type)) {
+      throw invalidTemplate(
+          "leaders()", type, template, "it is no request, so begin with the {server}");
     }
   }
 
+  /** Checks the syntax and the fields of the templates that one method of {@link Lab} returns. */
   private void require(
       String method,
-      Map<Class<? extends Record>, String> sentences,
+      Map<Class<? extends Record>, String> templates,
       Predicate<String> form,
       String allowed) {
-    sentences.forEach(
-        (type, sentence) -> {
-          if (!form.test(sentence)) {
-            throw wrong(method, type, sentence, "write \"" + allowed + "\"");
+    templates.forEach(
+        (type, template) -> {
+          if (!form.test(template)) {
+            throw invalidTemplate(method, type, template, "write \"" + allowed + "\"");
           }
-          Matcher part = Words.PART.matcher(sentence);
-          while (part.find()) {
-            if (!has(type, part.group(2), Optional.ofNullable(part.group(3)))) {
-              String names =
-                  String.join("}, {", parts(type).map(RecordComponent::getName).toList());
-              String missing = part.group().replaceFirst(".*\\{", "{");
-              throw wrong(method, type, sentence, "it has no " + missing + ", but {" + names + "}");
-            }
-          }
+          requireFields(method, type, template);
         });
   }
 
-  /** A label that omits a boolean would read the same for true and false. */
-  private void requireBoth(Class<? extends Record> type, String sentence) {
-    List<String> omitted =
-        parts(type)
-            .filter(part -> part.getType() == boolean.class)
-            .map(RecordComponent::getName)
-            .filter(name -> !name.equals("ok") && !sentence.contains("{" + name + "}"))
-            .toList();
-    boolean one = parts(type).filter(part -> part.getType() == boolean.class).count() == 1;
-    if (!omitted.isEmpty() && !(one && sentence.contains(" | "))) {
-      String name = omitted.get(0);
-      String remedy = one ? "add \" | \" and the words for false, or {%s}" : "add {%s}";
-      throw wrong(
-          "words()", type, sentence, "also if " + name + " is false; " + remedy.formatted(name));
+  /** Checks that the record has each field that its template names in braces. */
+  private void requireFields(String method, Class<?> type, String template) {
+    Matcher field = Words.PART.matcher(template);
+    while (field.find()) {
+      if (!hasField(type, field.group(2), Optional.ofNullable(field.group(3)))) {
+        String names = String.join("}, {", fields(type).map(RecordComponent::getName).toList());
+        String missing = field.group().replaceFirst(".*\\{", "{");
+        throw invalidTemplate(
+            method, type, template, "it has no " + missing + ", but {" + names + "}");
+      }
     }
   }
 
-  private static boolean has(Class<?> type, String name, Optional<String> inner) {
-    return parts(type)
-        .filter(part -> part.getName().equals(name))
-        .anyMatch(part -> inner.isEmpty() || has(held(part), inner.get(), Optional.empty()));
+  /** A label that omits a boolean would read the same for true and false. */
+  private void requireBooleansShown(Class<? extends Record> type, String template) {
+    List<String> omitted =
+        fields(type)
+            .filter(field -> field.getType() == boolean.class)
+            .map(RecordComponent::getName)
+            .filter(name -> !name.equals("ok") && !template.contains("{" + name + "}"))
+            .toList();
+    boolean hasOneBoolean =
+        fields(type).filter(field -> field.getType() == boolean.class).count() == 1;
+    if (!omitted.isEmpty() && !(hasOneBoolean && template.contains(" | "))) {
+      String name = omitted.get(0);
+      String remedy = hasOneBoolean ? "add \" | \" and the words for false, or {%s}" : "add {%s}";
+      throw invalidTemplate(
+          "words()", type, template, "also if " + name + " is false; " + remedy.formatted(name));
+    }
+  }
+
+  private static boolean hasField(Class<?> type, String name, Optional<String> inner) {
+    return fields(type)
+        .filter(field -> field.getName().equals(name))
+        .anyMatch(
+            field -> inner.isEmpty() || hasField(itemType(field), inner.get(), Optional.empty()));
   }
 
   /** The type of a field, or of its items if it is a list. */
-  private static Class<?> held(RecordComponent part) {
+  private static Class<?> itemType(RecordComponent field) {
     Type type =
-        part.getGenericType() instanceof ParameterizedType list
+        field.getGenericType() instanceof ParameterizedType list
             ? list.getActualTypeArguments()[0]
-            : part.getType();
+            : field.getType();
     return type instanceof Class<?> plain ? plain : Object.class;
   }
 
-  private static Stream<RecordComponent> parts(Class<?> type) {
+  private static Stream<RecordComponent> fields(Class<?> type) {
     return type.isRecord() ? Stream.of(type.getRecordComponents()) : Stream.empty();
   }
 
-  private SolutionException wrong(String method, Class<?> type, String sentence, String why) {
+  private SolutionException invalidTemplate(
+      String method, Class<?> type, String template, String reason) {
     return new SolutionException(
         "%s: %s says \"%s\" of %s; %s"
-            .formatted(shown, method, sentence, type.getSimpleName(), why));
+            .formatted(displayPath, method, template, type.getSimpleName(), reason));
   }
 }

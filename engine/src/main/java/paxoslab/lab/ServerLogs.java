@@ -1,7 +1,6 @@
 package paxoslab.lab;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -16,9 +15,14 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 
 /**
- * Reconstructs the servers' logs from a run's messages. It serves the invariants of a protocol like
- * Raft, in which a leader numbers its entries, and sends them with the position of the previous
- * one.
+ * Reconstructs the servers' logs from a run's messages, because invariants can't look inside a
+ * student's server. It serves protocols like Raft, whose leader sends entries together with the
+ * index and term of the previous one.
+ *
+ * <p>Messages don't reveal a log exactly, so the queries give bounds: the entries that a server
+ * <i>must</i> have ({@link #heldBy}), those that it <i>may</i> have ({@link #hasSeen}), and those
+ * that may be committed ({@link #committed}). To collect the data, add this class's hooks to one
+ * {@link Law}. Each hook gets an event at one server as a {@link Moment}.
  *
  * <pre>{@code
  * ServerLogs<Long> logs = new ServerLogs<>(); // an operation is known by its number
@@ -34,7 +38,14 @@ import paxoslab.api.Request;
 public final class ServerLogs<O> {
   /** Identifies an entry by its index, and by the term of the leader that created it. */
   public record Place(int index, int term) {
-    /** True if a log that ends here is less up-to-date than one that ends there. */
+    /** The position before the first entry, at which an empty log ends. */
+    static final Place BEFORE_FIRST = new Place(0, 0);
+
+    static Place maxByIndex(Place first, Place second) {
+      return second.index > first.index ? second : first;
+    }
+
+    /** Whether a log that ends here is less up-to-date than one that ends at {@code other}. */
     public boolean isBehind(Place other) {
       return term < other.term || (term == other.term && index < other.index);
     }
@@ -42,7 +53,7 @@ public final class ServerLogs<O> {
     // Written out: the generated ones are several times slower until the optimizing JIT has run.
     @Override
     public boolean equals(@Nullable Object other) {
-      return other instanceof Place its && index == its.index && term == its.term;
+      return other instanceof Place that && index == that.index && term == that.term;
     }
 
     @Override
@@ -65,7 +76,7 @@ public final class ServerLogs<O> {
    * @param operations the operation of each entry
    */
   public record Piece<O>(int leaderTerm, Place previous, List<Integer> terms, List<O> operations) {
-    /** The entries that it shows, the previous one first. */
+    /** Returns the previous entry, followed by the entries in the message. */
     public List<Place> places() {
       List<Place> places = new ArrayList<>(terms.size() + 1);
       places.add(previous);
@@ -82,9 +93,8 @@ public final class ServerLogs<O> {
     }
   }
 
-  /** A leader's entries need not be on its disk until it counts itself. */
+  // The values of Held.how.
   private static final String SENT = "sent it to";
-
   private static final String ACKNOWLEDGED = "acknowledged it to";
   private static final String COUNTED = "answered";
 
@@ -92,8 +102,9 @@ public final class ServerLogs<O> {
    * The last entry that a server is known to have.
    *
    * @param leaderTerm the term of the leader from which it has the entry
-   * @param how what the server did with it, such as {@code acknowledged it to}; then comes the name
-   *     of the other node
+   * @param how the action that shows this, as a phrase for reports, such as {@code acknowledged it
+   *     to}
+   * @param since the moment of that action
    */
   public record Held(int leaderTerm, Place last, String how, Moment since) {
     /** True if the server acknowledged the entry to its leader. */
@@ -105,220 +116,211 @@ public final class ServerLogs<O> {
     public boolean isCounted() {
       return how.equals(COUNTED);
     }
+
+    /** Whether it is a leader that has only sent the entry, which need not be on its disk yet. */
+    private boolean isOnlySent() {
+      return how.equals(SENT);
+    }
+
+    private boolean isLaterThan(Held other) {
+      return leaderTerm > other.leaderTerm
+          || (leaderTerm == other.leaderTerm && last.index() > other.last.index());
+    }
   }
 
-  /** By term: the last entry that its leader has sent. */
-  private final Map<Integer, Place> ends = new HashMap<>();
+  private final LeaderLogs<O> leaderLogs = new LeaderLogs<>();
 
-  /** By term and index: the entries that its leader has shown. */
-  private final Map<Integer, Map<Integer, Place>> shown = new HashMap<>();
-
-  /** By the leader's term: the entries that other servers have acknowledged. */
+  /** For each term, the index up to which each follower has acknowledged its leader's log. */
   private final Acknowledged<Integer> acknowledged = new Acknowledged<>();
 
-  private final Map<String, Held> held = new HashMap<>();
+  /** For each server, the last entry that it must have now. */
+  private final Map<String, Held> lastHeld = new HashMap<>();
 
-  /** By leader: the last entry for which it has counted itself. */
-  private final Map<String, Held> counted = new HashMap<>();
+  /** For each leader, the last entry for which it counted its own copy towards a majority. */
+  private final Map<String, Held> lastCounted = new HashMap<>();
 
-  /** By server and entry: the messages in which it received or sent it, minus rejected ones. */
-  private final Map<String, Map<Place, Integer>> offered = new HashMap<>();
+  /** How often each server has sent or received each entry, minus the {@link #refused} times. */
+  private final Map<String, Map<Place, Integer>> timesSeen = new HashMap<>();
 
-  /** By server: the last entry of any snapshot that it has received. */
-  private final Map<String, Place> inSnapshots = new HashMap<>();
+  /** For each server, the highest entry that is covered by a snapshot that it has received. */
+  private final Map<String, Place> snapshotEnds = new HashMap<>();
 
-  private final Map<Place, Moment> firstSent = new HashMap<>();
-
-  /** By operation: where a leader has put it, and when this was first sent. */
-  private final Map<O, Map<Place, Moment>> operations = new HashMap<>();
-
-  /** When a server received an entry without rejecting it. It replaces any other at its index. */
-  private final Map<String, Map<Place, Moment>> stored = new HashMap<>();
-
-  /** Each entry's predecessor, which is the same in every log that has the entry. */
-  private final Map<Place, Place> before = new HashMap<>();
+  /** When each server received each entry. A rejection removes the request's entries again. */
+  private final Map<String, Map<Place, Moment>> arrivals = new HashMap<>();
 
   /**
-   * Adds handlers to an invariant that record the entries which leaders send.
+   * Adds hooks to an invariant that record the leaders' AppendEntries requests and their replies.
    *
    * @param piece extracts the part of the log that a request holds
    * @param ok whether a reply acknowledges that part
    */
   public <Q extends Request<A>, A extends Record> Law entries(
       Law law, Class<Q> type, Function<? super Q, Piece<O>> piece, Predicate<? super A> ok) {
-    // A request is seen four times, and its repetitions are usually the same object.
+    // Several hooks see each request, and its repetitions are usually the same object.
     Map<Q, Piece<O>> pieces = new IdentityHashMap<>();
     Function<Q, Piece<O>> cached = args -> pieces.computeIfAbsent(args, piece);
-    return law.sendsNew(type, (now, args) -> shows(now, cached.apply(args)))
-        .sends(type, (now, args) -> sent(now, cached.apply(args)))
-        .receives(type, (now, args) -> received(now, cached.apply(args)))
-        .answers(type, (now, args, reply) -> answered(now, cached.apply(args), ok.test(reply)))
+    return law.sendsNew(type, (now, args) -> onNewRequestSent(now, cached.apply(args)))
+        .sends(type, (now, args) -> onRequestSent(now, cached.apply(args)))
+        .receives(type, (now, args) -> onRequestReceived(now, cached.apply(args)))
+        .answers(type, (now, args, reply) -> onReplySent(now, cached.apply(args), ok.test(reply)))
         .receivesAnswer(
-            type, (now, args, reply) -> acknowledged(now, cached.apply(args), ok.test(reply)))
-        .restarts(
-            now ->
-                held.computeIfPresent(
-                    now.node(), (node, its) -> its.how().equals(SENT) ? counted.get(node) : its));
+            type, (now, args, reply) -> onReplyReceived(now, cached.apply(args), ok.test(reply)))
+        .restarts(this::onRestart);
   }
 
-  /** Adds a handler to an invariant that records the replies to clients' operations. */
+  /** Adds a hook to an invariant that records the successful replies to clients' operations. */
   public <Q extends Request<A>, A extends Record> Law operations(
       Law law, Class<Q> type, Function<? super Q, O> operation, Predicate<? super A> ok) {
     return law.answers(
         type,
         (now, write, reply) -> {
           if (ok.test(reply)) {
-            confirmed(now, operation.apply(write));
+            onClientReply(now, operation.apply(write));
           }
         });
   }
 
   /** Records that a server receives a snapshot, so it may now have all entries up to this one. */
   public void gotAllUpTo(Moment now, Place last) {
-    inSnapshots.merge(now.node(), last, (old, its) -> its.index() > old.index() ? its : old);
+    snapshotEnds.merge(now.node(), last, Place::maxByIndex);
   }
 
-  private void shows(Moment now, Piece<O> piece) {
-    List<Place> places = piece.places();
-    Map<Integer, Place> log = shown.computeIfAbsent(piece.leaderTerm(), any -> new HashMap<>());
-    Place previous = null;
-    for (Place place : places) {
-      log.put(place.index(), place);
-      firstSent.putIfAbsent(place, now);
-      sees(now, place);
-      if (previous != null) {
-        before.put(place, previous);
-      }
-      previous = place;
+  /** A crash may lose the entries that a leader has only sent, but none that it has counted. */
+  private void onRestart(Moment now) {
+    lastHeld.computeIfPresent(
+        now.node(), (node, last) -> last.isOnlySent() ? lastCounted.get(node) : last);
+  }
+
+  private void onNewRequestSent(Moment now, Piece<O> piece) {
+    for (Place place : leaderLogs.add(now, piece)) {
+      countAsSeen(now, place);
     }
-    for (int i = 0; i < piece.operations().size(); i++) {
-      operations
-          .computeIfAbsent(piece.operations().get(i), any -> new HashMap<>())
-          .putIfAbsent(places.get(i + 1), now);
-    }
-    ends.merge(
-        piece.leaderTerm(), piece.last(), (old, its) -> its.index() > old.index() ? its : old);
   }
 
-  private void sent(Moment now, Piece<O> piece) {
-    hold(now, new Held(piece.leaderTerm(), piece.last(), SENT, now));
+  private void onRequestSent(Moment now, Piece<O> piece) {
+    advanceLastHeld(now, new Held(piece.leaderTerm(), piece.last(), SENT, now));
   }
 
-  private void received(Moment now, Piece<O> piece) {
-    Held its = held.get(now.node());
-    if (its != null
-        && piece.leaderTerm() > its.leaderTerm()
-        && !its.equals(counted.get(now.node()))) {
-      held.remove(now.node()); // From now on it may delete entries that aren't committed.
+  private void onRequestReceived(Moment now, Piece<O> piece) {
+    Held last = lastHeld.get(now.node());
+    if (last != null
+        && piece.leaderTerm() > last.leaderTerm()
+        && !last.equals(lastCounted.get(now.node()))) {
+      // A later leader may make the server delete entries that aren't committed.
+      lastHeld.remove(now.node());
     }
     for (int i = 0; i < piece.terms().size(); i++) {
       Place place = new Place(piece.previous().index() + i + 1, piece.terms().get(i));
-      sees(now, place);
-      // The server may reply to a client before it replies to the request with these entries.
-      got(now.node()).putIfAbsent(place, now);
+      countAsSeen(now, place);
+      // Recorded on arrival, because the server may reply to a client before it acknowledges this.
+      arrivalsAt(now.node()).putIfAbsent(place, now);
     }
   }
 
-  private void sees(Moment now, Place place) {
-    offered.computeIfAbsent(now.node(), any -> new HashMap<>()).merge(place, 1, Integer::sum);
+  private void countAsSeen(Moment now, Place place) {
+    timesSeen.computeIfAbsent(now.node(), any -> new HashMap<>()).merge(place, 1, Integer::sum);
   }
 
   /** Records that a server has stored none of the entries in a message. */
   public void refused(Moment now, Piece<O> piece) {
-    Map<Place, Integer> its = offered.getOrDefault(now.node(), new HashMap<>());
+    Map<Place, Integer> counts = timesSeen.getOrDefault(now.node(), new HashMap<>());
     piece.places().stream()
         .skip(1)
         .forEach(
-            place -> its.computeIfPresent(place, (same, times) -> times > 1 ? times - 1 : null));
+            place -> counts.computeIfPresent(place, (key, times) -> times > 1 ? times - 1 : null));
   }
 
-  private void answered(Moment now, Piece<O> piece, boolean ok) {
+  private void onReplySent(Moment now, Piece<O> piece, boolean ok) {
     if (ok) {
-      hold(now, new Held(piece.leaderTerm(), piece.last(), ACKNOWLEDGED, now));
+      advanceLastHeld(now, new Held(piece.leaderTerm(), piece.last(), ACKNOWLEDGED, now));
     } else {
-      piece.places().forEach(got(now.node())::remove);
+      piece.places().forEach(arrivalsAt(now.node())::remove);
     }
   }
 
-  private void hold(Moment now, Held latest) {
-    held.merge(
-        now.node(),
-        latest,
-        (old, its) ->
-            its.leaderTerm() > old.leaderTerm()
-                    || (its.leaderTerm() == old.leaderTerm()
-                        && its.last().index() > old.last().index())
-                ? its
-                : old);
+  private void advanceLastHeld(Moment now, Held latest) {
+    lastHeld.merge(now.node(), latest, (old, next) -> next.isLaterThan(old) ? next : old);
   }
 
-  private void acknowledged(Moment now, Piece<O> piece, boolean ok) {
+  private void onReplyReceived(Moment now, Piece<O> piece, boolean ok) {
     if (ok && !now.other().equals(now.node())) {
       acknowledged.add(piece.leaderTerm(), piece.last().index(), now);
     }
   }
 
-  /** A leader that replies to a client has counted itself, unless enough others have the entry. */
-  private void confirmed(Moment now, O operation) {
-    Held its = held.get(now.node());
-    if (its != null && its.how().equals(SENT)) {
-      int term = its.leaderTerm();
-      Place first = null;
-      for (Place place : entriesOf(operation).keySet()) {
-        if (place.index() <= onMajority(now, term)
-            && place.equals(at(term, place.index()).orElse(null))
-            && (first == null || place.index() < first.index())) {
-          first = place;
-        }
-      }
-      if (first != null && first.index() > acknowledged.upTo(term, now.majority())) {
-        counted.put(now.node(), new Held(term, first, COUNTED, now));
-      }
+  /**
+   * A leader that replies to a client considers the operation's entry committed. Unless the
+   * followers that have acknowledged it are a majority by themselves, the leader has counted its
+   * own copy, and must keep that.
+   */
+  private void onClientReply(Moment now, O operation) {
+    Held last = lastHeld.get(now.node());
+    if (last == null || !last.isOnlySent()) {
+      return;
+    }
+    int term = last.leaderTerm();
+    Place entry = firstEntryOnMajority(now, term, operation);
+    if (entry != null && entry.index() > acknowledged.upTo(term, now.majority())) {
+      lastCounted.put(now.node(), new Held(term, entry, COUNTED, now));
     }
   }
 
-  private Map<Place, Moment> got(String server) {
-    return stored.computeIfAbsent(server, any -> new HashMap<>());
+  /** The operation's first entry in the part of a leader's log that a majority has, or null. */
+  private @Nullable Place firstEntryOnMajority(Moment now, int leaderTerm, O operation) {
+    Place first = null;
+    for (Place place : entriesOf(operation).keySet()) {
+      boolean isReplicated =
+          place.index() <= onMajority(now, leaderTerm)
+              && place.equals(at(leaderTerm, place.index()).orElse(null));
+      if (isReplicated && (first == null || place.index() < first.index())) {
+        first = place;
+      }
+    }
+    return first;
   }
 
-  private Set<Place> seen(String server) {
-    return offered.getOrDefault(server, Map.of()).keySet();
+  private Map<Place, Moment> arrivalsAt(String server) {
+    return arrivals.computeIfAbsent(server, any -> new HashMap<>());
+  }
+
+  private Set<Place> entriesSeenBy(String server) {
+    return timesSeen.getOrDefault(server, Map.of()).keySet();
   }
 
   /** The last entry that a server is known to have now; null if it may have none. */
   public @Nullable Held heldBy(String server) {
-    return held.get(server);
+    return lastHeld.get(server);
   }
 
   /** Whether a server has received or sent an entry, so that it may have it. */
   public boolean hasSeen(String server, Place place) {
-    Place last = inSnapshots.get(server);
+    Place last = snapshotEnds.get(server);
     return gotAsEntry(server, place) || (last != null && upTo(last).contains(place));
   }
 
   /** As {@link #hasSeen}, without the entries that it has received only in a snapshot. */
   public boolean gotAsEntry(String server, Place place) {
-    return place.index() == 0 || seen(server).contains(place);
+    return place.index() == 0 || entriesSeenBy(server).contains(place);
   }
 
   /** The latest entry that a server may have. */
   public Place latestSeenBy(String server) {
-    return seen(server).stream()
+    return entriesSeenBy(server).stream()
         .reduce(
-            inSnapshots.getOrDefault(server, new Place(0, 0)),
-            (one, other) -> one.isBehind(other) ? other : one);
+            snapshotEnds.getOrDefault(server, Place.BEFORE_FIRST),
+            (latest, place) -> latest.isBehind(place) ? place : latest);
   }
 
-  /** How many entries a majority has acknowledged to some leader. */
+  /** The highest index that a majority has acknowledged to any one leader. */
   public int onMajority(Moment now) {
-    int most = 0;
-    for (int term : ends.keySet()) {
-      most = Math.max(most, onMajority(now, term));
+    int highest = 0;
+    for (int term : leaderLogs.terms()) {
+      highest = Math.max(highest, onMajority(now, term));
     }
-    return most;
+    return highest;
   }
 
-  /** The leader counts itself, so one acknowledgement less than a majority is enough. */
+  /** The highest index of one leader's log that a majority has, counting the leader itself. */
   private int onMajority(Moment now, int leaderTerm) {
     return (int) acknowledged.upTo(leaderTerm, now.majority() - 1);
   }
@@ -333,16 +335,16 @@ public final class ServerLogs<O> {
 
   /** As {@link #committed}, as far as one term's leader can know it from its followers' replies. */
   public int committedIn(Moment now, int leaderTerm) {
-    return ownOnMajority(now, leaderTerm).map(Place::index).orElse(0);
+    return lastCommittedIn(now, leaderTerm).map(Place::index).orElse(0);
   }
 
-  private Optional<Place> ownOnMajority(Moment now, int leaderTerm) {
-    return at(leaderTerm, onMajority(now, leaderTerm)).filter(its -> its.term() == leaderTerm);
+  private Optional<Place> lastCommittedIn(Moment now, int leaderTerm) {
+    return at(leaderTerm, onMajority(now, leaderTerm)).filter(entry -> entry.term() == leaderTerm);
   }
 
-  /** True if a majority has acknowledged this entry, or may have done so. */
+  /** Whether a majority has acknowledged this entry, or an unknown entry at its index. */
   public boolean isOnMajority(Moment now, Place place) {
-    for (int term : ends.keySet()) {
+    for (int term : leaderLogs.terms()) {
       if (onMajority(now, term) >= place.index()
           && at(term, place.index()).orElse(place).equals(place)) {
         return true;
@@ -353,64 +355,54 @@ public final class ServerLogs<O> {
 
   /** The entries of a client's operation, which may be in several logs, and when each was sent. */
   public Map<Place, Moment> entriesOf(O operation) {
-    return operations.getOrDefault(operation, Map.of());
+    return leaderLogs.entriesOf(operation);
   }
 
   /** When a server replaced this entry by a later leader's; empty if it didn't. */
   public Optional<Moment> replaced(String server, Place place) {
-    return replacement(server, place).map(got(server)::get);
+    return replacement(server, place).map(arrivalsAt(server)::get);
   }
 
   /** The later leader's entry that replaced this one at a server; empty if there is none. */
   public Optional<Place> replacement(String server, Place place) {
-    return got(server).keySet().stream()
+    return arrivalsAt(server).keySet().stream()
         .filter(other -> other.index() == place.index() && other.term() > place.term())
         .max(Comparator.comparingInt(Place::term));
   }
 
   /** The entry that a leader has at an index; empty if no message has shown it. */
   public Optional<Place> at(int leaderTerm, int index) {
-    // A leader may name an entry as the previous one before messages have linked it to its log.
-    Place place =
-        shown.getOrDefault(leaderTerm, Map.of()).getOrDefault(index, ends.get(leaderTerm));
-    while (place != null && place.index() > index) {
-      place = before.get(place);
-    }
-    return Optional.ofNullable(place).filter(its -> its.index() == index);
+    return leaderLogs.entryAt(leaderTerm, index);
   }
 
   /** The entries of a log up to this one, in their order, as far as messages have shown them. */
   public List<Place> upTo(Place last) {
-    List<Place> places = new ArrayList<>();
-    for (Place place = last; place != null && place.index() > 0; place = before.get(place)) {
-      places.add(place);
-    }
-    Collections.reverse(places);
-    return places;
+    return leaderLogs.entriesUpTo(last);
   }
 
   /** The last entry that is committed, as {@link #committed} counts them. */
   public Place lastCommitted(Moment now) {
     Place last = null;
-    for (int term : ends.keySet()) {
-      Place own = ownOnMajority(now, term).orElse(null);
-      if (own != null && (last == null || own.index() > last.index())) {
-        last = own;
+    for (int term : leaderLogs.terms()) {
+      Place committed = lastCommittedIn(now, term).orElse(null);
+      if (committed != null && (last == null || committed.index() > last.index())) {
+        last = committed;
       }
     }
-    return last == null ? new Place(0, 0) : last;
+    return last == null ? Place.BEFORE_FIRST : last;
   }
 
   /** A leader's log up to the last entry that it has sent; empty if messages show only a part. */
   public List<Place> of(int leaderTerm) {
-    List<Place> log = upTo(ends.getOrDefault(leaderTerm, new Place(0, 0)));
-    return log.isEmpty() || log.get(0).index() == 1 ? log : List.of();
+    return leaderLogs.wholeLog(leaderTerm);
   }
 
-  /** When a leader's entry was first sent, and what the others have acknowledged since. */
+  /**
+   * When a leader's entry was first sent, and when each follower last acknowledged more of its log.
+   */
   public List<Moment> evidence(int leaderTerm, int index) {
     return Stream.concat(
-            at(leaderTerm, index).map(firstSent::get).stream(),
+            at(leaderTerm, index).map(leaderLogs::firstSent).stream(),
             acknowledged.evidence(leaderTerm).stream())
         .toList();
   }

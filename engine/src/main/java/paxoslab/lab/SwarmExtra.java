@@ -1,6 +1,8 @@
 package paxoslab.lab;
 
-/** A cycle of a swarm test that a lab gets only if {@link Lab#swarmExtras} names it. */
+/**
+ * An optional scenario of the randomized swarm tests. A lab enables it in {@link Lab#swarmExtras}.
+ */
 public enum SwarmExtra {
   /** A server and a client are isolated for two minutes. */
   LONG_OUTAGE,

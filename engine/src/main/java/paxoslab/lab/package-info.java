@@ -1,8 +1,9 @@
 /**
- * Labs of one's own: what an instructor declares of a protocol, and how the engine finds it.
+ * The API with which an author declares a lab and its invariants, and the code that loads the lab
+ * and checks its runs.
  *
- * <p>A lab is a folder {@code labs/NAME}: {@code docs/author/new-lab.md} leads through it. Its
- * messages reach the engine in neutral form, so that no other package needs a class of it.
+ * <p>A lab is a folder {@code labs/NAME}, which {@code docs/author/new-lab.md} describes. Its
+ * messages reach the engine as generic values, so that no other package needs the lab's classes.
  *
  * <p>Imports {@code check}, {@code check.restart}, {@code config}, {@code history}, {@code intake},
  * {@code rules}, {@code solution}, {@code solution.bytecode}, {@code trace}, {@code trace.files},

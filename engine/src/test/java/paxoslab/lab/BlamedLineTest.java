@@ -25,7 +25,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
 
-/** A law's clue leads to the wrong line, also in servers that are unlike the staff's. */
+/** A law's clue leads to the wrong line, also in servers that differ from the reference. */
 @Tag("slow")
 class BlamedLineTest {
   private static final String FILE = "RaftServer.java";
@@ -33,7 +33,7 @@ class BlamedLineTest {
   private Finding unsearched;
   private Finding searched;
 
-  /** Puts a mistake into a correct server, and returns the code that a replay points to. */
+  /** Puts a bug into a correct server, and returns the code that a replay points to. */
   private String blamed(String style, String lesson, String right, String wrong) {
     Path root = ProjectRoot.ofProcess();
     InstalledLab lab = Labs.find("raft", root);
@@ -79,7 +79,7 @@ class BlamedLineTest {
       callbacks | T04 | votes.size() > servers.size() / 2     | votes.size() >= servers.size() / 2
       callbacks | T03 | me, length(), termOf(length())        | me, length(), state.term()
       """)
-  void theLineWithTheMistakeIsNamed(String style, String lesson, String right, String wrong) {
+  void replayNamesTheLineWithTheBug(String style, String lesson, String right, String wrong) {
     assertThat(blamed(style, lesson, right, wrong)).contains(wrong);
     assertThat(searched.where())
         .as("by which reports group failed lessons")
@@ -88,7 +88,7 @@ class BlamedLineTest {
   }
 
   @Test
-  void ourLabsCluesNameOnlyMethodsAndConstructorsThatStudentsDontDefine() throws IOException {
+  void builtInCluesDoNotDependOnStudentsIdentifiers() throws IOException {
     Pattern clue = Pattern.compile("\\.(?:at|decidedAt)\\(\\s*((?:\"[^\"]*\",?\\s*)+)\\)");
     List<String> names = new ArrayList<>();
     try (Stream<Path> files = Files.walk(ProjectRoot.ofProcess().resolve("labs"))) {
@@ -115,7 +115,7 @@ class BlamedLineTest {
   }
 
   @Test
-  void aMissingSyncBlamesTheAnswerAndNotTheWriteThatAllHandlersShare() {
+  void missingSyncIsBlamedOnTheReplyAndNotOnASharedWrite() {
     String line =
         blamed(
             "tasks", "T22", "env.disk().sync();\n    return new VoteReply", "return new VoteReply");

@@ -49,20 +49,21 @@ class BoundedLogTest {
   @TempDir private Path root;
 
   @Test
-  void kvOnMultiPaxos() throws IOException {
+  void diskUseOfKvOnMultiPaxosStaysBounded() throws IOException {
     assertThat(growth("kv", "multipaxos", "multipaxos")).isLessThan(1.2);
   }
 
   @Tag("ci")
   @ParameterizedTest
   @CsvSource({"shards, multipaxos, multipaxos", "kv, raft, snapshots", "kv, paxos, paxos"})
-  void otherStoresAndBases(String store, String base, String reference) throws IOException {
+  void diskUseOfOtherStoresAndBasesStaysBounded(String store, String base, String reference)
+      throws IOException {
     assertThat(growth(store, base, reference)).isLessThan(1.2);
   }
 
   @Tag("ci")
   @Test
-  void measureSeesALogThatIsNeverCompacted() throws IOException {
+  void diskUseGrowsIfTheLogIsNeverCompacted() throws IOException {
     assertThat(growth("kv", "raft", "raft")).isGreaterThan(1.5);
   }
 

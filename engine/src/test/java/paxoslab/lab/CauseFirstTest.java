@@ -45,7 +45,7 @@ class CauseFirstTest {
   }
 
   @Test
-  void whatALeaderLeftUndoneIsToldInsteadOfTheFailedExpectation() {
+  void leadersOmissionIsReportedInsteadOfTheFailedExpectation() {
     Finding finding = FaultyRun.of("raft", "slow-heartbeats", "T02", 1).failure().orElseThrow();
 
     assertThat(finding.text()).startsWith("s0 sent s1 no heartbeat for 375 ms. Then s1 asked");
@@ -63,7 +63,7 @@ class CauseFirstTest {
 
   @Tag("ci")
   @Test
-  void oneRejectionSinceAVoteIsNotToldAsTwo() throws IOException {
+  void oneRejectionSinceAVoteIsNotReportedAsTwo() throws IOException {
     String sameTerm = "args.lastLogTerm() == lastTerm";
     String wrong = sameTerm.replace("==", "!=");
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", sameTerm, wrong, "T01");
@@ -74,7 +74,7 @@ class CauseFirstTest {
   }
 
   @Test
-  void candidateThatAsksTooFewServersIsNotSentToItsTimer() throws IOException {
+  void reportDoesNotBlameTheTimerIfACandidateAsksTooFewServers() throws IOException {
     String all = "    int[] votes = {0};\n    for (String server : servers) {";
     String itself = all.replace("servers", "List.of(me)");
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", all, itself, "T01");
@@ -83,7 +83,7 @@ class CauseFirstTest {
   }
 
   @Test
-  void voterThatAsksForVotesIsNotSentToWhereItKeepsItsVote() throws IOException {
+  void reportAsksAboutANewTermIfACandidateReusesItsTerm() throws IOException {
     String next = "    observe(currentTerm + 1);";
     String same = "    observe(Math.max(1, currentTerm));";
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", next, same, "T03");
@@ -133,7 +133,7 @@ class CauseFirstTest {
 
   @Tag("ci")
   @Test
-  void leaderOfTermZeroIsNotDenied() throws IOException {
+  void electionInTermZeroIsReportedAsNoHeartbeatInAHigherTerm() throws IOException {
     assertThat(ofRaft("    observe(currentTerm + 1);", "    observe(currentTerm);", "T01"))
         .startsWith("no server sent a heartbeat in a term above 0")
         .contains("requested for term 0");
@@ -160,7 +160,7 @@ class CauseFirstTest {
   }
 
   @Test
-  void reportShowsTheNumbersOfTheMessageThatBrokeALaw() {
+  void reportShowsTheNumbersOfTheViolatingMessage() {
     SeedRun run = FaultyRun.of("raft", "wrong-last-log-term", "T03", 1);
     Heading heading = new Heading("T03", "", "", 0);
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.Header;
 
-/** Which protocol a course puts below a lab. */
+/** Tests which consensus protocol a course chooses as a lab's base. */
 class ConsensusChoiceTest {
   @TempDir private Path root;
 
@@ -56,7 +56,8 @@ class ConsensusChoiceTest {
         "{'assignment': 'Term 1'} | raft | paxos",
         "{'labs': | raft | paxos",
       })
-  void isWhatTheCourseSaysOrHas(String course, String forRaft, String forPaxos) throws IOException {
+  void baseIsTheProtocolThatTheCourseNamesOrOffers(String course, String forRaft, String forPaxos)
+      throws IOException {
     Path file = Files.writeString(root.resolve("course.json"), course.replace('\'', '"'));
     ConsensusChoice choice = ConsensusChoice.in(file, "kv", root);
     assertThat(List.of(choice.baseFor("raft"), choice.baseFor("paxos")))
@@ -64,12 +65,12 @@ class ConsensusChoiceTest {
   }
 
   @Test
-  void isUpToTheLabWithoutACourse() {
+  void missingCourseFileOffersNoBase() {
     assertThat(ConsensusChoice.in(root.resolve("course.json"), "kv", root).offered()).isEmpty();
   }
 
   @Test
-  void courseInAnotherFileDecidesForWhoeverNamesIt() throws IOException {
+  void explicitCourseFileChoosesTheBase() throws IOException {
     Path project = ProjectRoot.ofProcess();
     Path file = root.resolve("term.json");
     Files.writeString(file, "{\"labs\": \"shards\", \"raft\": \"reference\"}");
@@ -78,7 +79,7 @@ class ConsensusChoiceTest {
   }
 
   @Test
-  void recordedRunKeepsTheLogOnWhichItWasPlayed() {
+  void recordedRunIsLoadedOnItsOriginalBase() {
     Header run = FaultyRun.of("kv", "client-gives-up", "J01", 1).trace().header();
     assertThat(run.params()).containsEntry(Header.ON, "raft");
     Map<String, String> params = new HashMap<>(run.params());

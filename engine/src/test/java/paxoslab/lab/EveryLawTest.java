@@ -74,7 +74,7 @@ class EveryLawTest {
   /** {@link DeclaredFacts} checks what each one declares. */
   @ParameterizedTest
   @MethodSource("labs")
-  void noLabHasItsFactsGuessed(String name) {
+  void everyInvariantDeclaresItsFacts(String name) {
     List<Law> laws = Labs.find(name, ROOT).declaration().laws();
 
     assertThat(laws.stream().filter(law -> !law.declaresFacts).map(law -> law.rule().id()))

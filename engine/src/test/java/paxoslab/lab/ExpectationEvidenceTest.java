@@ -14,7 +14,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabReply;
 
-/** A failed expectation has the event that the test judged, and no event if it judged none. */
+/** A failed expectation has the event that the test examined as its evidence, if there is one. */
 @Tag("slow")
 class ExpectationEvidenceTest {
   private static final String SERVER = "MultipaxosServer.java";

@@ -13,7 +13,7 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
 
-/** A run of a lab's reference solution into which one of the lab's known faults was put. */
+/** A run of a lab's reference solution with one of the lab's seeded bugs. */
 public final class FaultyRun {
   private FaultyRun() {}
 

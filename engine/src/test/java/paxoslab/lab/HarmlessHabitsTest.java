@@ -16,7 +16,9 @@ import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 
-/** Played servers take no points for a habit that the solution's own servers make harmless. */
+/**
+ * Tests with scripted servers don't penalize a habit that the solution's own servers make harmless.
+ */
 @Tag("ci")
 class HarmlessHabitsTest {
   @ParameterizedTest(name = "{0}")
@@ -32,7 +34,8 @@ class HarmlessHabitsTest {
         "learns of views from pings alone | backup | V11 | BankServer.java"
             + " | && stateView <= view.number(); | ;",
       })
-  void isNotAccused(String habit, String name, String id, String file, String find, String put) {
+  void solutionWithAHarmlessHabitPasses(
+      String habit, String name, String id, String file, String find, String put) {
     Path root = ProjectRoot.ofProcess();
     InstalledLab lab = Labs.find(name, root);
     FaultFile change =

@@ -26,7 +26,7 @@ class HarnessLoaderTest {
   }
 
   @Test
-  void theHarnessIsNeverLoadedTwice() throws Exception {
+  void engineClassIsNotReplacedByACopy() throws Exception {
     assertThat(withCopyOf(Lab.class).loadClass(Lab.class.getName())).isSameAs(Lab.class);
   }
 }

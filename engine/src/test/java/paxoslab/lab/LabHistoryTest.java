@@ -52,7 +52,7 @@ class LabHistoryTest {
   }
 
   @Test
-  void aLostAppendIsProvedByItselfAndTheReadHoweverMuchHappenedOnOtherKeys() {
+  void proofOfALostAppendOmitsOperationsOnOtherKeys() {
     List<Operation> all = new ArrayList<>();
     all.add(ofKv("append", "x", "a", "x", 0));
     for (int i = 1; i <= 40; i++) {
@@ -85,7 +85,7 @@ class LabHistoryTest {
   }
 
   @Test
-  void repeatThatFitsOnlyAPartOfTheHistoryIsNoReason() {
+  void repeatedExecutionIsNotBlamedIfItExplainsOnlyPartOfTheHistory() {
     List<Operation> all =
         List.of(
             ofShards(0, "put a 1", null, 18, 205),
@@ -127,13 +127,13 @@ class LabHistoryTest {
   }
 
   @Test
-  void answerThatFitsNoOrderIsNamed() throws IOException {
+  void nonLinearizableResultIsReported() throws IOException {
     assertThat(findings(read(add(1, 5, 5, 10, 20), add(2, 1, 5, 30, 40))))
         .containsExactly("add(1) returned 5 at 0.00004 s, but a correct service would return 6.");
   }
 
   @Test
-  void theFirstAnswerOfARunMayRightlyShowAConcurrentWrite() throws IOException {
+  void firstResultOfARunMayShowAConcurrentWrite() throws IOException {
     assertThat(findings(read(add(1, 1, 7, 10, 20), add(2, 5, 5, 10, 40))))
         .singleElement()
         .asString()
@@ -141,7 +141,7 @@ class LabHistoryTest {
   }
 
   @Test
-  void lostOperationIsNamedWithWhatTheAnswerWouldBe() throws IOException {
+  void lostOperationIsReportedWithTheExpectedResult() throws IOException {
     assertThat(findings(read(add(1, 5, 5, 1, 2), add(1, 2, 7, 3, 4), add(2, 1, 6, 5, 6))))
         .containsExactly(
             "add(1) returned 6 at 0.000006 s, but a correct service would return 8: add(2) had"
@@ -158,7 +158,7 @@ class LabHistoryTest {
   }
 
   @Test
-  void answerThatContradictsAnotherIsNamedWithIt() throws IOException {
+  void contradictoryResultsAreReportedTogether() throws IOException {
     assertThat(findings(read(add(1, 10, 11, 10, 40), add(2, 1, 11, 20, 50))))
         .containsExactly(
             "add(1) returned 11 at 0.00005 s, but a correct service would return 1: c1 had got 11"
@@ -173,7 +173,7 @@ class LabHistoryTest {
   }
 
   @Test
-  void operationWithoutAnAnswerMayHaveTakenEffect() throws IOException {
+  void operationWithoutAResultMayHaveTakenEffect() throws IOException {
     String open = "{\"client\":1,\"op\":\"add\",\"arguments\":[5],\"invoked\":10}";
     assertThat(findings(read(open, add(1, 1, 6, 20, 30)))).isEmpty();
     assertThat(findings(read(open, add(1, 1, 1, 20, 30)))).isEmpty();
@@ -181,7 +181,7 @@ class LabHistoryTest {
   }
 
   @Test
-  void searchThatGivesUpIsUnknownAndNoPass() throws IOException {
+  void exhaustedSearchReportsUnknownInsteadOfPassing() throws IOException {
     List<String> lines = new ArrayList<>();
     for (int client = 0; client < 20; client++) {
       lines.add(
@@ -232,7 +232,7 @@ class LabHistoryTest {
   }
 
   @Test
-  void wrongLineIsNamedWithItsPlace() {
+  void invalidHistoryLineIsReportedWithItsPosition() {
     assertThatThrownBy(() -> read("{\"client\":1,\"op\":\"sub\",\"invoked\":10}"))
         .isInstanceOf(TraceFormatException.class)
         .hasMessageContaining("history.jsonl")

@@ -22,7 +22,7 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.Finding;
 
-/** A lesson in a lab of one's own sees records, and earns points for work that is done. */
+/** The tests of a custom lab see its messages as records, and give points only for working code. */
 class LabLessonsTest {
   private static final String LESSONS =
       """
@@ -142,7 +142,7 @@ class LabLessonsTest {
   }
 
   @Test
-  void expectationsWithTheSameQuestionAreOneMistake() {
+  void expectationsWithTheSameQuestionAreReportedAsOneProblem() {
     assertThat(BugKey.of(failure("Y06"))).isEqualTo(BugKey.of(failure("Y01")));
   }
 
@@ -157,7 +157,7 @@ class LabLessonsTest {
   }
 
   @Test
-  void lessonThatOnlyForbidsEarnsNothingUntilTheServiceWorks() {
+  void safetyOnlyTestEarnsNothingUntilTheServiceWorks() {
     assertThat(play("reference", "Y02").earned()).isEqualTo(4);
     assertThat(play("skeleton", "Y02").earned()).isZero();
     assertThat(text(play("skeleton", "Y02")))

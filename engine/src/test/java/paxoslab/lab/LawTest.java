@@ -71,7 +71,7 @@ class LawTest {
   }
 
   @Test
-  void valueThatChangesIsReportedWithTheMessageThatFixedIt() {
+  void changedValueIsReportedWithTheMessageThatFirstSetIt() {
     run.prepare(0, 1, 5);
     int first = run.last() - 1;
     run.prepare(0, 2, 7).prepare(2, 1, 6);
@@ -167,7 +167,7 @@ class LawTest {
   }
 
   @Test
-  void momentsGiveTheStepsOfAProofTheirWords() {
+  void proofStepsUseTheTextsOfTheirMoments() {
     run.prepare(0, 1, 5);
     int first = run.last() - 1;
     run.prepare(2, 1, 6);
@@ -185,7 +185,7 @@ class LawTest {
   }
 
   @Test
-  void aCauseGivesItsLineAndADeedWithoutWordsHasTheSentence() {
+  void causeSuppliesTheLineAndAnUndescribedViolationUsesTheSentence() {
     run.prepare(0, 1, 5);
     Law law =
         Law.of("silence", "Nobody answers.")
@@ -213,7 +213,7 @@ class LawTest {
 
   /** A log that is written again has only its latest entries. */
   @Test
-  void diskHasTheRecordsInWhatWasWrittenLast() {
+  void diskQueriesSeeOnlyTheLatestWrite() {
     record Log(List<Entry> entries) {}
     Entry old = new Entry(1, "old");
     Entry latest = new Entry(2, "new");
@@ -239,7 +239,7 @@ class LawTest {
   private record Entry(int term, String word) {}
 
   @Test
-  void emptyTextIsShownAsSuch() {
+  void emptyStringIsShownInQuotes() {
     run.prepare(0, 1, 5);
     Law text =
         Law.of("text", "It stays.")
@@ -249,14 +249,14 @@ class LawTest {
   }
 
   @Test
-  void answerToTheSameRequestAgainIsJudgedOnce() {
+  void repeatedReplyToADuplicateRequestIsCheckedOnce() {
     int rpc = run.sendPrepare(0, 1, 5);
     run.deliver(rpc).reply(rpc, promise(5)).prepare(2, 1, 6).deliver(rpc).reply(rpc, promise(5));
     assertThat(findings(rising())).isEmpty();
   }
 
   @Test
-  void numberLearnedWhileARequestWasHandledDoesNotBindItsAnswer() {
+  void mustNotFallIgnoresANumberLearnedAfterTheRequestArrived() {
     int slow = run.sendPrepare(0, 1, 5);
     run.deliver(slow).prepare(2, 1, 6).reply(slow, promise(5));
     assertThat(findings(rising())).isEmpty();
@@ -267,7 +267,7 @@ class LawTest {
   }
 
   @Test
-  void numberKnownBeforeARequestBindsItsAnswerWhateverCameSince() {
+  void mustNotFallEnforcesANumberKnownBeforeTheRequestArrived() {
     run.prepare(0, 1, 6);
     int slow = run.sendPrepare(0, 1, 5);
     run.deliver(slow).prepare(2, 1, 9).reply(slow, promise(5));
@@ -277,7 +277,7 @@ class LawTest {
   }
 
   @Test
-  void eachMomentHasItsNodes() {
+  void eachMomentNamesItsNodeAndTheOtherEnd() {
     List<String> seen = new ArrayList<>();
     run.prepare(0, 1, 5);
     findings(
@@ -291,7 +291,7 @@ class LawTest {
   }
 
   @Test
-  void majorityIsCountedByNodesNotByAnswers() {
+  void majorityCountsNodesAndNotReplies() {
     Acknowledged<String> yes = new Acknowledged<>();
     List<Long> counted = new ArrayList<>();
     run.prepare(0, 1, 5).prepare(0, 1, 4).prepare(0, 2, 3);
@@ -323,7 +323,7 @@ class LawTest {
   }
 
   @Test
-  void adviceIsAdvice() {
+  void violationOfAnAdvisoryLawIsOnlyAWarning() {
     run.prepare(0, 1, 5);
     Law polite =
         Law.of("polite", "Nobody asks.")
@@ -333,7 +333,7 @@ class LawTest {
   }
 
   @Test
-  void lawThatFailsIsNamedWithItsLine() {
+  void lawThatThrowsIsReportedWithItsLine() {
     run.prepare(0, 1, 5);
     Law wrong =
         Law.of("wrong", "It fails.")
@@ -352,13 +352,13 @@ class LawTest {
           once     | each lab has a rule with this id
           empty    | it checks nothing
           """)
-  void lawThatCanNotBeUsedIsRefused(String id, String reason) {
+  void invalidLawIsRejected(String id, String reason) {
     assertThatThrownBy(() -> check(() -> List.of(Law.of(id, "A sentence."))))
         .hasMessageContaining("labs/x: law \"%s\": %s".formatted(id, reason));
   }
 
   @Test
-  void lawsThatOutliveARunAreRefused() {
+  void lawsSharedBetweenRunsAreRejected() {
     List<Law> forever = List.of(onePromise());
     assertThatThrownBy(() -> check(() -> forever)).hasMessageContaining("make each law in it");
     check(() -> List.of(onePromise()));

@@ -36,7 +36,7 @@ class MalformedViewsTest {
           ViewServer.java | return new PingReply(view);                          | return new PingReply(null);                           | exception-escaped
           BankServer.java | this.name = servers.get(me);                         | this.name = null;                                     | exception-escaped
           """)
-  void solutionViolatesARule(
+  void malformedViewIsReportedAsTheSolutionsViolation(
       String file, String code, String replacement, String rule, @TempDir Path folder)
       throws IOException {
     Path fault =

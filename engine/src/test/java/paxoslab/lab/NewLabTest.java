@@ -57,7 +57,7 @@ class NewLabTest {
   }
 
   @Test
-  void newLabPassesAtOnce() throws IOException {
+  void newLabPassesItsTestsUnchanged() throws IOException {
     InstalledLab lab = lab();
     assertThat(lab.title()).isEqualTo("Lock");
     Solution staff = SolutionCompiler.compile(lab.sources("reference", root));
@@ -94,7 +94,7 @@ class NewLabTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Lock", "my-lab", "paxoslab", "class", "java", "", "../lock", "lock/two"})
-  void nameThatIsNoPackageIsRefused(String name) {
+  void invalidPackageNameIsRejected(String name) {
     assertThatThrownBy(() -> NewLab.write(name, root, root))
         .isInstanceOf(SolutionException.class)
         .hasMessageContaining("small letters and digits");
@@ -158,7 +158,7 @@ class NewLabTest {
   }
 
   @Test
-  void labThatIsThereStays() throws IOException {
+  void existingLabIsNotOverwritten() throws IOException {
     InstalledLab lab = lab();
     Files.writeString(lab.folder().resolve("handout.md"), "# Mine\n");
     assertThatThrownBy(() -> NewLab.write("lock", root, root))
@@ -167,7 +167,7 @@ class NewLabTest {
   }
 
   @Test
-  void lessonsOfTwoNewLabsHaveDifferentIds() throws IOException {
+  void twoNewLabsGetDifferentTestIds() throws IOException {
     InstalledLab lock = lab();
     NewLab.write("queue", root, root);
     assertThat(LessonMethod.of(lock)).extracting(LessonMethod::id).contains("H01");
@@ -182,7 +182,7 @@ class NewLabTest {
 
   @ParameterizedTest
   @CsvSource({"'java.util.List<java.util.Map<?, ?>>', Map", "java.math.BigInteger, BigInteger"})
-  void partOfAMessageThatCannotBeSentIsNamedAtOnce(String type, String named) throws IOException {
+  void unsendableMessageFieldIsReportedOnLoading(String type, String named) throws IOException {
     NewLab.write("lock", root, root);
     Path reply = root.resolve("labs/lock/api/SwapReply.java");
     String source = Files.readString(reply);
@@ -203,8 +203,8 @@ class NewLabTest {
           columns; 'held {before} by {free}'; write "head {part}", "head {part} in {term}", "log {entries} after {number}" or "log {value} at {slot} in {ballot}"
           columns; 'holds {key}';           it has no {key}, but {before}, {free}
           """)
-  void sentenceThatIsNotUnderstoodIsNamedWithWhatIsAllowed(
-      String method, String sentence, String reason) throws IOException {
+  void invalidTemplateIsReportedWithTheAllowedForms(String method, String sentence, String reason)
+      throws IOException {
     NewLab.write("lock", root, root);
     Path reply = root.resolve("labs/lock/api/SwapReply.java");
     Files.writeString(
@@ -243,7 +243,8 @@ class NewLabTest {
           static int number = Integer.parseInt("one");          | can't be made: java.lang.NumberFormatException
           LockLab(int number) {}                                | needs a constructor without parameters
           """)
-  void labThatCannotBeMadeIsNamedWithTheCause(String code, String reason) throws IOException {
+  void labThatCannotBeInstantiatedIsReportedWithTheCause(String code, String reason)
+      throws IOException {
     NewLab.write("lock", root, root);
     Path file = root.resolve("labs/lock/LockLab.java");
     String head = "public final class LockLab implements Lab {";
@@ -266,7 +267,7 @@ class NewLabTest {
     assertThat(NewLab.write("line", root, root)).isNotEmpty();
     assertThatThrownBy(() -> LabLoader.load(lock.folder(), root))
         .hasMessage(notes + " is not UTF-8; save it as UTF-8");
-    // Lessons of one's own always could have such comments.
+    // A user's own tests have always been allowed such comments.
     assertThat(HarnessCompiler.compile("lessons/src", lock.folder(), List.of(notes)))
         .containsOnlyKeys("Notes");
   }
@@ -283,14 +284,14 @@ class NewLabTest {
   }
 
   @Test
-  void missingLabIsNamedWithThoseThatAreThere() throws IOException {
+  void errorForAMissingLabListsTheExistingOnes() throws IOException {
     lab();
     assertThatThrownBy(() -> Labs.find("look", root))
         .hasMessage("no lab look in the folder labs; the labs there: lock");
   }
 
   @Test
-  void modelWithoutAnOperationIsRefused() throws IOException {
+  void modelThatLacksAnOperationIsRejected() throws IOException {
     NewLab.write("lock", root, root);
     Path file = root.resolve("labs/lock/LockLab.java");
     Files.writeString(file, Files.readString(file).replace("After swap(", "After change("));
@@ -301,7 +302,7 @@ class NewLabTest {
   }
 
   @Test
-  void clientThatNumbersEachTryAnewIsAskedAboutThat() throws IOException {
+  void reportAsksAboutIdsIfAClientRenumbersItsRetries() throws IOException {
     InstalledLab lab = lab();
     Path client = root.resolve("labs/lock/reference/LockClient.java");
     String source = Files.readString(client);
@@ -355,7 +356,7 @@ class NewLabTest {
   }
 
   @Test
-  void studentsOwnMessageIsRefusedWithItsLine() throws IOException {
+  void studentDeclaredMessageIsRejectedWithItsLine() throws IOException {
     Sources staff = lab().sources("reference", root);
     String own =
         """
@@ -384,7 +385,7 @@ class NewLabTest {
   }
 
   @Test
-  void solutionOfAnotherLabPlaysNothing() throws IOException {
+  void solutionOfAnotherLabFailsAsNotImplemented() throws IOException {
     InstalledLab lab = lab();
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(GoodPeer.solution(), pool).run(LessonMethod.of(lab).get(0), 1);

@@ -53,7 +53,7 @@ class OnAnyLogTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "paxos"})
-  void queueWorksOn(String log) throws IOException {
+  void queuePassesOnEachBase(String log) throws IOException {
     copy("engine/src/test/services/queue");
     copy("labs/raft");
     Path declaration = root.resolve("labs/queue/QueueLab.java");
@@ -75,7 +75,7 @@ class OnAnyLogTest {
     }
   }
 
-  /** The first failure of the store's lessons with these ids; null if they pass. */
+  /** The first failure of the store's tests with these ids; null if they pass. */
   private static @Nullable Finding failure(Solution store, Solution raft, String ids) {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(store.onPeersOf(raft), pool);
@@ -97,7 +97,7 @@ class OnAnyLogTest {
     "snapshots, snapshot-is-one-entry-behind, J02, snapshot-state",
     "snapshots, server-begins-without-its-snapshot, J08, snapshot-state"
   })
-  void mistakeInRaftIsNamedThereAndNotInTheService(
+  void raftBugIsBlamedOnRaftAndNotOnTheService(
       String name, String fault, String lesson, String rule) {
     InstalledLab raft = Labs.find(name, PROJECT);
     Solution wrong =
@@ -146,7 +146,7 @@ class OnAnyLogTest {
   }
 
   @Test
-  void exceptionInRaftHasItsLineThere() {
+  void exceptionInRaftIsReportedAtRaftsLine() {
     Sources raft = Labs.find("raft", PROJECT).referenceAsStudents(PROJECT);
     Map<String, String> files = new TreeMap<>(raft.files());
     files.compute(
@@ -162,7 +162,7 @@ class OnAnyLogTest {
   @Tag("ci")
   @ParameterizedTest
   @ValueSource(strings = {"raft/tasks", "snapshots/tasks", "snapshots/callbacks"})
-  void storeRunsUnchangedOn(String style) {
+  void storeRunsUnchangedOnEachKindOfRaft(String style) {
     String ids = "J01 J02 J03 J04 J05 J06 J07 J08 J09 J10";
     assertThat(failure(SolutionCompiler.compile(store()), raft(style), ids)).isNull();
   }

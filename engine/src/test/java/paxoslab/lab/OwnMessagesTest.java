@@ -126,7 +126,7 @@ class OwnMessagesTest {
           public Pong on(Ping p) { return null; } | new Ping(1) | StoreServer.java:6 | returned null
           public Pong on(Ping p) { return new Pong(); } | new Ping(new TreeMap<>()) | StoreClient.java:11 | TreeMap can't cross
           """)
-  void mistakeThatOnlyARunShowsHasItsLine(
+  void messageErrorAtRunTimeIsReportedWithItsLine(
       String handlers, String request, String line, String says) {
     Solution solution =
         compile("record Ping(Object part) implements Request<Pong> {}", handlers, request);

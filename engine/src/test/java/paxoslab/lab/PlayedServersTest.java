@@ -24,7 +24,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
 
-/** One server runs the student's code, and the lesson plays the other. */
+/** One server runs the student's code, and the test scripts the other. */
 @Tag("slow")
 class PlayedServersTest {
   private static final String LESSONS =
@@ -107,23 +107,23 @@ class PlayedServersTest {
   }
 
   @Test
-  void clientHearsTheLessonAndTheModelJudgesThat() {
+  void scriptedReplyReachesTheClientAndIsCheckedAgainstTheModel() {
     assertThat(failure("Y01")).startsWith("swap(\"a\") returned \"said to a\" at 0.002 s, but");
   }
 
   @Test
-  void lessonHearsWhatTheStudentsServerAnswers() {
+  void scriptedServerReceivesTheReplyOfTheStudentsServer() {
     assertThat(failure("Y02")).isEqualTo("SwapReply[before=]SwapReply[before=a]");
   }
 
   @Test
-  void lessonMustPlayAServerBeforeItSpeaks() {
+  void sendingFromAServerThatIsNotScriptedFails() {
     assertThat(failure("Y03"))
         .contains("s1 runs the student's code; call play(1, …) before scripting it");
   }
 
   @Test
-  void runSaysWhoWasPlayedAndIsTheSameInAReplayAndInAProcessOfItsOwn() {
+  void traceNamesScriptedServersAndIsTheSameInAReplayAndAChildProcess() {
     LessonRunner runner = new LessonRunner(solution, pool);
     SeedRun run = runner.run(lesson("Y04"), 3);
     assertThat(run.failure()).isEmpty();

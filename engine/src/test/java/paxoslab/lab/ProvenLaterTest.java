@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.trace.Finding;
 
-/** A later event may prove a mistake: reports still name the moment at which it was made. */
+/** A later event may prove a bug, but reports still name the moment at which the bug occurred. */
 class ProvenLaterTest {
   @ParameterizedTest
   @CsvSource(
@@ -18,7 +18,8 @@ class ProvenLaterTest {
         "raft | old-message-cuts-the-log | T13 | 5 | s0 acts as if it lacked \"b4\" after an old message arrived:"
             + " s2",
       })
-  void theDeedIsNamedWithItsLine(String name, String fault, String id, long seed, String words) {
+  void earlierFaultyActionIsReportedWithItsLine(
+      String name, String fault, String id, long seed, String words) {
     Finding finding = failure(name, fault, id, seed);
 
     assertThat(finding.text()).startsWith(words);
@@ -27,7 +28,7 @@ class ProvenLaterTest {
   }
 
   @Test
-  void anExceptionIsToldWithTheIndexThatWasWrong() {
+  void indexExceptionIsReportedWithTheWrongIndex() {
     Finding finding = failure("raft", "next-index-underflows", "T12", 5);
 
     assertThat(finding.rule()).isEqualTo("next-index");

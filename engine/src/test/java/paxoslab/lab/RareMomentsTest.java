@@ -40,8 +40,8 @@ class RareMomentsTest {
     "failed-takeovers, multipaxos, reference, deposed-leader-rolls-back, H21",
     "held-reply, shards, reference, old-delete-hits-later-move, W19",
   })
-  void momentExposesBug(String kind, String name, String style, String bug, String id)
-      throws IOException {
+  void eachRareScenarioExposesASeededBug(
+      String kind, String name, String style, String bug, String id) throws IOException {
     InstalledLab lab = Labs.find(name, ROOT);
     LessonMethod test = FaultyRun.lesson(lab, id);
     try (CarrierPool pool = new CarrierPool()) {

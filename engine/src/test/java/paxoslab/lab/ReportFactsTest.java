@@ -71,7 +71,7 @@ class ReportFactsTest {
   }
 
   @Test
-  void rejectionOfPrevLogIndexZeroDeniesNoEntry() throws IOException {
+  void rejectionOfPrevLogIndexZeroIsNotReportedAsAMissingEntry() throws IOException {
     String check = "ok = hasEntry(args.prevLogIndex(), args.prevLogTerm());";
     SeedRun run =
         mutated("raft", "RaftServer.java", check, "ok = env.random().nextBoolean();", "T02");
@@ -117,7 +117,7 @@ class ReportFactsTest {
 
   @Tag("ci")
   @Test
-  void serverThatNeverStandsIsNotGivenTheLineOfAHandler() throws IOException {
+  void serverThatNeverStartsAnElectionIsNotBlamedAtAHandlersLine() throws IOException {
     for (String test : List.of("T10", "T19")) {
       SeedRun run =
           mutated("raft", "RaftServer.java", "startElection();", "resetElectionTimer();", test);
@@ -130,7 +130,7 @@ class ReportFactsTest {
 
   @Tag("ci")
   @Test
-  void entryIsNotNamedByAWordThatAnotherEntryHasToo() throws IOException {
+  void entryIsNotIdentifiedByACommandThatAnotherEntryShares() throws IOException {
     SeedRun run = mutated("snapshots", "RaftServer.java", "log.deleteFrom(index);", "{}", "U02");
     Finding failure = run.failure().orElseThrow();
 
@@ -153,7 +153,7 @@ class ReportFactsTest {
 
   @Tag("ci")
   @Test
-  void voteThatACrashUndidIsToldInOrderAndWithItsWrite() throws IOException {
+  void voteLostInACrashIsReportedInOrderWithItsWrite() throws IOException {
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", "writes++;", "{}", "T21", 5);
     Finding failure = run.failure().orElseThrow();
     int vote = failure.blamed().orElseThrow().event();
@@ -178,7 +178,7 @@ class ReportFactsTest {
 
   @Tag("ci")
   @Test
-  void heartbeatToItselfMakesNoLeader() throws IOException {
+  void heartbeatToItselfIsNoEvidenceOfLeadership() throws IOException {
     String beat = "followers.forEach(this::sendHeartbeat);";
     SeedRun run = mutated("multipaxos", "Leader.java", beat, "sendHeartbeat(me);", "H04");
 
@@ -450,7 +450,7 @@ class ReportFactsTest {
   }
 
   @Test
-  void serverThatIsScriptedLateIsSaidToBeSoFromThen() throws IOException {
+  void serverScriptedMidRunIsReportedAsScriptedOnlyFromThen() throws IOException {
     String newer = "args.view() > stateView || args.version() > version";
     SeedRun run = mutated("backup", "BankServer.java", newer, "true", "V11");
     TraceEvent.Note begins =
@@ -517,14 +517,14 @@ class ReportFactsTest {
   }
 
   @Test
-  void resultThatWasWrongBeforeAnyRetryIsNoRepeat() throws IOException {
+  void wrongResultBeforeAnyRetryIsNotBlamedOnRepeatedExecution() throws IOException {
     SeedRun run = mutated("counter", "CounterServer.java", "int sum;", "int sum = 1;", "Z06");
 
     assertThat(run.failure().orElseThrow().rule()).isEqualTo("linearizable");
   }
 
   @Test
-  void missingBackupIsNotLaidOnTheViewServiceIfThePrimaryIsNeverReady() throws IOException {
+  void missingBackupIsNotBlamedOnTheViewServiceIfThePrimaryIsNeverReady() throws IOException {
     SeedRun run = mutated("backup", "BankServer.java", "env.spawn(this::prepare);", "{}", "V03");
 
     assertThat(run.failure().orElseThrow().text()).contains("ready").doesNotContain("idle");

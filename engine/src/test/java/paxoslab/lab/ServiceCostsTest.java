@@ -178,7 +178,7 @@ class ServiceCostsTest {
   }
 
   @Test
-  void gradingInAChildProcessFindsTheSame() {
+  void childProcessReportsTheSameViolations() {
     try (ChildHosts hosts = new ChildHosts(wasteful, Jail.best(), ChildLimits.DEFAULT)) {
       GradedHosts graded =
           new GradedHosts(

@@ -115,13 +115,13 @@ class ShardLawsTest {
   }
 
   @Test
-  void aServerMayFinishWhatItsLogHasBeforeTheConfiguration() throws IOException {
+  void serverMayFinishOperationsLoggedBeforeTheNewConfiguration() throws IOException {
     assertThat(report(APPEND, CONFIG)).doesNotContain("follows").contains("g1a had acknowledged");
     assertThat(report(APPEND)).doesNotContain("follows");
   }
 
   @Test
-  void aGroupMayServeAShardThatCameBackBeforeItHasRepliedToTheGiver() throws IOException {
+  void groupMayServeAReturnedShardBeforeAcknowledgingIt() throws IOException {
     List<String> gone = new ArrayList<>();
     call(gone, 3, 6, give(1, 1, ""), TAKEN);
     List<String> back = new ArrayList<>(gone);

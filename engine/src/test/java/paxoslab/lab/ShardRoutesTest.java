@@ -25,10 +25,9 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.Sources;
 
 /**
- * Solutions of the sharded store that go another way than the staff's, and are as right. Their
- * servers use a Paxos themselves, as the lab has always allowed. Each is written as changes to one
- * of them, in the form of a known mistake; its rule is not used. CI runs every third lesson with
- * one of them.
+ * Correct solutions of the sharded store whose design differs from the reference. Their servers use
+ * a Paxos themselves, as the lab has always allowed. Each is written as changes to one of them, in
+ * the format of a seeded bug; its rule is not used. CI runs every third test with one of them.
  */
 @Tag("ci")
 class ShardRoutesTest {
@@ -42,7 +41,7 @@ class ShardRoutesTest {
     }
   }
 
-  /** The solution that the routes change, on the staff's peers. */
+  /** The solution that the variants edit, on the reference Paxos. */
   private static Sources onPaxos(InstalledLab lab) throws IOException {
     Sources staff = lab.referenceAsStudents(ROOT);
     Map<String, String> files = new TreeMap<>(staff.files()); // the client is the same
@@ -56,7 +55,7 @@ class ShardRoutesTest {
 
   @ParameterizedTest
   @MethodSource("routes")
-  void noLessonAccusesAnotherRoute(Path route) throws IOException {
+  void alternativeCorrectDesignsPassTheTests(Path route) throws IOException {
     InstalledLab lab = Labs.find("shards", ROOT);
     FaultTrial changes = new FaultTrial(onPaxos(lab), List.of());
     Solution other = changes.broken(FaultFile.read(route));

@@ -57,7 +57,7 @@ class StallCreditTest {
   }
 
   @Test
-  void otherTestsEarnNothingEitherWay() throws NoSuchMethodException {
+  void withoutPartialCreditAnExplainedExpectationEarnsNothing() throws NoSuchMethodException {
     assertThat(earned(false)).isZero();
     assertThat(earned(false, idle)).isZero();
   }

@@ -54,13 +54,13 @@ class SwarmTest {
   }
 
   @Test
-  void seedsTakeTurnsWithTheSizes() {
+  void consecutiveSeedsCycleThroughTheClusterSizes() {
     assertThat(LongStream.rangeClosed(-1, 4).mapToObj(seed -> SWARM.under(seed).peers()))
         .containsExactly(4, 5, 3, 4, 5, 3);
   }
 
   @Test
-  void halfOfAnEvenClusterCommitsAndTheTestStopsAtThatSeed() {
+  void commitByHalfOfAnEvenClusterFailsAndSkipsLaterSeeds() {
     LessonRunner runner = committing("sorted.get(servers.size() / 2)");
 
     LessonResult result = runner.run(SWARM, new RunOptions(20, null, false));

@@ -29,7 +29,7 @@ import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
-/** Twin state machines find bugs in save and restore, and accuse no correct store. */
+/** Twin state machines find bugs in save and restore, and fail no correct store. */
 @Tag("slow")
 class TwinsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
@@ -171,7 +171,7 @@ class TwinsTest {
   }
 
   @Test
-  void sparesLeaveNoTraceAndListsMayBeInAnyOrder() {
+  void checkLeavesTheTraceUnchangedAndIgnoresListOrder() {
     Solution correct =
         store(
             BUSY_CONSTRUCTOR,
@@ -202,7 +202,7 @@ class TwinsTest {
   }
 
   @Test
-  void gradingInAChildProcessFindsTheSame() {
+  void childProcessReportsTheSameViolations() {
     try (ChildHosts hosts = new ChildHosts(omitsTable, Jail.best(), ChildLimits.DEFAULT)) {
       GradedHosts graded =
           new GradedHosts(
