@@ -13,16 +13,17 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
- * Holds once enough peers have accepted a value in an instance; reads each event once.
+ * A wait condition that holds once enough peers have accepted a value in a Paxos instance. It
+ * counts the successful accept replies in the run's events.
  *
- * <p>A proposer may call its own acceptor as a method, which no event shows. A decision proves that
- * a majority has accepted. Without one, the vote of a proposer that sent its accepts only to others
- * is assumed once all those calls have ended, because it may vote last.
+ * <p>A proposer may call its own acceptor as a method, and no event shows that vote. So a proposer
+ * that sent its accepts only to other peers is assumed to have voted, but only once all those calls
+ * have ended, because it may vote last. Also, a decision proves that a majority has accepted.
  */
 final class AcceptedAt implements WaitCondition {
   private final List<TraceEvent> events;
   private final int seq;
-  private final int peers;
+  private final int requiredVotes;
   private final int majority;
   private final RunIndex index;
   private final BitSet accepted = new BitSet();
@@ -33,25 +34,27 @@ final class AcceptedAt implements WaitCondition {
   private final Map<Integer, Integer> inFlight = new HashMap<>();
 
   private boolean decided;
-  private int read;
 
-  AcceptedAt(List<TraceEvent> events, int seq, int peers, int majority) {
+  /** The index of the first event that has not been observed yet. */
+  private int nextEvent;
+
+  AcceptedAt(List<TraceEvent> events, int seq, int requiredVotes, int majority) {
     this.events = events;
     this.index = new RunIndex(events);
     this.seq = seq;
-    this.peers = peers;
+    this.requiredVotes = requiredVotes;
     this.majority = majority;
   }
 
   @Override
   public boolean getAsBoolean() {
-    for (; read < events.size(); read++) {
-      see(events.get(read));
+    for (; nextEvent < events.size(); nextEvent++) {
+      observe(events.get(nextEvent));
     }
-    return votes() >= peers;
+    return votes() >= requiredVotes;
   }
 
-  private void see(TraceEvent event) {
+  private void observe(TraceEvent event) {
     if (event instanceof TraceEvent.Send send
         && send.msg() instanceof AcceptArgs args
         && args.seq() == seq) {
@@ -64,8 +67,8 @@ final class AcceptedAt implements WaitCondition {
     } else if (event instanceof TraceEvent.Result status && status.fate() == Fate.CHOSEN) {
       decided |= status.seq() == seq;
     } else if (event instanceof TraceEvent.Reply reply
-        && reply.msg() instanceof AcceptReply answer
-        && answer.ok()
+        && reply.msg() instanceof AcceptReply acceptReply
+        && acceptReply.ok()
         && index.request(reply).filter(send -> Messages.seq(send.msg()) == seq).isPresent()) {
       accepted.set(reply.from());
     }
@@ -82,6 +85,6 @@ final class AcceptedAt implements WaitCondition {
   @Override
   public String missing() {
     return "only %d of the %d peers needed have accepted a value for instance %d"
-        .formatted(votes(), peers, seq);
+        .formatted(votes(), requiredVotes, seq);
   }
 }

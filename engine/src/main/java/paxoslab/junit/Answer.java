@@ -10,7 +10,7 @@ import paxoslab.wire.Value;
 public final class Answer<R> {
   private final Decoder decoder;
   private final IntConsumer onRead;
-  private int completedAt;
+  private int completionEventId;
   private boolean complete;
   private @Nullable Object value;
 
@@ -20,10 +20,10 @@ public final class Answer<R> {
     this.onRead = onRead;
   }
 
-  void completed(@Nullable Value answer, int event) {
-    completedAt = event;
+  void completed(@Nullable Value result, int eventId) {
+    completionEventId = eventId;
     complete = true;
-    value = answer == null ? null : decoder.toObject(answer);
+    value = result == null ? null : decoder.toObject(result);
   }
 
   public boolean isComplete() {
@@ -40,7 +40,7 @@ public final class Answer<R> {
     if (!complete) {
       throw new NoSuchElementException("the operation isn't complete");
     }
-    onRead.accept(completedAt);
+    onRead.accept(completionEventId);
     return (R) value;
   }
 }

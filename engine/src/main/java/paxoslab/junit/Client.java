@@ -16,12 +16,12 @@ public final class Client extends ServiceClient<KvClient> {
 
   /** Queues a put, which replaces the value of a key. */
   public void put(String key, String value) {
-    add(Invoke.of(0, Op.PUT, key, value), answer -> {});
+    add(Invoke.of(0, Op.PUT, key, value), result -> {});
   }
 
   /** Queues an append to the value of a key. */
   public void append(String key, String value) {
-    add(Invoke.of(0, Op.APPEND, key, value), answer -> {});
+    add(Invoke.of(0, Op.APPEND, key, value), result -> {});
   }
 
   /** Queues a get, and returns a handle to its result. */
@@ -32,19 +32,19 @@ public final class Client extends ServiceClient<KvClient> {
   }
 
   /**
-   * A store's operation always has a key, but {@link Invoke} leaves an empty one among the other
-   * arguments.
+   * Queues an operation, after removing an empty key from its arguments. Every operation of the
+   * store has a key, but {@link Invoke} treats an empty key as an ordinary argument.
    */
   @Override
-  void add(Invoke what, Consumer<@Nullable Value> listener) {
-    List<Value> others = what.others();
-    int values = what.op().equals(Op.GET.word()) ? 0 : 1;
+  void add(Invoke operation, Consumer<@Nullable Value> listener) {
+    List<Value> others = operation.others();
+    int valueCount = operation.op().equals(Op.GET.word()) ? 0 : 1;
     super.add(
         new Invoke(
             0,
-            what.op(),
-            what.key(),
-            others.subList(Math.max(0, others.size() - values), others.size())),
+            operation.op(),
+            operation.key(),
+            others.subList(Math.max(0, others.size() - valueCount), others.size())),
         listener);
   }
 }

@@ -4,21 +4,21 @@ import java.lang.reflect.Method;
 import java.util.List;
 import paxoslab.solution.LabKit;
 
-/** The workload of a lab's randomized test: idle clients start random operations. */
+/** The workload of a {@link Storm} on a service: idle clients start random operations. */
 final class ClientWorkload implements StormWorkload {
   private final Service<?> service;
-  private final List<Integer> students;
+  private final List<Integer> studentServers;
   private final List<Method> operations;
   private final LabKit kit;
-  private final OpenOperations open;
+  private final OpenOperations allIdle;
 
-  ClientWorkload(Service<?> service, List<Integer> students) {
-    SearchSpace explored = service.explored;
+  ClientWorkload(Service<?> service, List<Integer> studentServers) {
+    SearchSpace searchSpace = service.explored;
     this.service = service;
-    this.students = students;
+    this.studentServers = studentServers;
     this.operations = service.operations();
-    this.kit = explored == null ? LabKit.PAXOS : explored.lab().kit();
-    this.open = new OpenOperations(service.clients);
+    this.kit = searchSpace == null ? LabKit.PAXOS : searchSpace.lab().kit();
+    this.allIdle = new OpenOperations(service.clients);
   }
 
   @Override
@@ -32,7 +32,7 @@ final class ClientWorkload implements StormWorkload {
 
   @Override
   public boolean isMet() {
-    return open.getAsBoolean();
+    return allIdle.getAsBoolean();
   }
 
   @Override
@@ -44,7 +44,7 @@ final class ClientWorkload implements StormWorkload {
   public boolean isRival(int server) {
     int servers = service.servers();
     return kit.isPaxos()
-        || students.stream()
+        || studentServers.stream()
             .anyMatch(student -> kit.role(student, servers).equals(kit.role(server, servers)));
   }
 }

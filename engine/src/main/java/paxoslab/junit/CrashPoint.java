@@ -15,23 +15,34 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
 /**
- * One point in a server's sequence of disk writes. {@link #each} repeats a short scenario, and each
- * round's crash keeps one more write, so the server restarts from every state of its disk.
+ * A point in a server's sequence of disk writes at which a test crashes the server. {@link #each}
+ * repeats a short scenario in rounds. The crash keeps none of the scenario's writes in the first
+ * round, one in the second, and so on. The server thus restarts from every intermediate state of
+ * its disk.
  *
- * <p>Of the moments that leave the same disk, the crash takes a late one: during the sync of the
- * first lost write. By then the server has sent everything that doesn't wait for that sync.
+ * <p>The crash happens as late as possible, during the sync of the first write that is lost. By
+ * then the server has sent every message that doesn't wait for that sync.
  */
 public final class CrashPoint {
   /** Ends the rounds for a server that never stops writing. */
-  private static final int MOST_ROUNDS = 40;
+  private static final int MAX_ROUNDS = 40;
+
+  private enum Victim {
+    LEADER,
+    FOLLOWER
+  }
 
   private final LessonNetwork network;
-  private final int kept;
+
+  /** How many of the round's writes survive the crash. */
+  private final int keptWrites;
+
+  /** Whether the server wrote more than that, so that another round is needed. */
   private boolean lostWrites;
 
-  private CrashPoint(LessonNetwork network, int kept) {
+  private CrashPoint(LessonNetwork network, int keptWrites) {
     this.network = network;
-    this.kept = kept;
+    this.keptWrites = keptWrites;
   }
 
   /**
@@ -41,8 +52,8 @@ public final class CrashPoint {
    *     {@link #crashDuring} once, and then makes the server show what it remembers
    */
   public static void each(LessonNetwork network, Consumer<CrashPoint> round) {
-    for (int kept = 0; kept < MOST_ROUNDS; kept++) {
-      CrashPoint point = new CrashPoint(network, kept);
+    for (int keptWrites = 0; keptWrites < MAX_ROUNDS; keptWrites++) {
+      CrashPoint point = new CrashPoint(network, keptWrites);
       round.accept(point);
       if (!point.lostWrites) {
         return;
@@ -64,17 +75,17 @@ public final class CrashPoint {
   private void crashDuring(int server, Duration atMost, Runnable start, BooleanSupplier done) {
     World world = network.world;
     network.player.catchUp();
-    long writes = world.writes(server) + kept;
-    long began = world.now();
+    long writeLimit = world.writes(server) + keptWrites;
+    long startTime = world.now();
     start.run();
-    if (world.now() != began) {
+    if (world.now() != startTime) {
       throw new IllegalArgumentException(
           "the action of crashDuring let time pass; only start the work there, without run or await");
     }
     network.player.step(
         "crash/" + server,
-        () -> world.crashAtWrite(server, writes, done, MICROSECONDS.convert(atMost)));
-    lostWrites = world.writes(server) > writes;
+        () -> world.crashAtWrite(server, writeLimit, done, MICROSECONDS.convert(atMost)));
+    lostWrites = world.writes(server) > writeLimit;
     network.player.step("restart/" + server, () -> world.restart(server));
   }
 
@@ -84,30 +95,30 @@ public final class CrashPoint {
    * the crash it replaces the survivor, so only the crashed server's disk has the latest
    * operations.
    *
-   * @param numbered starts operation 1, 2 and so on. Its result must depend on the earlier ones, as
-   *     that of an append does
+   * @param numberedOperation starts operation 1, 2 and so on. Its result must depend on the earlier
+   *     ones, as that of an append does
    * @throws IllegalArgumentException unless the service has three servers
    */
-  public static void eachOfOperation(Service<?> service, IntConsumer numbered) {
+  public static void eachOfOperation(Service<?> service, IntConsumer numberedOperation) {
     if (service.servers() != 3) {
       throw new IllegalArgumentException(
           "eachOfOperation needs 3 servers, not %d; change @Servers".formatted(service.servers()));
     }
     Iterator<Integer> numbers = IntStream.iterate(1, number -> number + 1).iterator();
-    Runnable operation = () -> numbered.accept(numbers.next());
-    for (boolean atLeader : List.of(true, false)) {
-      each(service, point -> point.interrupt(service, operation, atLeader));
+    Runnable operation = () -> numberedOperation.accept(numbers.next());
+    for (Victim victim : Victim.values()) {
+      each(service, point -> point.crashDuringOperation(service, operation, victim));
     }
     operation.run();
     service.await();
   }
 
-  private void interrupt(Service<?> service, Runnable operation, boolean atLeader) {
+  private void crashDuringOperation(Service<?> service, Runnable operation, Victim role) {
     int leader = busiestDuring(service, operation);
     int follower = (leader + 1) % 3;
     int absent = (leader + 2) % 3;
-    int victim = atLeader ? leader : follower;
-    int survivor = atLeader ? follower : leader;
+    int victim = role == Victim.LEADER ? leader : follower;
+    int survivor = role == Victim.LEADER ? follower : leader;
     service.crash(absent);
     crashDuring(victim, Duration.ofSeconds(2), operation, new OpenOperations(service.clients));
     service.crash(survivor);
@@ -115,17 +126,18 @@ public final class CrashPoint {
     operation.run();
     service.await();
     service.restart(survivor);
-    service.run(
-        Duration.ofMillis(200)); // Its catching up must not count as the next round's writes.
+    // Let the survivor catch up now, so that its writes don't count in the next round.
+    service.run(Duration.ofMillis(200));
   }
 
+  /** Runs an operation, and returns the server that sent the most requests meanwhile. */
   private static int busiestDuring(Service<?> service, Runnable operation) {
-    int first = service.supervisor.events().size();
+    int firstEvent = service.supervisor.events().size();
     operation.run();
     service.await();
     List<TraceEvent> events = service.supervisor.events();
     int[] requests = new int[service.world.nodes()];
-    RunIndex.all(events.subList(first, events.size()), TraceEvent.Send.class)
+    RunIndex.all(events.subList(firstEvent, events.size()), TraceEvent.Send.class)
         .forEach(send -> requests[send.from()]++);
     return IntStream.range(0, service.servers())
         .boxed()

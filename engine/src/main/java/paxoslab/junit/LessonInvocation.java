@@ -27,14 +27,14 @@ public final class LessonInvocation {
     this.cluster = new Cluster(world, supervisor, player);
   }
 
-  /** The swarm test that every lab has, with or without crashes of servers. */
+  /** Returns the swarm test of {@code ./lab explore}, with or without server crashes. */
   public static Method swarm(boolean crashes) {
-    return scenario(crashes ? "swarmWithCrashes" : "swarm");
+    return scenarioMethod(crashes ? "swarmWithCrashes" : "swarm");
   }
 
-  /** The test that replays traces with random operations but no swarm. */
+  /** Returns an older test of {@code ./lab explore}, which is kept to replay its traces. */
   public static Method randomOperations(boolean crashes) {
-    return scenario(crashes ? "playWithCrashes" : "play");
+    return scenarioMethod(crashes ? "playWithCrashes" : "play");
   }
 
   /** Applies a step of a live run to the world, and ends the run if a rule is violated. */
@@ -47,7 +47,7 @@ public final class LessonInvocation {
     network.supervisor.interrupt();
   }
 
-  private static Method scenario(String name) {
+  private static Method scenarioMethod(String name) {
     try {
       return RandomOperations.class.getDeclaredMethod(name, Service.class);
     } catch (NoSuchMethodException e) {
@@ -62,7 +62,7 @@ public final class LessonInvocation {
    */
   public void invoke(Method test, @Nullable InstalledLab lab, Solution solution) {
     try {
-      call(test, argument(lab, solution));
+      call(test, createArgument(lab, solution));
     } finally {
       cluster.catchUp(); // A peer's violation takes precedence over what the test threw.
     }
@@ -73,7 +73,7 @@ public final class LessonInvocation {
     return service != null && service.hasWorked();
   }
 
-  private Object argument(@Nullable InstalledLab lab, Solution solution) {
+  private Object createArgument(@Nullable InstalledLab lab, Solution solution) {
     if (lab != null) {
       cluster.world.decodeBy(new Decoder(lab.client().getClassLoader()));
       service =
@@ -91,10 +91,10 @@ public final class LessonInvocation {
       test.setAccessible(true);
       test.invoke(constructor.newInstance(), argument);
     } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof RuntimeException r) {
-        throw r;
-      } else if (e.getCause() instanceof Error r) {
-        throw r;
+      if (e.getCause() instanceof RuntimeException exception) {
+        throw exception;
+      } else if (e.getCause() instanceof Error error) {
+        throw error;
       }
       throw new UndeclaredThrowableException(e.getCause());
     } catch (ReflectiveOperationException e) {

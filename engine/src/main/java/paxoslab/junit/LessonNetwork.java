@@ -17,16 +17,27 @@ import paxoslab.sim.World;
 import paxoslab.trace.Header;
 
 /**
- * Controls the network and the virtual time of a test, in any lab. Steps take no virtual time; only
- * {@link #run} and the await methods let time pass.
+ * Controls the network and the virtual time of a test, in any lab. A test calls these methods on
+ * its {@link Cluster} or {@link Service}.
+ *
+ * <p>Each action of a test, such as a partition, is a <em>step</em>. Steps take no virtual time;
+ * only {@link #run}, {@link #runUpTo} and the await methods let time pass. Steps go through the
+ * {@link ScriptPlayer}, so that a failing run can be shrunk by replaying it with some steps
+ * omitted.
  */
 public abstract sealed class LessonNetwork permits Cluster, Service {
-  private static final Pattern NAME = Pattern.compile("[^\\s|]*[^\\s|\\d][^\\s|]*");
+  /** Matches a node name in the argument of {@link #partition}: a word that is not a number. */
+  private static final Pattern NODE_NAME = Pattern.compile("[^\\s|]*[^\\s|\\d][^\\s|]*");
 
+  /** The simulator. */
   final World world;
+
+  /** Checks the run's events, and ends the test at a violation. */
   final Supervisor supervisor;
 
+  /** Executes the steps that this run doesn't omit. */
   final ScriptPlayer player;
+
   private final Random random;
 
   LessonNetwork(World world, Supervisor supervisor, ScriptPlayer player) {
@@ -37,30 +48,30 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /** Shares the network of another instance. */
-  LessonNetwork(LessonNetwork same) {
-    this.world = same.world;
-    this.supervisor = same.supervisor;
-
-    this.player = same.player;
-    this.random = same.random;
+  LessonNetwork(LessonNetwork other) {
+    this.world = other.world;
+    this.supervisor = other.supervisor;
+    this.player = other.player;
+    this.random = other.random;
   }
 
-  /** More than half of the peers or servers. */
+  /** Returns the size of the smallest majority of the peers or servers. */
   public int majority() {
     return world.peers() / 2 + 1;
   }
 
   /**
    * Cuts the links between groups of nodes, given by name or index, such as {@code "p0 p2 | p1"} or
-   * {@code "0 2 | 1"}. A client that is not named reaches all.
+   * {@code "0 2 | 1"}. A client that is not named can reach all groups.
    */
   public void partition(String groups) {
-    String indices = NAME.matcher(groups).replaceAll(name -> String.valueOf(node(name.group())));
+    String indices =
+        NODE_NAME.matcher(groups).replaceAll(name -> String.valueOf(node(name.group())));
     player.step("partition", () -> world.partition(indices));
   }
 
   /**
-   * The index of a node by its name, such as {@code s0} or {@code c1}.
+   * Returns the index of the node with this name, such as {@code s0} or {@code c1}.
    *
    * @throws IllegalArgumentException if there is none
    */
@@ -79,7 +90,9 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
                     .collect(Collectors.joining(", "))));
   }
 
-  /** Ends all partitions, cuts, clogs and deafness. */
+  /**
+   * Restores all partitioned, cut and clogged links, and lets deaf peers receive requests again.
+   */
   public void heal() {
     player.step("heal", world::heal);
   }
@@ -113,7 +126,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
     player.channel(channel, true);
   }
 
-  /** Sets a {@linkplain #lossyChannel lossy channel} whose faults each seed switches on or off. */
+  /** Sets a {@linkplain #lossyChannel lossy channel} whose kinds of fault depend on the seed. */
   public void swarm() {
     player.catchUp();
     lossyChannel(Channel.swarm(world.choices()));
@@ -131,20 +144,20 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /**
-   * Scripts this server or peer from now on, so that none of the student's code runs there.
-   * Invariants check only the student's servers.
+   * Makes this server or peer <em>scripted</em>: from now on the given function handles its
+   * requests instead of the student's code. Invariants check only the student's servers.
    *
    * @param answers maps a request to its reply, both records of the API; null sends no reply
    */
   public void play(int server, Function<Record, @Nullable Record> answers) {
-    ScriptedServers its = played();
-    // A shortened run must script the same servers, because the test still sends for them.
-    player.always(() -> its.play(server, answers));
+    ScriptedServers scripted = played();
+    // A shrunk run can't omit this step, because the test still sends requests from this server.
+    player.always(() -> scripted.play(server, answers));
   }
 
   /** Sends a request from a {@linkplain #play scripted} server. */
   public void say(int from, int to, Record request) {
-    say(from, to, request, answer -> {});
+    say(from, to, request, reply -> {});
   }
 
   /**
@@ -153,12 +166,13 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
    * @param listener gets the reply, if one arrives within half a second
    */
   public void say(int from, int to, Record request, Consumer<Record> listener) {
-    ScriptedServers its = played();
+    ScriptedServers scripted = played();
     player.step(
         "say/" + from + '/' + to,
         () -> {
+          // If the test's next expectation fails, the report shows this request's outcome.
           supervisor.lastRead().isNextExchange();
-          its.say(from, to, request, listener);
+          scripted.say(from, to, request, listener);
         });
   }
 
@@ -170,7 +184,7 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
     world.note(text);
   }
 
-  /** The scenario's own random numbers: the same for the same seed. */
+  /** Returns the test's random number generator, which depends only on the run's seed. */
   public Random random() {
     return random;
   }
@@ -189,8 +203,8 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
   }
 
   /**
-   * Runs steps that a released test gained later. They are a recorded choice, {@code added/NAME},
-   * so the test's older traces replay without them.
+   * Runs steps that were added to a test after its release. A new trace records the choice {@code
+   * added/NAME}. Older traces lack that choice, so they replay without these steps.
    */
   public void added(String name, Runnable steps) {
     player.catchUp();
@@ -199,8 +213,9 @@ public abstract sealed class LessonNetwork permits Cluster, Service {
     }
   }
 
-  /** Virtual time since the run began. */
+  /** Returns the virtual time since the run began. */
   public Duration now() {
+    // An expectation about the time has no event that the report could show as evidence.
     supervisor.lastRead().isNothing();
     return Duration.ofNanos(world.now() * 1_000);
   }

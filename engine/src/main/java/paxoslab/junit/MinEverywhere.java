@@ -6,28 +6,28 @@ import paxoslab.scenario.WaitCondition;
 import paxoslab.sim.World;
 import paxoslab.trace.TraceEvent;
 
-/** Holds once min has reached a given number at each peer that is alive. */
+/** A wait condition that holds once {@code min()} has reached a given number at every live peer. */
 record MinEverywhere(World world, int min, List<String> names) implements WaitCondition {
   @Override
   public boolean getAsBoolean() {
-    return behind().findAny().isEmpty();
+    return laggingPeers().findAny().isEmpty();
   }
 
-  private IntStream behind() {
+  private IntStream laggingPeers() {
     return IntStream.range(0, world.peers())
         .filter(peer -> !world.isDead(peer) && world.knowledge().min(peer) < min);
   }
 
   @Override
   public String missing() {
-    int lowest = behind().map(world.knowledge()::min).min().orElse(min);
+    int lowest = laggingPeers().map(world.knowledge()::min).min().orElse(min);
     List<String> atLowest =
-        behind()
+        laggingPeers()
             .filter(peer -> world.knowledge().min(peer) == lowest)
             .mapToObj(names::get)
             .toList();
-    boolean all = names.size() > 2 && atLowest.size() == names.size();
-    String peers = all ? "every peer" : String.join(", ", atLowest);
+    boolean isEveryPeer = names.size() > 2 && atLowest.size() == names.size();
+    String peers = isEveryPeer ? "every peer" : String.join(", ", atLowest);
     return "min() is %d, not %d, at %s".formatted(lowest, min, peers);
   }
 
@@ -39,6 +39,6 @@ record MinEverywhere(World world, int min, List<String> names) implements WaitCo
 
   @Override
   public int node() {
-    return behind().findFirst().orElse(TraceEvent.NONE);
+    return laggingPeers().findFirst().orElse(TraceEvent.NONE);
   }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import paxoslab.scenario.WaitCondition;
 
 /**
- * Holds once the given clients are idle. Each operation gets the full time limit, however long its
- * client's earlier operations took.
+ * A wait condition that holds once the given clients are idle. Each operation gets the full time
+ * limit, however long its client's earlier operations took.
  */
 final class OpenOperations implements WaitCondition {
   private final List<? extends ServiceClient<?>> clients;
@@ -27,22 +27,22 @@ final class OpenOperations implements WaitCondition {
 
   @Override
   public String missing() {
-    ServiceClient<?> slow = slow();
-    return "%s's %s is still not complete".formatted(slow, slow.doing());
+    ServiceClient<?> slowest = slowestClient();
+    return "%s's %s is still not complete".formatted(slowest, slowest.doing());
   }
 
   @Override
   public long since() {
-    return getAsBoolean() ? 0 : slow().calledMicros();
+    return getAsBoolean() ? 0 : slowestClient().calledMicros();
   }
 
   @Override
   public int node() {
-    return slow().node;
+    return slowestClient().node;
   }
 
   /** The client whose operation has taken longest. */
-  private ServiceClient<?> slow() {
+  private ServiceClient<?> slowestClient() {
     return clients.stream()
         .filter(client -> !client.isFree())
         .min(Comparator.comparingLong(ServiceClient::calledMicros))

@@ -31,36 +31,37 @@ public final class PeerDisks {
 
   /** How often peers have called {@code env.disk().sync()} so far. */
   public int syncs() {
-    return syncs(0).size();
+    return syncsAfter(0).size();
   }
 
-  private List<Disk> syncs(int since) {
+  private List<Disk> syncsAfter(int skipped) {
     return supervisor.events().stream()
         .filter(Disk.class::isInstance)
         .map(Disk.class::cast)
         .filter(disk -> disk.op() == DiskOp.SYNC)
-        .skip(since)
+        .skip(skipped)
         .toList();
   }
 
   /** Expects at most this many syncs since an earlier count. */
   public void expectSyncs(int since, int atMost) {
-    List<Disk> made = syncs(since);
-    if (made.size() > atMost) {
-      String most = RunIndex.mostCommonLine(made);
+    List<Disk> newSyncs = syncsAfter(since);
+    if (newSyncs.size() > atMost) {
+      String commonestLine = RunIndex.mostCommonLine(newSyncs);
       String text =
-          "peers waited %,d times for their disks; the limit is %,d".formatted(made.size(), atMost);
-      String where = most == null ? "" : "; the most frequent line is " + most;
-      fail(Rules.SYNC_BUDGET, text + where, made.get(made.size() - 1), most);
+          "peers waited %,d times for their disks; the limit is %,d"
+              .formatted(newSyncs.size(), atMost);
+      String where = commonestLine == null ? "" : "; the most frequent line is " + commonestLine;
+      fail(Rules.SYNC_BUDGET, text + where, newSyncs.get(newSyncs.size() - 1), commonestLine);
     }
   }
 
   /** Expects that no disk holds more than this many characters in its values. */
-  public void expectBelow(long letters) {
+  public void expectBelow(long maxCharacters) {
     for (int peer = 0; peer < world.peers(); peer++) {
-      long held = world.disk(peer).values().stream().mapToLong(Value::letters).sum();
-      if (held > letters) {
-        Disk write = largest(peer);
+      long characters = world.disk(peer).values().stream().mapToLong(Value::letters).sum();
+      if (characters > maxCharacters) {
+        Disk write = largestWrite(peer);
         String text =
             String.format(
                 Locale.ROOT,
@@ -68,7 +69,7 @@ public final class PeerDisks {
                     + " forgotten, for example under the name \"%s\"",
                 supervisor.name(peer),
                 // Numbers and records count as one each, so the last digits mean nothing.
-                BigDecimal.valueOf(held).round(new MathContext(2)).longValue(),
+                BigDecimal.valueOf(characters).round(new MathContext(2)).longValue(),
                 write.name());
         fail(Rules.VALUES_RELEASED, text, write, write.at());
       }
@@ -76,7 +77,7 @@ public final class PeerDisks {
   }
 
   /** The write of the largest value that a disk holds. */
-  private Disk largest(int peer) {
+  private Disk largestWrite(int peer) {
     String name =
         world.disk(peer).entrySet().stream()
             .max(Map.Entry.comparingByValue((a, b) -> Long.compare(a.letters(), b.letters())))
@@ -90,14 +91,14 @@ public final class PeerDisks {
         .orElseThrow();
   }
 
-  private void fail(RuleEntry rule, String text, TraceEvent shows, @Nullable String where) {
+  private void fail(RuleEntry rule, String text, TraceEvent evidence, @Nullable String sourceLine) {
     if (player.isPartial()) {
       return; // Without some of its steps, such as a call of done, the test expects nothing.
     }
     supervisor.fail(
         supervisor
             .finding(rule.id(), text)
-            .at(shows.id(), shows.peer())
-            .shownBy(List.of(shows.id()), where));
+            .at(evidence.id(), evidence.peer())
+            .shownBy(List.of(evidence.id()), sourceLine));
   }
 }

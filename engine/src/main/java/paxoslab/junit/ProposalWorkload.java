@@ -1,12 +1,15 @@
 package paxoslab.junit;
 
-/** The workload of a Paxos peer: starts instances in order, at most two undecided at a time. */
+/**
+ * The workload of a {@link Storm} on Paxos: the student's peer starts instances in order, with at
+ * most two undecided at a time.
+ */
 final class ProposalWorkload implements StormWorkload {
   private static final int MAX_UNDECIDED = 2;
 
   private final Cluster cluster;
   private final int peer;
-  private int started;
+  private int startedCount;
 
   ProposalWorkload(Cluster cluster, int peer) {
     this.cluster = cluster;
@@ -15,16 +18,16 @@ final class ProposalWorkload implements StormWorkload {
 
   @Override
   public void ask() {
-    if (cluster.random().nextBoolean() && undecided() < MAX_UNDECIDED) {
-      cluster.decidedCount(started); // Makes the simulator watch this instance.
-      cluster.peer(peer).start(started, "mine" + started);
-      started++;
+    if (cluster.random().nextBoolean() && undecidedCount() < MAX_UNDECIDED) {
+      cluster.decidedCount(startedCount); // Makes the simulator watch this instance.
+      cluster.peer(peer).start(startedCount, "mine" + startedCount);
+      startedCount++;
     }
   }
 
-  private int undecided() {
+  private int undecidedCount() {
     int count = 0;
-    for (int seq = 0; seq < started; seq++) {
+    for (int seq = 0; seq < startedCount; seq++) {
       count += cluster.world.knowledge().chosenCount(seq) == 0 ? 1 : 0;
     }
     return count;
@@ -32,12 +35,12 @@ final class ProposalWorkload implements StormWorkload {
 
   @Override
   public boolean isMet() {
-    return undecided() == 0;
+    return undecidedCount() == 0;
   }
 
   @Override
   public void await() {
-    cluster.awaitAllDecided(started, 1);
+    cluster.awaitAllDecided(startedCount, 1);
   }
 
   @Override

@@ -13,23 +13,24 @@ import paxoslab.sim.Verdict;
 import paxoslab.trace.Header;
 
 /**
- * The scenarios of {@code ./lab explore} for any lab. It searches with the two swarm tests; {@link
- * #play} and {@link #playWithCrashes} only replay traces that name them.
+ * The tests that {@code ./lab explore} runs in any lab. It searches with {@link #swarm} and {@link
+ * #swarmWithCrashes}. The older {@link #play} and {@link #playWithCrashes} are kept to replay their
+ * traces. {@link LessonInvocation} finds all four by name.
  */
 final class RandomOperations {
-  private static final int EACH = 6;
+  private static final int OPERATIONS_PER_CLIENT = 6;
 
-  /** The probability of a crash after a server's message or write, and its longest downtime. */
-  private static final double CRASHES = 0.05;
+  /** The probability that a server crashes after a message or disk write. */
+  private static final double CRASH_PROBABILITY = 0.05;
 
-  private static final long DOWN_MICROS = 1_000_000;
+  private static final long MAX_DOWNTIME_MICROS = 1_000_000;
 
   private static final int SECONDS_OF_FAULTS = 10;
 
   /** The smallest group that survives the permanent loss of one server. */
-  private static final int SAFE = 3;
+  private static final int MIN_FAULT_TOLERANT_SIZE = 3;
 
-  private static final int LATEST_DEATH_MILLIS = 1_000;
+  private static final int MAX_KILL_DELAY_MILLIS = 1_000;
 
   void swarm(Service<?> service) {
     Swarm.of(service).play();
@@ -39,41 +40,42 @@ final class RandomOperations {
     // A recorded choice, because a replay doesn't know which servers the lab's tests restart.
     IntPredicate crashes =
         server -> {
-          long may = explored(service).mayCrash(server) ? 1 : 0;
-          return service.world.choices().drawn("swarm/crashes/" + server, unit -> may) != 0;
+          long allowed = searchSpaceOf(service).mayCrash(server) ? 1 : 0;
+          return service.world.choices().drawn("swarm/crashes/" + server, unit -> allowed) != 0;
         };
-    List<Integer> crashing = IntStream.range(0, service.servers()).filter(crashes).boxed().toList();
-    Swarm.of(service).withCrashesOf(crashing).play();
+    List<Integer> crashable =
+        IntStream.range(0, service.servers()).filter(crashes).boxed().toList();
+    Swarm.of(service).withCrashesOf(crashable).play();
   }
 
   void play(Service<?> service) {
-    ask(service);
+    queueOperationsOnLossyNetwork(service);
     for (Header.Group group : service.supervisor.header().groups()) {
       List<Integer> nodes = group.nodes();
-      if (nodes.size() >= SAFE && service.random().nextBoolean()) {
-        service.run(Duration.ofMillis(service.random().nextInt(LATEST_DEATH_MILLIS)));
+      if (nodes.size() >= MIN_FAULT_TOLERANT_SIZE && service.random().nextBoolean()) {
+        service.run(Duration.ofMillis(service.random().nextInt(MAX_KILL_DELAY_MILLIS)));
         service.kill(nodes.get(service.random().nextInt(nodes.size())));
       }
     }
-    settle(service);
+    awaitCompletion(service);
   }
 
   void playWithCrashes(Service<?> service) {
-    Rule crash = Rule.crash(CRASHES, DOWN_MICROS);
-    IntPredicate mayCrash = explored(service)::mayCrash;
+    Rule crash = Rule.crash(CRASH_PROBABILITY, MAX_DOWNTIME_MICROS);
+    IntPredicate mayCrash = searchSpaceOf(service)::mayCrash;
     service.rule((m, choices) -> mayCrash.test(m.from()) ? crash.judge(m, choices) : Verdict.PASS);
-    service.world.crashAfterWrites(mayCrash, CRASHES, DOWN_MICROS);
-    ask(service);
-    settle(service);
+    service.world.crashAfterWrites(mayCrash, CRASH_PROBABILITY, MAX_DOWNTIME_MICROS);
+    queueOperationsOnLossyNetwork(service);
+    awaitCompletion(service);
   }
 
   /**
    * Waits until all operations are complete, and eventually stops the faults, because servers that
    * keep crashing or lose most of their messages need not make progress.
    */
-  private static void settle(Service<?> service) {
-    OpenOperations open = new OpenOperations(service.clients);
-    for (int time = 0; time < SECONDS_OF_FAULTS && !open.getAsBoolean(); time++) {
+  private static void awaitCompletion(Service<?> service) {
+    OpenOperations allIdle = new OpenOperations(service.clients);
+    for (int second = 0; second < SECONDS_OF_FAULTS && !allIdle.getAsBoolean(); second++) {
       service.run(Duration.ofSeconds(1));
     }
     service.clearRules();
@@ -81,15 +83,15 @@ final class RandomOperations {
     service.await();
   }
 
-  private static SearchSpace explored(Service<?> service) {
+  private static SearchSpace searchSpaceOf(Service<?> service) {
     return Objects.requireNonNull(service.explored, "only a lab is explored in this way");
   }
 
-  private static void ask(Service<?> service) {
+  private static void queueOperationsOnLossyNetwork(Service<?> service) {
     service.swarm();
-    List<Method> operations = explored(service).operations();
+    List<Method> operations = searchSpaceOf(service).operations();
     Random random = service.random();
-    for (int round = 0; round < EACH; round++) {
+    for (int round = 0; round < OPERATIONS_PER_CLIENT; round++) {
       for (int client = 0; client < service.clients(); client++) {
         service.client(client).askRandom(operations, random);
       }

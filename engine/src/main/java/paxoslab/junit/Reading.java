@@ -10,8 +10,8 @@ public final class Reading {
 
   Reading() {}
 
-  void completed(@Nullable Value read) {
-    value = read instanceof Value.Text text ? text.text() : String.valueOf(read);
+  void completed(@Nullable Value result) {
+    value = result instanceof Value.Text text ? text.text() : String.valueOf(result);
   }
 
   public boolean isComplete() {

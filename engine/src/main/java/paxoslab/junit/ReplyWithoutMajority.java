@@ -17,33 +17,35 @@ final class ReplyWithoutMajority {
   private ReplyWithoutMajority() {}
 
   /** The violation, with the server and line that replied to the client's latest operation. */
-  static Finding finding(Supervisor run, int client) {
-    RunIndex index = new RunIndex(run.events());
-    Result last = null;
-    Reply answer = null;
-    Reply latest = null;
-    for (TraceEvent event : run.events()) {
+  static Finding finding(Supervisor supervisor, int client) {
+    RunIndex index = new RunIndex(supervisor.events());
+    Result lastResult = null;
+    Reply completingReply = null;
+    Reply latestReply = null;
+    for (TraceEvent event : supervisor.events()) {
       if (event instanceof Call call && call.isStores() && call.peer() == client) {
         // A reply to an earlier operation doesn't count for this one.
-        latest = null;
+        latestReply = null;
       } else if (event instanceof DeliverReply arrival && arrival.to() == client) {
-        latest = index.reply(arrival).orElseThrow();
+        latestReply = index.reply(arrival).orElseThrow();
       } else if (event instanceof Result result && result.isStores() && result.peer() == client) {
-        last = result;
-        answer = latest;
+        lastResult = result;
+        completingReply = latestReply;
       }
     }
     String rule = StoreRules.KV_LINEARIZABLE.id();
-    if (answer == null || last == null) {
-      return run.finding(
+    if (completingReply == null || lastResult == null) {
+      return supervisor.finding(
           rule, "a client's operation completed although it had received no reply.", client);
     }
     String text =
         "%s acknowledged %s's %s, but %1$s could not reach a majority of the servers."
-            .formatted(run.name(answer.from()), run.name(client), last.op());
-    return run.finding(rule, text)
-        .at(last.id(), answer.from())
-        .shownBy(List.of(answer.id(), last.id()), answer.at())
+            .formatted(
+                supervisor.name(completingReply.from()), supervisor.name(client), lastResult.op());
+    return supervisor
+        .finding(rule, text)
+        .at(lastResult.id(), completingReply.from())
+        .shownBy(List.of(completingReply.id(), lastResult.id()), completingReply.at())
         .because(Cause.ANSWERED_EARLY.id());
   }
 }

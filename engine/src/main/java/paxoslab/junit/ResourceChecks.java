@@ -24,7 +24,10 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 
-/** Checks the messages and the memory that the servers of any lab use. */
+/**
+ * Checks how many messages a {@link Service}'s servers send, and whether they release old values.
+ * Each check has a variant that fails the test and one that only warns.
+ */
 final class ResourceChecks {
   private static final RuleEntry MANY_MESSAGES =
       warning(LabRules.MESSAGE_BUDGET, "Servers should send no more requests than they need.");
@@ -37,7 +40,7 @@ final class ResourceChecks {
   private final World world;
   private final Supervisor supervisor;
   private final ScriptPlayer player;
-  private boolean follows;
+  private boolean isTrackingValues;
 
   ResourceChecks(World world, Supervisor supervisor, ScriptPlayer player) {
     this.world = world;
@@ -52,10 +55,12 @@ final class ResourceChecks {
 
   /** The requests and replies so far from one node to another. */
   Stream<Object> onNetwork() {
-    List<TraceEvent> run = supervisor.events();
+    List<TraceEvent> events = supervisor.events();
     return Stream.concat(
-        RunIndex.all(run, Send.class).filter(send -> send.from() != send.to()).map(Send::msg),
-        RunIndex.all(run, Reply.class).filter(reply -> reply.from() != reply.to()).map(Reply::msg));
+        RunIndex.all(events, Send.class).filter(send -> send.from() != send.to()).map(Send::msg),
+        RunIndex.all(events, Reply.class)
+            .filter(reply -> reply.from() != reply.to())
+            .map(Reply::msg));
   }
 
   void expectCalls(long since, long atMost) {
@@ -63,35 +68,37 @@ final class ResourceChecks {
   }
 
   void warnOfCalls(long since, long atMost) {
-    excessCalls(since, atMost).ifPresent(found -> warn(found, MANY_MESSAGES));
+    excessCalls(since, atMost).ifPresent(finding -> warn(finding, MANY_MESSAGES));
   }
 
   void follow(List<String> values) {
     if (values.isEmpty() || values.contains("")) {
       throw new IllegalArgumentException("followValues needs strings that aren't empty: " + values);
     }
-    follows = true;
+    isTrackingValues = true;
     player.always(() -> world.tellAll(new Stimulus.FollowTexts(values)));
   }
 
   void expectReleased() {
-    heldValue(true).ifPresent(supervisor::fail);
+    findRetainedValue(new Stimulus.AuditTexts(/* inTasks= */ true)).ifPresent(supervisor::fail);
   }
 
   void warnUnlessReleased() {
-    heldValue(false).ifPresent(found -> warn(found, MEMORY_KEPT));
+    findRetainedValue(new Stimulus.AuditTexts(/* inTasks= */ false))
+        .ifPresent(finding -> warn(finding, MEMORY_KEPT));
   }
 
   private void warn(Finding finding, RuleEntry warning) {
     supervisor.findings().add(finding.asAdvice().by(warning));
   }
 
+  /** Returns a violation if the count of remote calls has grown from {@code since} by too much. */
   private Optional<Finding> excessCalls(long since, long atMost) {
     long used = world.remoteCalls() - since;
     if (used <= atMost || player.isPartial()) {
       return Optional.empty();
     }
-    List<Send> all =
+    List<Send> serverRequests =
         supervisor.events().stream()
             .filter(Send.class::isInstance)
             .map(Send.class::cast)
@@ -99,19 +106,21 @@ final class ResourceChecks {
             .toList();
     // In a busy loop the simulator skips calls, and estimates their number.
     boolean exact = world.loops.skippedEvents() == 0;
-    List<Send> sent = all.subList((int) Math.max(0, all.size() - used), all.size());
+    List<Send> sent =
+        serverRequests.subList(
+            (int) Math.max(0, serverRequests.size() - used), serverRequests.size());
     Map<String, List<Send>> byType =
         sent.stream()
             .collect(
                 Collectors.groupingBy(
                     send -> Messages.name(send.msg()), TreeMap::new, Collectors.toList()));
-    List<Send> most = List.of();
+    List<Send> commonest = List.of();
     for (List<Send> ofType : byType.values()) {
-      if (ofType.size() > most.size()) {
-        most = ofType;
+      if (ofType.size() > commonest.size()) {
+        commonest = ofType;
       }
     }
-    Send last = most.get(most.size() - 1);
+    Send last = commonest.get(commonest.size() - 1);
     String text =
         String.format(
             Locale.ROOT,
@@ -126,24 +135,26 @@ final class ResourceChecks {
         supervisor
             .finding(LabRules.MESSAGE_BUDGET.id(), text)
             .at(last.id(), last.from())
-            .shownBy(List.of(last.id()), RunIndex.mostCommonLine(most)));
+            .shownBy(List.of(last.id()), RunIndex.mostCommonLine(commonest)));
   }
 
-  private Optional<Finding> heldValue(boolean inTasks) {
-    if (!follows) {
+  private Optional<Finding> findRetainedValue(Stimulus.AuditTexts audit) {
+    if (!isTrackingValues) {
       throw new IllegalStateException("call followValues before you check that they are released");
     } else if (player.isPartial()) {
       return Optional.empty(); // Without some of the steps, a server may still need the values.
     }
-    player.always(() -> world.tellAll(new Stimulus.AuditTexts(inTasks)));
-    SortedMap<Integer, Effect.Holds> held = world.knowledge().takeHeld();
-    return held.entrySet().stream().findFirst().map(it -> holds(it.getKey(), it.getValue()));
+    player.always(() -> world.tellAll(audit));
+    SortedMap<Integer, Effect.Holds> retainedByServer = world.knowledge().takeHeld();
+    return retainedByServer.entrySet().stream()
+        .findFirst()
+        .map(entry -> retentionViolation(entry.getKey(), entry.getValue()));
   }
 
-  private Finding holds(int server, Effect.Holds held) {
-    String text = supervisor.name(server) + " still holds " + held.what();
+  private Finding retentionViolation(int server, Effect.Holds retained) {
+    String text = supervisor.name(server) + " still holds " + retained.what();
     return supervisor
         .finding(LabRules.MEMORY_RELEASED.id(), text, server)
-        .shownBy(List.of(), held.at());
+        .shownBy(List.of(), retained.at());
   }
 }

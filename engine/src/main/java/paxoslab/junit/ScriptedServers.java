@@ -23,33 +23,35 @@ final class ScriptedServers {
   private final World world;
   private final IntFunction<String> names;
 
-  /** Convert a message from its wire form to the test's record, and back. */
-  private final UnaryOperator<Record> read;
+  /** Converts a message from its wire form to the record that the test sees. */
+  private final UnaryOperator<Record> decode;
 
-  private final UnaryOperator<Record> written;
-  private final SortedSet<Integer> all = new TreeSet<>();
+  /** The inverse of {@link #decode}. */
+  private final UnaryOperator<Record> encode;
+
+  private final SortedSet<Integer> scripted = new TreeSet<>();
 
   private ScriptedServers(
       World world,
       IntFunction<String> names,
-      UnaryOperator<Record> read,
-      UnaryOperator<Record> written) {
+      UnaryOperator<Record> decode,
+      UnaryOperator<Record> encode) {
     this.world = world;
     this.names = names;
-    this.read = read;
-    this.written = written;
+    this.decode = decode;
+    this.encode = encode;
   }
 
   static ScriptedServers ofLab(World world, IntFunction<String> names, InstalledLab lab) {
-    Decoder types = new Decoder(lab.client().getClassLoader());
+    Decoder decoder = new Decoder(lab.client().getClassLoader());
     return new ScriptedServers(
         world,
         names,
         message -> {
           if (message instanceof LabRequest request) {
-            return (Record) types.record(request.body());
+            return (Record) decoder.record(request.body());
           } else if (message instanceof LabReply reply) {
-            return (Record) types.record(reply.body());
+            return (Record) decoder.record(reply.body());
           }
           return message;
         },
@@ -59,43 +61,46 @@ final class ScriptedServers {
         });
   }
 
-  /** A test gets the values in messages in their wire form, and may pass them on. */
+  /** For Paxos peers. The test sees proposed values in their wire form, and may send them on. */
   static ScriptedServers ofPaxos(World world, IntFunction<String> names) {
     return new ScriptedServers(
         world,
         names,
         message -> message,
-        record -> Messages.withValue(record, ScriptedServers::neutral));
+        record -> Messages.withValue(record, ScriptedServers::toWireValue));
   }
 
-  private static Value neutral(Object value) {
-    return value instanceof Value same ? same : Encoder.proposal(value);
+  private static Value toWireValue(Object value) {
+    return value instanceof Value wireValue ? wireValue : Encoder.proposal(value);
   }
 
-  void play(int server, Function<Record, @Nullable Record> answers) {
+  void play(int server, Function<Record, @Nullable Record> handler) {
     if (server < 0 || server >= world.peers()) {
       throw new IllegalArgumentException(
           "there is no server %d to script; they are 0 to %d".formatted(server, world.peers() - 1));
     }
-    if (all.isEmpty()) {
+    if (scripted.isEmpty()) {
       // Deferred until time passes, when the test has named all its scripted servers.
-      world.at(world.now(), () -> world.note(note()));
+      world.at(world.now(), () -> world.note(caption()));
     }
-    all.add(server);
+    scripted.add(server);
     world.play(
         server,
         request -> {
           if (request instanceof LabRequest lab && lab.own()) {
-            return null; // No script knows a request that the student declared.
+            return null; // The student declared this request type, so the test can't know it.
           }
-          Record answer = answers.apply(read.apply((Record) request));
-          return answer == null ? null : written.apply(answer);
+          Record reply = handler.apply(decode.apply((Record) request));
+          return reply == null ? null : encode.apply(reply);
         });
   }
 
-  private String note() {
+  private String caption() {
     return Trace.PLAYS
-        + all.stream().map(names::apply).reduce((one, other) -> one + ", " + other).orElseThrow();
+        + scripted.stream()
+            .map(names::apply)
+            .reduce((left, right) -> left + ", " + right)
+            .orElseThrow();
   }
 
   void say(int from, int to, Record request, Consumer<Record> listener) {
@@ -105,6 +110,9 @@ final class ScriptedServers {
               .formatted(names.apply(from), from));
     }
     world.say(
-        from, to, (Request<?>) written.apply(request), reply -> listener.accept(read.apply(reply)));
+        from,
+        to,
+        (Request<?>) encode.apply(request),
+        reply -> listener.accept(decode.apply(reply)));
   }
 }

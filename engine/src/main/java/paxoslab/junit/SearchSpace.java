@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import paxoslab.lab.InstalledLab;
 import paxoslab.solution.Solution;
 
-/** The operations and crashes that a search may use in a lab's runs with a solution. */
+/**
+ * The lab and solution under test. They determine which operations and crashes a randomized test
+ * may use.
+ */
 record SearchSpace(InstalledLab lab, Solution solution, int servers) {
   /** Whether this node may crash and restart. */
   boolean mayCrash(int node) {

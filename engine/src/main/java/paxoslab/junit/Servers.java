@@ -12,7 +12,7 @@ public @interface Servers {
   /** At least 1. A server that is replicated by a consensus group counts as one. */
   int value();
 
-  /** Other numbers of servers: consecutive seeds take turns with {@link #value} and these. */
+  /** Alternative numbers of servers. Consecutive seeds cycle through {@link #value} and these. */
   int[] or() default {};
 
   /** At least 1. */

@@ -32,28 +32,40 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * The servers, clients and network of a test, in any lab. Clients' operations run while time
- * passes: in {@link #run} and the await methods. A violation ends the test at the step during which
- * it happened.
+ * The API through which a test controls the servers and clients of any lab. A test queues
+ * operations at the {@linkplain #client clients}, injects faults, and {@linkplain #await() waits}
+ * for the operations to complete. Operations make progress only while virtual time passes, in
+ * {@link #run} and the await methods.
+ *
+ * <p>The simulator checks linearizability and the lab's invariants throughout, and a violation ends
+ * the test immediately. The {@code expect} methods add checks, for example on the number of
+ * messages. Most of them are skipped in a <em>partial</em> run, which replays a failure with some
+ * of the test's steps omitted.
+ *
+ * <p>Nodes are numbered from 0, with the servers before the clients.
  *
  * @param <C> the interface of the clients that students write
  */
 public sealed class Service<C> extends LessonNetwork permits Store {
+  /** Implements the steps and checks that a service has in common with Paxos peers. */
   final Cluster cluster;
-  private final String progress;
 
-  private final Map<Class<?>, SentRecords<?>> messages = new HashMap<>();
+  /** The rule that is violated if an operation doesn't complete in time. */
+  private final String progressRuleId;
+
+  private final Map<Class<?>, SentRecords<?>> sentByType = new HashMap<>();
   private final DiskRecords disks;
-  private final ResourceChecks costs;
+  private final ResourceChecks resources;
   final List<ServiceClient<C>> clients = new ArrayList<>();
 
-  /** Null for part B's store. */
+  /** The lab and solution under test; null for a {@link Store}, which belongs to the Paxos lab. */
   final @Nullable SearchSpace explored;
 
-  private @Nullable ScriptedServers played;
+  /** Created on first use. */
+  private @Nullable ScriptedServers labScriptedServers;
 
   /** The number of events when an operation last completed, or an expectation last held. */
-  private int served;
+  private int eventsAtLastSuccess;
 
   Service(Cluster cluster, SearchSpace explored, Class<C> type) {
     this(
@@ -63,30 +75,26 @@ public sealed class Service<C> extends LessonNetwork permits Store {
         node -> new ServiceClient<>(cluster, node, type));
   }
 
-  /**
-   * Creates a service with a custom type of client.
-   *
-   * @param progress the id of the rule that operations complete in time
-   */
+  /** Creates a service whose clients are made from their node numbers by {@code clientFactory}. */
   Service(
       Cluster cluster,
-      String progress,
+      String progressRuleId,
       @Nullable SearchSpace explored,
-      IntFunction<ServiceClient<C>> client) {
+      IntFunction<ServiceClient<C>> clientFactory) {
     super(cluster);
     this.cluster = cluster;
-    this.progress = progress;
+    this.progressRuleId = progressRuleId;
     this.explored = explored;
     this.disks = new DiskRecords(supervisor.events());
-    this.costs = new ResourceChecks(world, supervisor, player);
+    this.resources = new ResourceChecks(world, supervisor, player);
     for (int node = world.peers(); node < world.nodes(); node++) {
-      clients.add(client.apply(node));
+      clients.add(clientFactory.apply(node));
     }
-    world.onCompletion(this::completed);
+    world.onCompletion(this::onCompletion);
   }
 
-  private void completed(Completion completion) {
-    served = supervisor.events().size();
+  private void onCompletion(Completion completion) {
+    eventsAtLastSuccess = supervisor.events().size();
     clients.get(completion.client() - world.peers()).completed(completion);
   }
 
@@ -115,26 +123,31 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * but may act at any time.
    *
    * @param student the server that runs the student's code
-   * @param honest creates each of the other servers
+   * @param scriptedServerFactory creates each of the other servers from its number
    */
-  public Storm storm(int student, BiFunction<Service<C>, Integer, HonestServer> honest) {
-    return storm(List.of(student), honest);
+  public Storm storm(
+      int student, BiFunction<Service<C>, Integer, HonestServer> scriptedServerFactory) {
+    return storm(List.of(student), scriptedServerFactory);
   }
 
   /** As {@link #storm(int, BiFunction)}, with several servers that run the student's code. */
-  public Storm storm(List<Integer> students, BiFunction<Service<C>, Integer, HonestServer> honest) {
+  public Storm storm(
+      List<Integer> students, BiFunction<Service<C>, Integer, HonestServer> scriptedServerFactory) {
     return new Storm(
-        this, students, server -> honest.apply(this, server), new ClientWorkload(this, students));
+        this,
+        students,
+        server -> scriptedServerFactory.apply(this, server),
+        new ClientWorkload(this, students));
   }
 
   @Override
   ScriptedServers played() {
     if (explored == null) {
       return cluster.played();
-    } else if (played == null) {
-      played = ScriptedServers.ofLab(world, this::name, explored.lab());
+    } else if (labScriptedServers == null) {
+      labScriptedServers = ScriptedServers.ofLab(world, this::name, explored.lab());
     }
-    return played;
+    return labScriptedServers;
   }
 
   /** Stops a server permanently. */
@@ -172,20 +185,23 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /** The latest request or reply of this type that matches a predicate. */
-  public <M extends Record> Optional<M> latest(Class<M> type, Predicate<M> test) {
-    SentRecords<?> all =
-        messages.computeIfAbsent(type, any -> new SentRecords<>(supervisor.events(), type));
-    Optional<M> found = all.latest(message -> test.test(type.cast(message))).map(type::cast);
-    supervisor.lastRead().is(event -> found.filter(message -> sends(event, message)).isPresent());
+  public <M extends Record> Optional<M> latest(Class<M> type, Predicate<M> matches) {
+    SentRecords<?> sent =
+        sentByType.computeIfAbsent(type, any -> new SentRecords<>(supervisor.events(), type));
+    Optional<M> found = sent.latest(message -> matches.test(type.cast(message))).map(type::cast);
+    // If the test's next expectation fails, the report shows the event that sent this message.
+    supervisor.lastRead().is(event -> found.filter(message -> carries(event, message)).isPresent());
     return found;
   }
 
-  private static boolean sends(TraceEvent event, Record message) {
+  /** Returns true if the event sends this message, as a request or as a reply. */
+  private static boolean carries(TraceEvent event, Record message) {
     Value.Struct body = null;
     if (event instanceof TraceEvent.Send send && send.msg() instanceof LabRequest request) {
       body = request.body();
-    } else if (event instanceof TraceEvent.Reply reply && reply.msg() instanceof LabReply answer) {
-      body = answer.body();
+    } else if (event instanceof TraceEvent.Reply reply
+        && reply.msg() instanceof LabReply labReply) {
+      body = labReply.body();
     }
     return body != null
         && body.type().equals(message.getClass().getName())
@@ -194,6 +210,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** All records of one of the lab's types on a server's disk, including those nested in others. */
   public <R extends Record> List<R> onDisk(int server, Class<R> type) {
+    // If the test's next expectation fails, the report shows the last change to these records.
     supervisor
         .lastRead()
         .is(
@@ -210,14 +227,17 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     return supervisor.events().stream().filter(TraceEvent.Send.class::isInstance).count();
   }
 
-  /** The requests and replies so far, of all nodes, except those of a server to itself. */
+  /** The number of requests and replies so far, except those that a server sent to itself. */
   public long networkMessages() {
-    return costs.onNetwork().count();
+    return resources.onNetwork().count();
   }
 
-  /** The size of those messages: the characters of their strings, and 1 for each other part. */
+  /**
+   * The total size of the {@link #networkMessages}. A string counts its characters, and each other
+   * part counts 1.
+   */
   public long networkSize() {
-    return costs.onNetwork().mapToLong(Messages::letters).sum();
+    return resources.onNetwork().mapToLong(Messages::letters).sum();
   }
 
   /** The size of the values on a server's disk, in the units of {@link #networkSize}. */
@@ -257,12 +277,12 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** Expects at most this many requests between servers since an earlier {@link #remoteCalls}. */
   public void expectRemoteCalls(long since, long atMost) {
-    costs.expectCalls(since, atMost);
+    resources.expectCalls(since, atMost);
   }
 
   /** As {@link #expectRemoteCalls}, but only warns: for a limit that the handout doesn't set. */
   public void warnAboveRemoteCalls(long since, long atMost) {
-    costs.warnOfCalls(since, atMost);
+    resources.warnOfCalls(since, atMost);
   }
 
   /**
@@ -270,7 +290,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * before clients send them, and choose strings that have no other use in the run.
    */
   public void followValues(List<String> values) {
-    costs.follow(values);
+    resources.follow(values);
   }
 
   /**
@@ -278,21 +298,22 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * one. Its disk doesn't count. Mark the test as {@link Attested}.
    */
   public void expectValuesReleased() {
-    costs.expectReleased();
+    resources.expectReleased();
   }
 
   /** As {@link #expectValuesReleased}, but only warns, and saves time by searching only fields. */
   public void warnUnlessValuesReleased() {
-    costs.warnUnlessReleased();
+    resources.warnUnlessReleased();
   }
 
   /**
    * Expects that the servers' state machines can be saved and restored after each command so far.
-   * Twins replay the commands, so the run doesn't change. Call this at the end of one short test
-   * that has each kind of command. It warns if it can't check.
+   * The check replays the commands on separate instances of the state machine, so the run doesn't
+   * change. Call this at the end of one short test that has each kind of command. It warns if it
+   * can't check.
    *
-   * @param names the servers, such as {@code s0}, or none for all. Name all of a group, because one
-   *     may lag
+   * @param names the servers to check, such as {@code s0}, or none to check all. Name every server
+   *     of a replica group, because a single one may lag behind
    */
   public void expectSnapshotsRestore(String... names) {
     List<Integer> checked =
@@ -318,35 +339,42 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   }
 
   /** As {@link #await()}, for some clients. */
-  public void await(List<? extends ServiceClient<C>> some) {
-    await(some, Duration.ZERO);
+  public void await(List<? extends ServiceClient<C>> awaited) {
+    await(awaited, Duration.ZERO);
   }
 
-  /** Allows each operation this much more time than the test's bound. */
-  void await(List<? extends ServiceClient<?>> some, Duration extra) {
-    player.await(new OpenOperations(some), player.bounds().decide().plus(extra), progress);
+  /** As {@link #await(List)}, but adds {@code extra} to each operation's time limit. */
+  void await(List<? extends ServiceClient<?>> awaited, Duration extra) {
+    player.await(new OpenOperations(awaited), player.bounds().decide().plus(extra), progressRuleId);
   }
 
-  /** Expects that all requested operations are complete, this long after the last one began. */
+  /**
+   * Expects that all requested operations are complete now. A failure's report quotes {@code
+   * waited} as the time that they were given.
+   */
   public void expectComplete(Duration waited) {
-    OpenOperations open = new OpenOperations(clients);
-    if (!open.getAsBoolean() && !player.isPartial()) {
-      supervisor.missed(progress, waited, open, 0, false);
+    OpenOperations allIdle = new OpenOperations(clients);
+    if (!allIdle.getAsBoolean() && !player.isPartial()) {
+      supervisor.missed(progressRuleId, waited, allIdle, 0, false);
     }
   }
 
   /** Fails the test with this message unless the condition holds. */
-  public void expect(boolean condition, String otherwise) {
-    served = condition ? supervisor.events().size() : served;
+  public void expect(boolean condition, String failureMessage) {
+    if (condition) {
+      eventsAtLastSuccess = supervisor.events().size();
+    }
     if (requests() > 0) {
-      cluster.expect(condition, Rules.LESSON.id(), otherwise);
+      cluster.expect(condition, Rules.LESSON.id(), failureMessage);
       return;
     }
-    String silent = "no node has sent a message, so " + otherwise;
+    // A solution that has sent nothing is reported as unfinished, unless it has no stubs left.
+    String silenceMessage = "no node has sent a message, so " + failureMessage;
     if (!condition && explored != null && !explored.hasStubs()) {
-      cluster.expect(false, Rules.LESSON.id(), silent);
+      cluster.expect(false, Rules.LESSON.id(), silenceMessage);
     } else {
-      cluster.expect(condition, HostRules.NOT_IMPLEMENTED.id(), "not implemented yet: " + silent);
+      cluster.expect(
+          condition, HostRules.NOT_IMPLEMENTED.id(), "not implemented yet: " + silenceMessage);
     }
   }
 
@@ -354,13 +382,13 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * As {@link #expect(boolean, String)}, with a question that leads to the bug without giving the
    * answer away.
    */
-  public void expect(boolean condition, String otherwise, String question) {
+  public void expect(boolean condition, String failureMessage, String question) {
     if (condition || requests() == 0) {
-      expect(condition, otherwise);
+      expect(condition, failureMessage);
     } else if (!player.isPartial()) {
-      Finding failed = supervisor.finding(Rules.LESSON.id(), otherwise);
+      Finding failure = supervisor.finding(Rules.LESSON.id(), failureMessage);
       supervisor.expectationFailed(
-          failed.by(Rules.LESSON.asks(question)).with(failed.facts().withKey(question)));
+          failure.by(Rules.LESSON.asks(question)).with(failure.facts().withKey(question)));
     }
   }
 
@@ -370,7 +398,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    */
   boolean hasWorked() {
     return supervisor.events().stream()
-        .limit(served)
+        .limit(eventsAtLastSuccess)
         .anyMatch(TraceEvent.DeliverReply.class::isInstance);
   }
 }

@@ -26,33 +26,45 @@ import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
 
 /**
- * A client in a test, as its application sees it. It runs one operation at a time, and queues the
- * others.
+ * A test's handle to one of the student's clients. The client runs one operation at a time, so this
+ * class queues the operations, and starts each when the previous one completes.
+ *
+ * <p>A test never touches the student's object, which may live in another process. {@link #ask} and
+ * {@link #tell} give the test's lambda a proxy of the client interface. The proxy encodes the
+ * method's name and arguments as an {@link Invoke}, which the simulator later delivers to the real
+ * client.
  *
  * @param <C> the interface of the clients that students write
  */
 public sealed class ServiceClient<C> permits Client {
   /** A queued operation, which has no number yet, and the listener for its result. */
-  private record QueuedOperation(Invoke what, Consumer<@Nullable Value> listener) {}
+  private record QueuedOperation(Invoke invocation, Consumer<@Nullable Value> listener) {}
 
   /** The number of distinct random arguments; small, so that operations conflict. */
   static final int DISTINCT_ARGUMENTS = 4;
 
   /** The most characters of a string that a report shows. */
-  private static final int LONGEST = 61;
+  private static final int MAX_QUOTED_LENGTH = 61;
 
   private final Class<C> type;
   private final World world;
   private final ScriptPlayer player;
+
+  /** Remembers which event the test read last, as the evidence for a failed expectation. */
   private final LastRead lastRead;
 
-  /** Its index among the nodes. */
+  /** This client's index among all nodes. The servers come first. */
   final int node;
 
-  private final ArrayDeque<QueuedOperation> waiting = new ArrayDeque<>();
+  private final ArrayDeque<QueuedOperation> queue = new ArrayDeque<>();
+
+  /** The operation in progress, or null if the client is idle. */
   private @Nullable QueuedOperation current;
-  private int calls;
-  private int asked;
+
+  /** The number of operations started so far, which is also the next operation's number. */
+  private int startedCount;
+
+  private int uniqueStringCount;
   private long calledMicros;
 
   ServiceClient(Cluster cluster, int node, Class<C> type) {
@@ -70,23 +82,23 @@ public sealed class ServiceClient<C> permits Client {
    * @return a handle that holds the result once the operation is complete
    */
   public <R> Answer<R> ask(Function<C, R> operation) {
-    Answer<R> answer = new Answer<>(type.getClassLoader(), this::readsResult);
-    R ignored = operation.apply(recorder(answer)); // The recorder has seen the call.
+    Answer<R> answer = new Answer<>(type.getClassLoader(), this::recordResultRead);
+    R ignored = operation.apply(queueingProxy(answer)); // The proxy returns only a placeholder.
     return answer;
   }
 
   /** As {@link #ask}, for a method that returns nothing. */
   public void tell(Consumer<C> operation) {
-    operation.accept(recorder(new Answer<>(type.getClassLoader(), this::readsResult)));
+    operation.accept(queueingProxy(new Answer<>(type.getClassLoader(), this::recordResultRead)));
   }
 
-  /** A result comes from the last reply that the client received before it. */
-  private void readsResult(int completedAt) {
+  /** Records that the test read a result. Its evidence is the last reply before the completion. */
+  private void recordResultRead(int completionEventId) {
     lastRead.is(
         event ->
             event instanceof TraceEvent.DeliverReply reply
                 && reply.to() == node
-                && reply.id() <= completedAt);
+                && reply.id() <= completionEventId);
   }
 
   /** Queues a call of a random one of these methods, with random arguments. */
@@ -94,90 +106,101 @@ public sealed class ServiceClient<C> permits Client {
     askRandom(methods, random, this::unique);
   }
 
-  /** Queues a random call; {@code soleText} transforms a string that is the only argument. */
-  void askRandom(List<Method> methods, Random random, UnaryOperator<String> soleText) {
+  /**
+   * As {@link #askRandom(List, Random)}. If the method's only argument is a string, {@code
+   * soleArgumentMapper} transforms it first.
+   */
+  void askRandom(List<Method> methods, Random random, UnaryOperator<String> soleArgumentMapper) {
     Method method = methods.get(random.nextInt(methods.size()));
     List<Value> arguments = new ArrayList<>();
-    for (Class<?> wanted : method.getParameterTypes()) {
-      arguments.add(randomArgument(wanted, random));
+    for (Class<?> parameterType : method.getParameterTypes()) {
+      arguments.add(randomArgument(parameterType, random));
     }
     if (arguments.size() == 1 && arguments.get(0) instanceof Value.Text text) {
-      arguments.set(0, new Value.Text(soleText.apply(text.text())));
+      arguments.set(0, new Value.Text(soleArgumentMapper.apply(text.text())));
     }
-    add(Invoke.of(0, method.getName(), arguments), answer -> {});
+    add(Invoke.of(0, method.getName(), arguments), result -> {});
   }
 
-  /** Will call a method with any arguments, whose texts a function makes from their positions. */
-  void askWithTexts(Method method, Random random, IntFunction<String> texts) {
+  /**
+   * Queues a call of a method. {@code stringAtPosition} supplies each string argument from its
+   * position, and the other arguments are random.
+   */
+  void askWithTexts(Method method, Random random, IntFunction<String> stringAtPosition) {
     List<Value> arguments = new ArrayList<>();
-    for (Class<?> wanted : method.getParameterTypes()) {
+    for (Class<?> parameterType : method.getParameterTypes()) {
       arguments.add(
-          wanted == String.class
-              ? new Value.Text(texts.apply(arguments.size()))
-              : randomArgument(wanted, random));
+          parameterType == String.class
+              ? new Value.Text(stringAtPosition.apply(arguments.size()))
+              : randomArgument(parameterType, random));
     }
-    add(Invoke.of(0, method.getName(), arguments), answer -> {});
+    add(Invoke.of(0, method.getName(), arguments), result -> {});
   }
 
   /** Appends a number to a string, so that a result shows which operations came before it. */
   String unique(String text) {
-    return text + (asked++ * DISTINCT_ARGUMENTS + node - world.peers());
+    return text + (uniqueStringCount++ * DISTINCT_ARGUMENTS + node - world.peers());
   }
 
-  private static Value randomArgument(Class<?> wanted, Random random) {
+  private static Value randomArgument(Class<?> parameterType, Random random) {
     int number = random.nextInt(DISTINCT_ARGUMENTS);
-    if (wanted == int.class) {
+    if (parameterType == int.class) {
       return new Value.Scalar(number);
-    } else if (wanted == long.class) {
+    } else if (parameterType == long.class) {
       return new Value.Scalar((long) number);
-    } else if (wanted == boolean.class) {
+    } else if (parameterType == boolean.class) {
       return new Value.Scalar(number % 2 == 0);
-    } else if (wanted == String.class) {
+    } else if (parameterType == String.class) {
       return new Value.Text(String.valueOf((char) ('a' + number)));
-    } else if (wanted.isEnum()) {
-      return Encoder.encode(wanted.getEnumConstants()[number % wanted.getEnumConstants().length]);
+    } else if (parameterType.isEnum()) {
+      return Encoder.encode(
+          parameterType.getEnumConstants()[number % parameterType.getEnumConstants().length]);
     }
     throw new SolutionException(
         "explore can't make up a %s; it knows strings, integers, booleans and enums"
-            .formatted(wanted.getSimpleName()));
+            .formatted(parameterType.getSimpleName()));
   }
 
   /** A proxy that queues each call on it as an operation of the student's client. */
-  private C recorder(Answer<?> answer) {
-    Object recorder =
+  private C queueingProxy(Answer<?> answer) {
+    Object client =
         Proxy.newProxyInstance(
             type.getClassLoader(),
             new Class<?>[] {type},
             (proxy, method, arguments) -> {
               Object[] given = arguments == null ? new Object[0] : arguments;
-              List<Value> sent = Stream.of(given).map(Encoder::encode).toList();
+              List<Value> encoded = Stream.of(given).map(Encoder::encode).toList();
               add(
-                  Invoke.of(0, method.getName(), sent),
+                  Invoke.of(0, method.getName(), encoded),
                   result -> answer.completed(result, world.latestEvent()));
-              Class<?> returned = method.getReturnType();
-              return returned.isPrimitive() && returned != void.class
-                  ? Array.get(Array.newInstance(returned, 1), 0)
-                  : null;
+              return defaultValue(method.getReturnType());
             });
-    return type.cast(recorder);
+    return type.cast(client);
   }
 
-  /** Queues an operation, which gets its number when it starts. */
-  void add(Invoke what, Consumer<@Nullable Value> listener) {
-    if (player.takes(what.op() + '/' + node + '/' + what.key())) {
-      waiting.add(new QueuedOperation(what, listener));
-      next();
+  /** Returns zero or false for a primitive type, and null for any other type. */
+  private static @Nullable Object defaultValue(Class<?> returnType) {
+    return returnType.isPrimitive() && returnType != void.class
+        ? Array.get(Array.newInstance(returnType, 1), 0)
+        : null;
+  }
+
+  /** Queues an operation, unless this run is a shrunk replay that omits it. */
+  void add(Invoke invocation, Consumer<@Nullable Value> listener) {
+    if (player.takes(invocation.op() + '/' + node + '/' + invocation.key())) {
+      queue.add(new QueuedOperation(invocation, listener));
+      startNextIfIdle();
     }
   }
 
   /** True if all its operations are complete. */
   public boolean isFree() {
-    return current == null && waiting.isEmpty();
+    return current == null && queue.isEmpty();
   }
 
   /** The number of its completed operations. */
   public int completed() {
-    return calls - (current == null ? 0 : 1);
+    return startedCount - (current == null ? 0 : 1);
   }
 
   /** When its current operation was called, in virtual time. */
@@ -187,40 +210,41 @@ public sealed class ServiceClient<C> permits Client {
 
   /** Describes its current operation, such as {@code append(k, "a")}; "nothing" if it is idle. */
   String doing() {
-    QueuedOperation now = current;
-    if (now == null) {
+    QueuedOperation operation = current;
+    if (operation == null) {
       return "nothing";
     }
-    StringJoiner words = new StringJoiner(", ", now.what().op() + "(", ")");
-    if (!now.what().key().isEmpty()) {
-      words.add(now.what().key());
+    StringJoiner description = new StringJoiner(", ", operation.invocation().op() + "(", ")");
+    if (!operation.invocation().key().isEmpty()) {
+      description.add(operation.invocation().key());
     }
-    now.what().others().forEach(value -> words.add(brief(value)));
-    return words.toString();
+    operation.invocation().others().forEach(value -> description.add(formatArgument(value)));
+    return description.toString();
   }
 
-  private static String brief(Value value) {
+  private static String formatArgument(Value value) {
     return value instanceof Value.Text text
-        ? '"' + Brief.fit(Brief.escaped(text.text()), LONGEST) + '"'
+        ? '"' + Brief.fit(Brief.escaped(text.text()), MAX_QUOTED_LENGTH) + '"'
         : value.toString();
   }
 
-  private void next() {
-    if (current == null && !waiting.isEmpty()) {
-      QueuedOperation wanted = waiting.remove();
-      current = wanted;
+  private void startNextIfIdle() {
+    if (current == null && !queue.isEmpty()) {
+      QueuedOperation next = queue.remove();
+      current = next;
       calledMicros = world.now();
-      world.invoke(node, wanted.what().numbered(calls++));
+      world.invoke(node, next.invocation().numbered(startedCount++));
     }
   }
 
+  /** Passes the current operation's result to its listener, and starts the next operation. */
   void completed(Completion completion) {
-    QueuedOperation done = current;
+    QueuedOperation finished = current;
     current = null;
-    if (done != null) {
-      done.listener().accept(completion.value());
+    if (finished != null) {
+      finished.listener().accept(completion.value());
     }
-    next();
+    startNextIfIdle();
   }
 
   @Override

@@ -8,7 +8,10 @@ import paxoslab.api.KvClient;
 import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
 
-/** Part B's store in a test: the servers with their Paxos peers, the clients and the network. */
+/**
+ * The API through which a test controls the key-value store on Paxos (part B): its servers with
+ * their Paxos peers, its clients and the network.
+ */
 public final class Store extends Service<KvClient> {
   static final List<Method> OPERATIONS =
       Stream.of(KvClient.class.getMethods()).sorted(Comparator.comparing(Method::getName)).toList();
@@ -45,8 +48,8 @@ public final class Store extends Service<KvClient> {
   // ---- expectations ----
 
   /**
-   * Expects that a client's latest operation is not complete: no server that it reaches has a
-   * majority, and the others may have newer values.
+   * Expects that a client's latest operation is not complete. Use it when the client reaches only a
+   * minority of the servers, whose values may be stale.
    */
   public void expectStalled(Client client) {
     if (client.isFree() && !player.isPartial()) {
@@ -76,7 +79,9 @@ public final class Store extends Service<KvClient> {
   public int highestInstance() {
     int highest = -1;
     for (int server = 0; server < servers(); server++) {
-      highest = world.isDead(server) ? highest : Math.max(highest, world.knowledge().max(server));
+      if (!world.isDead(server)) {
+        highest = Math.max(highest, world.knowledge().max(server));
+      }
     }
     return highest;
   }

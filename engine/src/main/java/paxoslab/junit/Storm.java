@@ -20,9 +20,14 @@ import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /**
- * A randomized test of the student's servers against scripted ones. The scripted servers follow the
- * protocol, but may send, fall silent or be delayed at any time. Each seed gives a different
- * schedule.
+ * A randomized test that runs the student's servers against scripted ones. A scripted server is a
+ * {@link HonestServer}: it follows the protocol, but has no timers, so this class decides when it
+ * acts. Each seed gives a different schedule.
+ *
+ * <p>The test has two phases. The first consists of rounds with random network faults and
+ * operations. In each round, either one scripted server is <em>active</em> and acts several times,
+ * or all are silent, so that the student's server can take over as leader. In the second phase the
+ * network is reliable, and all operations must complete.
  */
 public final class Storm {
   private static final int ROUNDS = 20;
@@ -30,7 +35,7 @@ public final class Storm {
   /** No scripted server is active, so the student's server may take over. */
   private static final int NOBODY = -1;
 
-  /** Milliseconds for which a deaf server (one that receives nothing) sends; above any timeout. */
+  /** How long a deaf server (one that receives nothing) keeps sending; longer than any timeout. */
   private static final int DEAF_MILLIS = 2_200;
 
   /** Milliseconds after which the student's server notices that the others are silent. */
@@ -39,7 +44,7 @@ public final class Storm {
   /** How often each scripted server acts at the end, so that the others catch up with it. */
   private static final int CATCH_UP_ACTIONS = 6;
 
-  /** The time for the student's server to take over and serve all clients, and the attempts. */
+  /** The time that the student's server has in each attempt to take over and serve all clients. */
   private static final long RECOVERY_MICROS = 8_000_000;
 
   private static final int RECOVERY_ATTEMPTS = 4;
@@ -47,44 +52,50 @@ public final class Storm {
   /** The student's server crashes right after one in this many actions of scripted servers. */
   private static final int CRASH_ONCE_IN = 10;
 
+  private static final int MAX_ACTION_GAP_MILLIS = 60;
+  private static final int MAX_SILENT_ROUND_MILLIS = 300;
+
   private final LessonNetwork network;
-  private final List<Integer> students;
-  private final Map<Integer, HonestServer> others = new LinkedHashMap<>();
+  private final List<Integer> studentServers;
+  private final Map<Integer, HonestServer> scriptedServers = new LinkedHashMap<>();
+
+  /** The scripted servers that a client could use instead of the student's. */
   private final Set<Integer> rivals = new HashSet<>();
+
   private final StormWorkload workload;
   private final Random random;
 
   /** The student's server; if there are several, the one that the current faults target. */
-  private int student;
+  private int targetServer;
 
   private boolean hasClients = true;
-  private boolean crashes;
+  private boolean hasCrashes;
 
   Storm(
       LessonNetwork network,
-      List<Integer> students,
-      IntFunction<HonestServer> honest,
-      StormWorkload demand) {
+      List<Integer> studentServers,
+      IntFunction<HonestServer> scriptedServerFactory,
+      StormWorkload workload) {
     this.network = network;
-    this.students = List.copyOf(students);
-    this.workload = demand;
+    this.studentServers = List.copyOf(studentServers);
+    this.workload = workload;
     this.random = network.random();
     for (int server : servers()) {
-      if (!students.contains(server)) {
-        HonestServer other = honest.apply(server);
-        others.put(server, other);
-        network.play(server, other::answer);
+      if (!studentServers.contains(server)) {
+        HonestServer scripted = scriptedServerFactory.apply(server);
+        scriptedServers.put(server, scripted);
+        network.play(server, scripted::answer);
       }
     }
-    if (students.isEmpty()
-        || others.size() + students.size() != servers().size()
-        || others.isEmpty()) {
+    if (studentServers.isEmpty()
+        || scriptedServers.size() + studentServers.size() != servers().size()
+        || scriptedServers.isEmpty()) {
       throw new IllegalArgumentException(
           "a randomized test needs student servers and scripted ones; %s must be some of %s"
-              .formatted(students, servers()));
+              .formatted(studentServers, servers()));
     }
-    this.student = students.get(0);
-    others.keySet().stream().filter(demand::isRival).forEach(rivals::add);
+    this.targetServer = studentServers.get(0);
+    scriptedServers.keySet().stream().filter(workload::isRival).forEach(rivals::add);
   }
 
   private List<Integer> servers() {
@@ -93,7 +104,7 @@ public final class Storm {
 
   /** Also crashes the student's server, and restarts it from its disk. */
   public Storm withCrashes() {
-    crashes = true;
+    hasCrashes = true;
     return this;
   }
 
@@ -106,84 +117,110 @@ public final class Storm {
   /** Runs the random faults, and then a reliable phase in which all operations must complete. */
   public void play() {
     network.player.randomized();
+    injectFaults();
+    recover();
+  }
+
+  private void injectFaults() {
     int active = NOBODY;
     for (int round = 0; round < ROUNDS; round++) {
-      if (random.nextInt(3) > 0) {
+      if (!onceIn(3)) {
         network.channel(randomChannel());
       }
-      ask();
-      if (crashes && random.nextInt(4) == 0) {
-        crash();
+      mayStartOperations();
+      if (hasCrashes && onceIn(4)) {
+        crashAfterMessages();
       }
-      boolean change = random.nextInt(5) < 2;
-      if (change) {
-        active = active == NOBODY ? some(List.copyOf(others.keySet())) : NOBODY;
+      boolean activeChanges = random.nextInt(5) < 2;
+      if (activeChanges) {
+        active = active == NOBODY ? pickScriptedServer() : NOBODY;
       }
       if (active != NOBODY) {
-        if (random.nextInt(4) == 0) {
-          actWhileDeaf(active);
-        } else {
-          act(active, 2 + random.nextInt(8), 60);
-        }
-      } else if (change) {
+        runActiveServer(active);
+      } else if (activeChanges) {
+        // The scripted servers have just fallen silent, so give the student's time to notice.
         network.run(Duration.ofMillis(TAKEOVER_MILLIS + random.nextInt(TAKEOVER_MILLIS)));
       } else {
-        pause(300);
+        waitUpTo(MAX_SILENT_ROUND_MILLIS);
       }
     }
-    network.channel(Channel.reliable().with(this::loseFromClients));
-    ask();
-    for (int time = 0; time < RECOVERY_ATTEMPTS && !workload.isMet(); time++) {
-      // The student's server may lack what the others have, and can't take over without it.
-      others.keySet().forEach(other -> act(other, CATCH_UP_ACTIONS, 20));
+  }
+
+  private void runActiveServer(int server) {
+    if (onceIn(4)) {
+      actWhileDeaf(server);
+    } else {
+      act(server, 2 + random.nextInt(8), MAX_ACTION_GAP_MILLIS);
+    }
+  }
+
+  /** Ends the network faults, and requires the student's server to complete all operations. */
+  private void recover() {
+    network.channel(Channel.reliable().with(this::dropClientMessagesToRivals));
+    mayStartOperations();
+    for (int attempt = 0; attempt < RECOVERY_ATTEMPTS && !workload.isMet(); attempt++) {
+      // The student's server may lag behind the others, and can't take over until it catches up.
+      for (int server : scriptedServers.keySet()) {
+        act(server, CATCH_UP_ACTIONS, /* maxGapMillis= */ 20);
+      }
       network.player.step("run", () -> network.world.runUntil(workload::isMet, RECOVERY_MICROS));
     }
     workload.await();
   }
 
-  private static boolean joins(Message m, int one, int other) {
-    return (m.from() == one && m.to() == other) || (m.from() == other && m.to() == one);
+  private static boolean isBetween(Message m, int first, int second) {
+    return (m.from() == first && m.to() == second) || (m.from() == second && m.to() == first);
   }
 
   /** Drops clients' messages to scripted rivals, so that the student's server must serve them. */
-  private Verdict loseFromClients(Message message, Choices choices) {
+  private Verdict dropClientMessagesToRivals(Message message, Choices choices) {
     boolean lost = message.from() >= network.world.peers() && rivals.contains(message.to());
     return lost ? Verdict.DROP : Verdict.PASS;
   }
 
-  private void act(int server, int times, int pause) {
-    for (int time = 0; time < times; time++) {
-      // A separate generator, so that omitting a step doesn't change the others.
-      Random its = new Random(random.nextLong());
+  /** Lets a scripted server act repeatedly. A crash or new operations may follow each action. */
+  private void act(int server, int times, int maxGapMillis) {
+    for (int i = 0; i < times; i++) {
+      // Each action has its own generator, so a replay can omit it without changing the others.
+      Random actionRandom = new Random(random.nextLong());
       network.player.step(
-          "act/" + server, () -> Objects.requireNonNull(others.get(server)).act(its));
-      pause(pause);
-      if (crashes && random.nextInt(CRASH_ONCE_IN) == 0) {
-        int crashing = student;
-        network.player.step(
-            "crash/" + crashing,
-            () -> {
-              network.world.crash(crashing, 0);
-              network.world.restart(crashing);
-            });
+          "act/" + server,
+          () -> Objects.requireNonNull(scriptedServers.get(server)).act(actionRandom));
+      waitUpTo(maxGapMillis);
+      if (hasCrashes && onceIn(CRASH_ONCE_IN)) {
+        crashAndRestart(targetServer);
       }
-      if (random.nextInt(4) == 0) {
-        ask();
+      if (onceIn(4)) {
+        mayStartOperations();
       }
     }
   }
 
-  /** Lets a server that receives nothing keep sending. That must not suppress the other servers. */
+  /** Crashes a server, which loses all its unsynced writes, and restarts it immediately. */
+  private void crashAndRestart(int server) {
+    network.player.step(
+        "crash/" + server,
+        () -> {
+          network.world.crash(server, 0);
+          network.world.restart(server);
+        });
+  }
+
+  /**
+   * Lets a server keep sending while it receives nothing, as a deposed leader may. Its stale
+   * messages must not keep the student's server from taking over.
+   */
   private void actWhileDeaf(int server) {
-    network.channel(deaf(server));
-    List<Integer> rest = others.keySet().stream().filter(other -> other != server).toList();
+    network.channel(channelWithDeafServer(server));
+    List<Integer> rest =
+        scriptedServers.keySet().stream().filter(other -> other != server).toList();
     if (!rest.isEmpty()) {
-      act(some(rest), 2, 5);
+      act(pick(rest), /* times= */ 2, /* maxGapMillis= */ 5);
     }
-    int pause = 30 + random.nextInt(150);
-    for (int time = 0; time < DEAF_MILLIS / pause; time++) {
-      act(server, 1, 2);
-      network.run(Duration.ofMillis(pause));
+    int intervalMillis = 30 + random.nextInt(150);
+    for (int i = 0; i < DEAF_MILLIS / intervalMillis; i++) {
+      act(server, /* times= */ 1, /* maxGapMillis= */ 2);
+      network.run(Duration.ofMillis(intervalMillis));
     }
   }
 
@@ -191,64 +228,81 @@ public final class Storm {
    * Crashes the student's server right after some of its messages. A server that missed them then
    * sends it requests, which shows whether it had persisted what it sent.
    */
-  private void crash() {
-    int late = some(List.copyOf(others.keySet()));
+  private void crashAfterMessages() {
+    int uninformed = pickScriptedServer();
     Rule crash = Rule.crash(0.05, 20_000);
     network.channel(
-        deaf(late)
-            .with((m, choices) -> m.from() == student ? crash.judge(m, choices) : Verdict.PASS));
+        channelWithDeafServer(uninformed)
+            .with(
+                (m, choices) -> m.from() == targetServer ? crash.judge(m, choices) : Verdict.PASS));
     network.run(Duration.ofMillis(random.nextInt(2 * TAKEOVER_MILLIS)));
-    act(late, 1 + random.nextInt(6), 60);
+    act(uninformed, 1 + random.nextInt(6), MAX_ACTION_GAP_MILLIS);
     network.channel(randomChannel());
   }
 
   /** A reliable channel, except that it drops all messages to this server. */
-  private static Channel deaf(int server) {
+  private static Channel channelWithDeafServer(int server) {
     return Channel.reliable().with((m, choices) -> m.to() == server ? Verdict.DROP : Verdict.PASS);
   }
 
-  private <T> T some(List<T> all) {
-    return all.get(random.nextInt(all.size()));
+  private boolean onceIn(int times) {
+    return random.nextInt(times) == 0;
+  }
+
+  private int pickScriptedServer() {
+    return pick(List.copyOf(scriptedServers.keySet()));
+  }
+
+  private <T> T pick(List<T> candidates) {
+    return candidates.get(random.nextInt(candidates.size()));
   }
 
   /** Waits for a random time up to this limit, with a log-uniform distribution. */
-  private void pause(int mostMillis) {
-    double micros = StrictMath.exp(random.nextDouble() * StrictMath.log(mostMillis)) * 1_000;
+  private void waitUpTo(int maxMillis) {
+    double micros = StrictMath.exp(random.nextDouble() * StrictMath.log(maxMillis)) * 1_000;
     network.run(Duration.ofNanos((long) micros * 1_000));
   }
 
-  private void ask() {
+  private void mayStartOperations() {
     if (hasClients) {
       workload.ask();
     }
   }
 
-  /** Draws a channel with random cut links, deaf servers, delays and duplicates. */
+  /**
+   * Picks the {@link #targetServer}, and returns a channel with random faults on some of its links.
+   * The channel may also duplicate requests and vary the latency.
+   */
   private Channel randomChannel() {
+    if (studentServers.size() > 1) {
+      targetServer = pick(studentServers);
+    }
+    List<Integer> others = new ArrayList<>(servers());
+    others.remove((Integer) targetServer);
+    Collections.shuffle(others, random);
+    // The number of healthy links varies, so that the target is often one short of a majority.
+    int healthyLinks = onceIn(3) ? others.size() : random.nextInt(others.size() + 1);
     List<Rule> rules = new ArrayList<>();
-    student = students.size() == 1 ? student : some(students);
-    List<Integer> all = new ArrayList<>(servers());
-    all.remove((Integer) student);
-    Collections.shuffle(all, random);
-    // The number of healthy links varies, so that often one is missing for a majority.
-    int healthy = random.nextInt(3) == 0 ? all.size() : random.nextInt(all.size() + 1);
-    for (int other : all.subList(healthy, all.size())) {
-      rules.add(
-          switch (random.nextInt(6)) {
-            case 0 -> Rule.cut(student, other);
-            case 1 -> Rule.cut(other, student);
-            case 2 -> (m, choices) -> m.to() == other ? Verdict.DROP : Verdict.PASS;
-            case 3 -> Rule.on(other, student, Rule.delay(0.7, 1_000, 490_000));
-            default -> (m, choices) -> joins(m, student, other) ? Verdict.DROP : Verdict.PASS;
-          });
+    for (int other : others.subList(healthyLinks, others.size())) {
+      rules.add(randomLinkFault(other));
     }
-    if (random.nextInt(3) == 0) {
-      rules.add(Rule.duplicate(0.2, 1_500_000));
+    if (onceIn(3)) {
+      rules.add(Rule.duplicate(0.2, /* withinMicros= */ 1_500_000));
     }
-    if (random.nextInt(3) == 0) {
-      rules.add(this::loseFromClients);
+    if (onceIn(3)) {
+      rules.add(this::dropClientMessagesToRivals);
     }
-    return new Channel(
-        random.nextInt(4) == 0 ? Latency.uniform(500, 30_000) : Latency.FIXED, rules);
+    return new Channel(onceIn(4) ? Latency.uniform(500, 30_000) : Latency.FIXED, rules);
+  }
+
+  /** Cuts or slows the link between the target and another server, or makes that server deaf. */
+  private Rule randomLinkFault(int other) {
+    return switch (random.nextInt(6)) {
+      case 0 -> Rule.cut(targetServer, other);
+      case 1 -> Rule.cut(other, targetServer);
+      case 2 -> (m, choices) -> m.to() == other ? Verdict.DROP : Verdict.PASS;
+      case 3 -> Rule.on(other, targetServer, Rule.delay(0.7, 1_000, 490_000));
+      default -> (m, choices) -> isBetween(m, targetServer, other) ? Verdict.DROP : Verdict.PASS;
+    };
   }
 }

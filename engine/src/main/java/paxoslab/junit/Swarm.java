@@ -13,14 +13,16 @@ import paxoslab.junit.swarm.SwarmWorkload;
 import paxoslab.lab.SwarmExtra;
 
 /**
- * A randomized test that knows no protocol: {@code Swarm.of(service).withCrashes().play()}.
+ * A randomized test that works for any protocol: {@code Swarm.of(service).withCrashes().play()}.
  *
  * <p>Each seed draws its own workload and its own subset of the kinds of fault, because some bugs
- * show only while other faults are absent (Groce et al., "Swarm Testing", 2012). After a few faults
- * the network heals and the servers must make progress; then the next faults come. Of servers that
- * need only a majority, only a random bare majority is healed. Other cycles aim at one moment: a
- * slow sync, a leader's takeover, a read at a deposed leader, a pause, or the return to an old key.
- * The lab's invariants and its model check the run.
+ * show only while other faults are absent (Groce et al., "Swarm Testing", 2012).
+ *
+ * <p>A run consists of <em>cycles</em>. A cycle injects a few faults, heals the network, and
+ * requires the servers to make progress. If the servers need only a majority, only the smallest
+ * possible majority is healed. Some cycles time their faults to hit a specific moment, such as a
+ * slow sync, a leader's takeover or a read at a deposed leader. The lab's invariants and its
+ * sequential model check the whole run.
  */
 public final class Swarm {
   private final LessonNetwork network;
@@ -30,7 +32,8 @@ public final class Swarm {
   /** The sets of servers that each need only a majority; a server may be in none. */
   private final List<List<Integer>> groups;
 
-  private List<Integer> crashing = List.of();
+  /** The servers that may crash and restart. */
+  private List<Integer> crashable = List.of();
 
   private Swarm(
       LessonNetwork network,
@@ -95,7 +98,7 @@ public final class Swarm {
   }
 
   Swarm withCrashesOf(List<Integer> servers) {
-    crashing = servers;
+    crashable = servers;
     return this;
   }
 
@@ -114,18 +117,19 @@ public final class Swarm {
   /**
    * As {@link #play}, with only the faults that fall between the steps of competing operations: a
    * changing majority, and messages that outlive a restart. The last cycle may instead aim at a
-   * rare moment, such as a takeover. Without invariants a bug has to reach a client, and these runs
-   * get it there most often.
+   * rare moment, such as a takeover. Use it in a lab without invariants, where a bug is detected
+   * only if a client gets a wrong result. These faults cause that most often.
    */
   public void playRaces() {
     newRun().playRaces();
   }
 
   private SwarmRun newRun() {
-    // The seed draws the workload, so neither the student nor the test's author could avoid it.
+    // A random history may be too hard to check for linearizability. That is not the student's
+    // fault, so it only warns.
     network.supervisor.warnIfUndecided();
-    SwarmNetwork steps = new SwarmNetwork(network.world, network.supervisor, network.player);
-    return new SwarmRun(steps, workload, groups, crashing, random);
+    SwarmNetwork swarmNetwork = new SwarmNetwork(network.world, network.supervisor, network.player);
+    return new SwarmRun(swarmNetwork, workload, groups, crashable, random);
   }
 
   private static List<Integer> servers(LessonNetwork network) {

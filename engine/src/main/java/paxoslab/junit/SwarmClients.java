@@ -14,17 +14,29 @@ import paxoslab.junit.swarm.SwarmWorkload;
 import paxoslab.scenario.ScriptPlayer.Part;
 import paxoslab.wire.Value;
 
-/** The clients of a {@link Swarm}: each seed draws which of them issue which operations. */
+/**
+ * The workload of a {@link Swarm} test on a service. It queues random operations at the clients,
+ * which are identified by their node numbers. Each seed uses its own subset of the clients and of
+ * the operations.
+ *
+ * <p>The workload must fit any lab, so it classifies the methods of the client interface by their
+ * parameters. The service has <em>keys</em> if some method takes a string and further arguments, as
+ * {@code put(key, value)} does. A <em>read</em> takes nothing except the key, if there is one. A
+ * method that takes only an {@code int}, such as {@code join(2)}, reconfigures the service.
+ */
 final class SwarmClients implements SwarmWorkload {
-  /** Enough to fill a short log while a server is away. */
+  /** The size of a burst that can fill a short log while a server is disconnected. */
   private static final int LONG_BURST = 30;
 
   private static final int SHORT_BURST = 4;
 
-  /** A wait has a limit on events, which hundreds of writes that each time out once can exceed. */
+  /**
+   * {@link #fill} waits after this many writes, because a single wait for hundreds of writes could
+   * exceed the simulator's limit on events per wait.
+   */
   private static final int WRITES_PER_WAIT = 40;
 
-  private static final Duration PER_MISSED_WRITE = Duration.ofSeconds(1);
+  private static final Duration CATCH_UP_PER_WRITE = Duration.ofSeconds(1);
 
   private static final int MAX_COMPETITORS = 4;
   private static final int MAX_OPERATIONS_PER_COMPETITOR = 3;
@@ -33,27 +45,37 @@ final class SwarmClients implements SwarmWorkload {
   private static final String HOT_KEY = "a";
 
   private final Service<?> service;
+
+  /** The clients that take part in this run. */
   private final List<Integer> clients;
-  private final List<Method> allowed;
-  private final List<Method> operations;
-  private final int longestBurst;
+
+  /** All client methods that the test allows. */
+  private final List<Method> allowedOperations;
+
+  /** This seed's subset of the allowed methods, for bursts and single random requests. */
+  private final List<Method> burstOperations;
+
+  /** The maximum number of operations in one burst. */
+  private final int maxBurst;
 
   /** Whether an operation's first string argument is a key, as in {@code put(key, value)}. */
   private final boolean hasKeys;
 
   /**
-   * Extra time for servers that have missed many writes; no handout limits how fast they catch up.
+   * The time that is added to each operation's limit after a {@link #fill}. Disconnected servers
+   * have missed those writes, and no assignment specifies how fast they must catch up.
    */
-  private Duration toCatchUp = Duration.ZERO;
+  private Duration catchUpTime = Duration.ZERO;
 
-  SwarmClients(Service<?> service, List<Method> allowed, SwarmRandom random) {
+  SwarmClients(Service<?> service, List<Method> allowedOperations, SwarmRandom random) {
     this.service = service;
-    this.allowed = allowed;
-    int first = service.servers();
+    this.allowedOperations = allowedOperations;
+    int firstClient = service.servers();
     this.clients =
-        random.allOrSubset(IntStream.range(first, first + service.clients()).boxed().toList());
-    this.operations = random.allOrSubset(allowed);
-    this.longestBurst = random.onceIn(4) ? SHORT_BURST : LONG_BURST;
+        random.allOrSubset(
+            IntStream.range(firstClient, firstClient + service.clients()).boxed().toList());
+    this.burstOperations = random.allOrSubset(allowedOperations);
+    this.maxBurst = random.onceIn(4) ? SHORT_BURST : LONG_BURST;
     this.hasKeys = service.operations().stream().anyMatch(SwarmClients::hasKeyAndValue);
   }
 
@@ -72,14 +94,15 @@ final class SwarmClients implements SwarmWorkload {
     service.await();
   }
 
+  /** Queues a random number of operations, spread over some clients, and doesn't wait for them. */
   @Override
   public void burst(SwarmRandom random) {
     burst(clients, random);
   }
 
-  private void burst(List<Integer> some, SwarmRandom random) {
-    List<Integer> busy = random.allOrSubset(some);
-    int count = random.from(1, random.from(1, longestBurst));
+  private void burst(List<Integer> candidates, SwarmRandom random) {
+    List<Integer> busy = random.allOrSubset(candidates);
+    int count = random.from(1, random.from(1, maxBurst));
     for (int i = 0; i < count; i++) {
       request(busy.get(i % busy.size()), random);
     }
@@ -87,45 +110,56 @@ final class SwarmClients implements SwarmWorkload {
 
   @Override
   public void request(int node, SwarmRandom random) {
-    request(node, operations, random);
+    requestAnyOf(node, burstOperations, random);
   }
 
-  /** Keys must recur, so that operations conflict. Other strings are unique, or sometimes empty. */
-  private void request(int node, List<Method> some, SwarmRandom random) {
+  /**
+   * Requests a random one of these operations. If its only argument is a string that is not a key,
+   * that string is made unique, or sometimes empty. Keys must recur, so that operations conflict.
+   */
+  private void requestAnyOf(int node, List<Method> methods, SwarmRandom random) {
     ServiceClient<?> client = client(service, node);
-    operation(
+    queueSkippable(
         node,
         () ->
             client.askRandom(
-                some, random.source(), text -> hasKeys ? text : newText(client, text, random)));
+                methods,
+                random.source(),
+                text -> hasKeys ? text : uniqueOrEmpty(client, text, random)));
   }
 
-  private static String newText(ServiceClient<?> client, String prefix, SwarmRandom random) {
+  private static String uniqueOrEmpty(ServiceClient<?> client, String prefix, SwarmRandom random) {
     return random.onceIn(6) ? "" : client.unique(prefix);
   }
 
   /** Requests an operation on this key, if the lab has keys. Its other strings are new. */
-  private void request(int node, Method method, String key, SwarmRandom random) {
+  private void requestOnKey(int node, Method method, String key, SwarmRandom random) {
     ServiceClient<?> client = client(service, node);
-    IntFunction<String> texts =
-        position -> hasKeys && position == 0 ? key : newText(client, "v", random);
-    request(node, method, texts, random);
+    IntFunction<String> stringAtPosition =
+        position -> hasKeys && position == 0 ? key : uniqueOrEmpty(client, "v", random);
+    requestWithStrings(node, method, stringAtPosition, random);
   }
 
-  private void request(int node, Method method, IntFunction<String> texts, SwarmRandom random) {
-    operation(node, () -> client(service, node).askWithTexts(method, random.source(), texts));
+  private void requestWithStrings(
+      int node, Method method, IntFunction<String> stringAtPosition, SwarmRandom random) {
+    queueSkippable(
+        node, () -> client(service, node).askWithTexts(method, random.source(), stringAtPosition));
   }
 
-  private void operation(int node, Runnable request) {
+  /**
+   * Runs a request in such a way that shrinking a failed run can skip it, either alone or with all
+   * requests of its client.
+   */
+  private void queueSkippable(int node, Runnable request) {
     service.player.part(Part.CLIENT, node, () -> service.player.part(Part.OPERATION, request));
   }
 
   @Override
   public void compete(SwarmRandom random) {
-    int each = random.from(1, MAX_OPERATIONS_PER_COMPETITOR);
+    int operationsPerClient = random.from(1, MAX_OPERATIONS_PER_COMPETITOR);
     for (int node : random.some(clients, Math.min(MAX_COMPETITORS, clients.size()))) {
-      for (int i = 0; i < each; i++) {
-        request(node, random.one(allowed), HOT_KEY, random);
+      for (int i = 0; i < operationsPerClient; i++) {
+        requestOnKey(node, random.one(allowedOperations), HOT_KEY, random);
       }
     }
   }
@@ -142,12 +176,12 @@ final class SwarmClients implements SwarmWorkload {
 
   @Override
   public void write(int client, SwarmRandom random) {
-    request(client, random.one(allowedOrAll(this::isWrite)), HOT_KEY, random);
+    requestOnKey(client, random.one(allowedOrAll(this::isWrite)), HOT_KEY, random);
   }
 
   @Override
   public void read(int client, SwarmRandom random) {
-    request(client, random.one(allowedOrAll(this::isRead)), HOT_KEY, random);
+    requestOnKey(client, random.one(allowedOrAll(this::isRead)), HOT_KEY, random);
   }
 
   private boolean isWrite(Method operation) {
@@ -160,49 +194,61 @@ final class SwarmClients implements SwarmWorkload {
     return List.of(operation.getParameterTypes()).equals(key);
   }
 
-  private List<Method> allowedOrAll(Predicate<Method> wanted) {
-    List<Method> some = allowed.stream().filter(wanted).toList();
-    return some.isEmpty() ? allowed : some;
+  /** Returns the allowed operations that match, or all allowed operations if none does. */
+  private List<Method> allowedOrAll(Predicate<Method> filter) {
+    List<Method> matching = allowedOperations.stream().filter(filter).toList();
+    return matching.isEmpty() ? allowedOperations : matching;
   }
 
-  /** Calls each method of one integer with each number in turn: join(2), leave(2), join(3), … */
+  /** Calls each reconfiguration method with each number in turn: join(0), leave(0), join(1), … */
   @Override
   public void reconfigure(int node, SwarmRandom random) {
     ServiceClient<?> client = client(service, node);
     for (int number = 0; number < ServiceClient.DISTINCT_ARGUMENTS; number++) {
       List<Value> argument = List.of(new Value.Scalar(number));
-      for (Method method : allowed) {
+      for (Method method : allowedOperations) {
         if (List.of(method.getParameterTypes()).equals(List.of(int.class))) {
-          operation(node, () -> client.add(Invoke.of(0, method.getName(), argument), any -> {}));
+          queueSkippable(
+              node, () -> client.add(Invoke.of(0, method.getName(), argument), any -> {}));
         }
       }
     }
   }
 
-  /** One client issues all the writes, so the other clients' latest requests become old. */
+  /**
+   * Completes many writes to new keys. One client issues all of them, so the other clients' latest
+   * requests become old.
+   */
   @Override
-  public void fill(int count, List<Integer> servers, List<Integer> served, SwarmRandom random) {
-    int node = random.one(served);
-    List<Method> writes = allowed.stream().filter(one -> !hasKeys || hasKeyAndValue(one)).toList();
+  public void fill(
+      int count, List<Integer> servers, List<Integer> connectedClients, SwarmRandom random) {
+    int node = random.one(connectedClients);
+    List<Method> writes =
+        allowedOperations.stream().filter(method -> !hasKeys || hasKeyAndValue(method)).toList();
     for (int i = 0; i < count; i++) {
-      request(node, random.one(writes), "k" + i, random);
+      requestOnKey(node, random.one(writes), "k" + i, random);
       if ((i + 1) % WRITES_PER_WAIT == 0) {
-        await(served);
+        await(connectedClients);
       }
     }
-    await(served);
-    toCatchUp = toCatchUp.plus(PER_MISSED_WRITE.multipliedBy(count));
+    await(connectedClients);
+    catchUpTime = catchUpTime.plus(CATCH_UP_PER_WRITE.multipliedBy(count));
   }
 
-  /** Operations with fewer arguments come first, so a read precedes the writes. */
+  /**
+   * Calls every operation on two old keys. Operations with fewer arguments come first, so a read
+   * precedes the writes.
+   */
   @Override
   public void revisit(List<Integer> servers, SwarmRandom random) {
     await(clients);
-    List<Method> all =
-        allowed.stream().sorted(Comparator.comparingInt(Method::getParameterCount)).toList();
+    List<Method> readsFirst =
+        allowedOperations.stream()
+            .sorted(Comparator.comparingInt(Method::getParameterCount))
+            .toList();
     for (String key : List.of(HOT_KEY, "k0")) {
       int node = random.one(clients);
-      all.forEach(method -> request(node, method, key, random));
+      readsFirst.forEach(method -> requestOnKey(node, method, key, random));
     }
     await(clients);
   }
@@ -213,8 +259,9 @@ final class SwarmClients implements SwarmWorkload {
     List<String> strings = EdgeValues.STRINGS;
     for (Method method : allowedOrAll(this::isWrite)) {
       for (int i = 0; i < strings.size(); i++) {
-        int first = i;
-        request(node, method, position -> strings.get((first + position) % strings.size()), random);
+        int offset = i;
+        requestWithStrings(
+            node, method, position -> strings.get((offset + position) % strings.size()), random);
       }
     }
     await(clients);
@@ -224,28 +271,31 @@ final class SwarmClients implements SwarmWorkload {
   public void readEdgeValues(List<Integer> servers, SwarmRandom random) {
     int node = random.one(clients);
     for (String key : hasKeys ? EdgeValues.STRINGS : List.of(HOT_KEY)) {
-      request(node, random.one(allowedOrAll(this::isRead)), key, random);
+      requestOnKey(node, random.one(allowedOrAll(this::isRead)), key, random);
     }
     await(clients);
   }
 
   @Override
-  public void demandProgress(List<Integer> servers, List<Integer> served, SwarmRandom random) {
+  public void demandProgress(
+      List<Integer> servers, List<Integer> connectedClients, SwarmRandom random) {
     if (random.onceIn(2)) {
-      burst(served, random);
+      burst(connectedClients, random);
     }
-    demandOneEach(servers, served, random);
+    demandOneEach(servers, connectedClients, random);
   }
 
+  /** Queues one operation at each client, and fails the test unless all complete in time. */
   @Override
-  public void demandOneEach(List<Integer> servers, List<Integer> served, SwarmRandom random) {
-    // From all operations, because a run that only writes would never see a lost write.
-    served.forEach(node -> request(node, allowed, random));
-    await(served);
+  public void demandOneEach(
+      List<Integer> servers, List<Integer> connectedClients, SwarmRandom random) {
+    // Use all allowed operations, because a run that only writes would never see a lost write.
+    connectedClients.forEach(node -> requestAnyOf(node, allowedOperations, random));
+    await(connectedClients);
   }
 
   private void await(List<Integer> nodes) {
-    service.await(nodes.stream().map(node -> client(service, node)).toList(), toCatchUp);
+    service.await(nodes.stream().map(node -> client(service, node)).toList(), catchUpTime);
   }
 
   private static <C> ServiceClient<C> client(Service<C> service, int node) {

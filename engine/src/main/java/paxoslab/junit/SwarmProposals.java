@@ -11,7 +11,18 @@ import paxoslab.junit.swarm.SwarmRandom;
 import paxoslab.junit.swarm.SwarmWorkload;
 import paxoslab.scenario.ScriptPlayer.Part;
 
-/** The proposals in a {@link Swarm} of Paxos peers: each seed draws who proposes how much. */
+/**
+ * The workload of a {@link Swarm} test on Paxos peers. There are no clients, so a request is a call
+ * of {@code start} at a peer, and it is complete when the instance is decided.
+ *
+ * <p>Instances are used in ascending order. An instance is <em>open</em> until the test has waited
+ * for its decision. During faults, peers make competing proposals in the open instances. Afterwards
+ * the <em>healed</em> peers, which are connected again and form a majority, must decide all of
+ * them.
+ *
+ * <p>Proposals and waits are wrapped in {@link Part}s, so that shrinking a failed run can skip a
+ * whole instance or a single proposal.
+ */
 final class SwarmProposals implements SwarmWorkload {
   private static final int MAX_INSTANCES_PER_BURST = 3;
 
@@ -22,21 +33,32 @@ final class SwarmProposals implements SwarmWorkload {
 
   private final Cluster cluster;
   private final List<Integer> peers;
+
+  /** The peers that propose in bursts; each seed has its own subset. */
   private final List<Integer> proposers;
+
   private final int instancesPerBurst;
 
-  /** Instances from here up to {@link #end}, exclusive, belong to the current cycle. */
-  private int first;
+  /** The open instances range from this one up to {@link #nextInstance}, exclusive. */
+  private int firstOpen;
 
-  private int end;
-  private int values;
+  /** The lowest instance that has not been used yet. */
+  private int nextInstance;
+
+  /** Numbers the proposed values, so that they all differ. */
+  private int valueCount;
 
   /** The instance at which the latest {@link #fill} began. */
-  private int filledFrom;
+  private int firstFilledInstance;
 
-  private int edgeValuesFrom;
+  /** The instance at which {@link #writeEdgeValues} began. */
+  private int firstEdgeInstance;
 
-  /** True only in older traces, because a peer may recover with a loop up to its max(). */
+  /**
+   * Whether the edge cases include {@link #HIGHEST_INSTANCE}. Only replays of older traces leave
+   * this true. New runs avoid that instance, because a correct peer may loop up to its {@code
+   * max()} when it restarts.
+   */
   private boolean usesHighestInstance = true;
 
   SwarmProposals(Cluster cluster, SwarmRandom random) {
@@ -51,34 +73,36 @@ final class SwarmProposals implements SwarmWorkload {
     return List.of();
   }
 
-  /** Instances are independent, so one that is decided before the faults would show nothing. */
+  /** Does nothing, because instances are independent and an earlier one would have no effect. */
   @Override
   public void warmUp(SwarmRandom random) {}
 
   @Override
   public void burst(SwarmRandom random) {
-    // A proposer may come late to an instance that others began under an earlier fault.
-    if (first == end || random.onceIn(2)) {
-      end += instancesPerBurst;
+    // Half of the bursts add no instances, so their proposers only join earlier ones late.
+    if (firstOpen == nextInstance || random.onceIn(2)) {
+      nextInstance += instancesPerBurst;
     }
-    for (int seq = first; seq < end; seq++) {
+    for (int seq = firstOpen; seq < nextInstance; seq++) {
       for (int peer : random.subset(proposers)) {
-        mayStart(peer, seq);
+        startSkippable(peer, seq);
       }
     }
   }
 
   @Override
   public void compete(SwarmRandom random) {
-    int seq = end++;
+    int seq = nextInstance++;
     for (int peer : random.some(peers, random.from(Math.min(2, peers.size()), peers.size()))) {
-      mayStart(peer, seq);
+      startSkippable(peer, seq);
     }
   }
 
+  /** Returns true if no instance is open, or if all peers have decided the latest one. */
   @Override
   public boolean isIdle() {
-    return first == end || cluster.world.knowledge().chosenCount(end - 1) == peers.size();
+    return firstOpen == nextInstance
+        || cluster.world.knowledge().chosenCount(nextInstance - 1) == peers.size();
   }
 
   @Override
@@ -100,50 +124,61 @@ final class SwarmProposals implements SwarmWorkload {
   @Override
   public void reconfigure(int client, SwarmRandom random) {}
 
+  /** Makes one peer decide this many new instances, in batches. */
   @Override
   public void fill(int count, List<Integer> healed, List<Integer> clients, SwarmRandom random) {
     int proposer = random.one(healed);
-    filledFrom = end;
-    while (end < filledFrom + count) {
-      end = Math.min(end + INSTANCES_PER_BATCH, filledFrom + count);
+    firstFilledInstance = nextInstance;
+    while (nextInstance < firstFilledInstance + count) {
+      nextInstance = Math.min(nextInstance + INSTANCES_PER_BATCH, firstFilledInstance + count);
       decideOpenInstances(List.of(proposer));
     }
   }
 
+  /**
+   * Proposes again in instance 0, in the last instance before the fill, and in a random later one.
+   */
   @Override
   public void revisit(List<Integer> healed, SwarmRandom random) {
-    for (int seq : List.of(0, Math.max(0, filledFrom - 1), random.from(filledFrom, end - 1))) {
+    for (int seq :
+        List.of(
+            0,
+            Math.max(0, firstFilledInstance - 1),
+            random.from(firstFilledInstance, nextInstance - 1))) {
       healed.forEach(peer -> start(peer, seq));
       awaitDecided(seq, healed);
     }
   }
 
+  /** Decides unusual values, such as NaN or an empty list, in new instances. */
   @Override
   public void writeEdgeValues(List<Integer> healed, SwarmRandom random) {
     cluster.added("lower-instances", () -> usesHighestInstance = false);
-    edgeValuesFrom = end;
-    end += EdgeValues.PROPOSALS.size();
-    first = end;
+    firstEdgeInstance = nextInstance;
+    nextInstance += EdgeValues.PROPOSALS.size();
+    firstOpen = nextInstance;
     decideEdgeValues(random.one(healed), Rivals::first);
   }
 
+  /** Proposes similar but different values in the same instances. The decisions must not change. */
   @Override
   public void readEdgeValues(List<Integer> healed, SwarmRandom random) {
     healed.forEach(peer -> decideEdgeValues(peer, Rivals::second));
   }
 
-  private void decideEdgeValues(int peer, Function<Rivals, Object> value) {
+  /** Makes a peer propose one value of each pair, all in one step, and waits for the decisions. */
+  private void decideEdgeValues(int peer, Function<Rivals, Object> pickValue) {
     Map<Integer, Object> proposals = new LinkedHashMap<>();
-    for (Rivals rivals : EdgeValues.PROPOSALS) {
-      proposals.put(edgeValuesFrom + proposals.size(), value.apply(rivals));
+    for (Rivals pair : EdgeValues.PROPOSALS) {
+      proposals.put(firstEdgeInstance + proposals.size(), pickValue.apply(pair));
     }
     cluster
         .peer(peer)
         .inOneStep(
             calls ->
                 proposals.forEach(
-                    (seq, its) ->
-                        cluster.player.part(Part.INSTANCE, seq, () -> calls.start(seq, its))));
+                    (seq, proposal) ->
+                        cluster.player.part(Part.INSTANCE, seq, () -> calls.start(seq, proposal))));
     proposals.keySet().forEach(seq -> awaitDecided(seq, List.of(peer)));
     if (usesHighestInstance) {
       start(peer, HIGHEST_INSTANCE);
@@ -153,7 +188,7 @@ final class SwarmProposals implements SwarmWorkload {
 
   @Override
   public void request(int node, SwarmRandom random) {
-    mayStart(node, end++);
+    startSkippable(node, nextInstance++);
   }
 
   @Override
@@ -164,30 +199,31 @@ final class SwarmProposals implements SwarmWorkload {
   /** A peer that missed a decision need not learn it until it starts the instance itself. */
   @Override
   public void demandOneEach(List<Integer> healed, List<Integer> clients, SwarmRandom random) {
-    end++;
+    nextInstance++;
     decideOpenInstances(healed);
   }
 
   private void decideOpenInstances(List<Integer> healed) {
-    for (int seq = first; seq < end; seq++) {
+    for (int seq = firstOpen; seq < nextInstance; seq++) {
       for (int peer : healed) {
         start(peer, seq);
       }
     }
-    for (; first < end; first++) {
-      awaitDecided(first, healed);
+    for (; firstOpen < nextInstance; firstOpen++) {
+      awaitDecided(firstOpen, healed);
     }
   }
 
+  /** Waits until all healed peers know the decision. */
   private void awaitDecided(int seq, List<Integer> healed) {
     cluster.player.part(
         Part.INSTANCE,
         seq,
-        () -> cluster.awaitDecided(seq, healed.size() + othersWhoKnow(seq, healed)));
+        () -> cluster.awaitDecided(seq, healed.size() + decidedOutsideCount(seq, healed)));
   }
 
   /** The number of peers outside the healed group that have learned the decision. */
-  private int othersWhoKnow(int seq, List<Integer> healed) {
+  private int decidedOutsideCount(int seq, List<Integer> healed) {
     cluster.catchUp();
     return (int)
         peers.stream()
@@ -197,13 +233,13 @@ final class SwarmProposals implements SwarmWorkload {
   }
 
   /** Makes a proposal that the test never waits for, so the shrinker may skip it by itself. */
-  private void mayStart(int peer, int seq) {
+  private void startSkippable(int peer, int seq) {
     cluster.player.part(Part.OPERATION, () -> start(peer, seq));
   }
 
   private void start(int peer, int seq) {
-    String value = "v" + values++;
-    // An application is paused with its peer.
+    String value = "v" + valueCount++;
+    // While a peer is paused, its application is paused too and can't propose.
     if (!cluster.world.isPaused(peer)) {
       cluster.player.part(Part.INSTANCE, seq, () -> cluster.peer(peer).start(seq, value));
     }

@@ -25,7 +25,9 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 
-/** Tasks that wake for nothing cost little, and no peer is blamed for the way in which they do. */
+/**
+ * The simulator skips idle wake-ups of tasks to save time, and that must not fail a correct peer.
+ */
 class LongSleepsTest {
   private static final String NEVER_ENDS =
       """
@@ -132,7 +134,7 @@ class LongSleepsTest {
   }
 
   @Test
-  void taskThatEndsAfterManyWakesIsNoLeak() {
+  void taskThatEndsAfterManyWakesIsNotReportedAsALeak() {
     String code =
         """
         public void start(int seq, Object value) {
@@ -147,7 +149,7 @@ class LongSleepsTest {
   }
 
   @Test
-  void leakIsProvedWithEveryWakeInEachRun() {
+  void leakIsReportedFromRunsThatSkipNoWakes() {
     LessonRunner runner = runner(NEVER_ENDS);
     SeedRun first = runner.run(lesson(1), 1);
     SeedRun second = runner.run(lesson(1), 2);

@@ -3,6 +3,7 @@ package paxoslab.junit.swarm;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import paxoslab.lab.SwarmExtra;
 import paxoslab.scenario.ScriptPlayer.Part;
 import paxoslab.sim.Channel;
@@ -16,16 +17,20 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
- * Cycles whose faults and requests are timed to meet, which independent random faults seldom do.
- * Each is a keyed choice, such as {@code swarm/pause-2}, and has its own draws, so a run without it
- * is otherwise the same. Times are microseconds.
+ * The cycles of a swarm test that aim at a specific situation, such as a crash during a slow sync.
+ * Independent random faults seldom create these situations. A <em>cycle</em> injects faults while
+ * operations run, ends the faults, and then requires the servers to make progress.
+ *
+ * <p>Whether a cycle runs is a random choice, which the trace records under a key such as {@code
+ * swarm/pause-2}. Each cycle has its own random generator, so leaving it out doesn't change the
+ * random numbers of the others. All times are in microseconds.
  */
 final class AimedCycles {
   /** The probability of each kind of cycle before each cycle of random faults. */
-  private static final double SHARE = 0.15;
+  private static final double CYCLE_PROBABILITY = 0.15;
 
   /** The probability that a run ends with many operations. */
-  private static final double SHARE_OF_VOLUME = 0.25;
+  private static final double VOLUME_PROBABILITY = 0.25;
 
   /** Numbers of operations that overflow a cache or ring buffer of 32, and of 256. */
   private static final int SMALL_VOLUME = 40;
@@ -39,9 +44,9 @@ final class AimedCycles {
    * Upper bounds on a slow sync, in microseconds: one below a heartbeat interval, one above it, and
    * one above a call's timeout.
    */
-  private static final List<Integer> LONGEST_SYNCS = List.of(20_000, 200_000, 700_000);
+  private static final List<Integer> MAX_SYNC_TIMES = List.of(20_000, 200_000, 700_000);
 
-  /** Bounds the cost of many servers that are busy even when no operation gets anywhere. */
+  /** Ends a round early if the servers send many messages without completing the operations. */
   private static final int MAX_EVENTS_PER_ROUND = 2_500;
 
   private static final int MILLI = 1_000;
@@ -51,33 +56,35 @@ final class AimedCycles {
   private final World world;
   private final SwarmFaults faults;
   private final SwarmWorkload workload;
-  private final List<Integer> crashing;
+
+  /** The servers that may crash and restart. */
+  private final List<Integer> crashable;
 
   AimedCycles(
-      SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashing) {
+      SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashable) {
     this.network = network;
     this.world = network.world();
     this.faults = faults;
     this.workload = workload;
-    this.crashing = crashing;
+    this.crashable = crashable;
   }
 
-  /** Runs the cycles that the seed puts before this cycle of random faults. */
+  /** Gives each kind of aimed cycle a chance to run before the ordinary cycle with this number. */
   void playBefore(int cycle) {
-    if (!crashing.isEmpty()) {
-      mayInject("slow-syncs-" + cycle, this::crashDuringSlowSyncs);
+    if (!crashable.isEmpty()) {
+      mayRunFaultCycle("slow-syncs-" + cycle, this::crashDuringSlowSyncs);
     }
-    mayInject("lost-type-" + cycle, this::loseOneType);
-    mayInject("changing-majority-" + cycle, this::changeMajority);
-    mayInject("late-messages-" + cycle, this::delayPastRestarts);
-    mayInject("pause-" + cycle, this::pause);
+    mayRunFaultCycle("lost-type-" + cycle, this::loseOneType);
+    mayRunFaultCycle("changing-majority-" + cycle, this::changeMajority);
+    mayRunFaultCycle("late-messages-" + cycle, this::delayPastRestarts);
+    mayRunFaultCycle("pause-" + cycle, this::pauseServer);
   }
 
   /** Runs one cycle whose faults fall between the steps of competing operations. */
   void playRace(int cycle) {
-    mayInject(
+    mayRunFaultCycle(
         "race-" + cycle,
-        1,
+        /* probability= */ 1,
         random -> {
           if (random.onceIn(3)) {
             delayPastRestarts(random);
@@ -87,24 +94,31 @@ final class AimedCycles {
         });
   }
 
-  /** Volume comes late, because a large state makes each later restart expensive. */
+  /**
+   * Runs the final cycles: possibly one with a large volume of operations, and then the lab's extra
+   * cycles that are due for this seed. The volume comes late, because a large state makes each
+   * later restart expensive.
+   */
   void playAtEnd(Set<SwarmExtra> extras) {
-    mayPlay("volume", SHARE_OF_VOLUME, this::returnAfterVolume);
+    mayRunCycle("volume", VOLUME_PROBABILITY, this::revisitAfterManyOperations);
     for (SwarmExtra extra : SwarmExtra.values()) {
       ExtraCycle cycle = cycleOf(extra);
       boolean due = extras.contains(extra) && network.isTurn(cycle.period(), cycle.turn());
-      mayPlay(cycle.name(), due ? 1 : 0, cycle.steps());
+      mayRunCycle(cycle.name(), due ? 1 : 0, cycle.steps());
     }
   }
 
-  /** A cycle that depends little on the schedule, so one seed in each period is enough. */
+  /**
+   * A cycle that runs only if {@code seed % period == turn}. Its outcome depends little on the
+   * schedule, so a few seeds are enough.
+   */
   private record ExtraCycle(String name, int period, int turn, Consumer<SwarmRandom> steps) {}
 
   private ExtraCycle cycleOf(SwarmExtra extra) {
     return switch (extra) {
       case LONG_OUTAGE ->
           new ExtraCycle("long-outage", 32, 7, new LongOutage(network, faults, workload)::play);
-      case EDGE_VALUES -> new ExtraCycle("edge-values", 8, 4, this::returnToEdgeValues);
+      case EDGE_VALUES -> new ExtraCycle("edge-values", 8, 4, this::writeAndReadEdgeValues);
       case HELD_SLOT ->
           new ExtraCycle("held-slot", 4, 1, new HeldSlot(network, faults, workload)::play);
       case STEADY_READS ->
@@ -112,69 +126,86 @@ final class AimedCycles {
     };
   }
 
-  private void mayPlay(String name, double share, Consumer<SwarmRandom> cycle) {
-    if (network.chooses(name, share)) {
+  private void mayRunCycle(String name, double probability, Consumer<SwarmRandom> cycle) {
+    if (network.chooses(name, probability)) {
       network.player().part(Part.CYCLE, name, () -> cycle.accept(network.random(name)));
     }
   }
 
-  private void mayInject(String name, Consumer<SwarmRandom> fault) {
-    mayInject(name, SHARE, fault);
+  private void mayRunFaultCycle(String name, Consumer<SwarmRandom> fault) {
+    mayRunFaultCycle(name, CYCLE_PROBABILITY, fault);
   }
 
-  private void mayInject(String name, double share, Consumer<SwarmRandom> fault) {
-    mayPlay(
+  /** With this probability, heals the network, runs the fault, ends it, and requires progress. */
+  private void mayRunFaultCycle(String name, double probability, Consumer<SwarmRandom> fault) {
+    mayRunCycle(
         name,
-        share,
+        probability,
         random -> {
           faults.healAll();
-          network.player().part(Part.FAULT, () -> mayAddAnother(random.fork()));
+          network.player().part(Part.FAULT, () -> mayAddBackgroundFault(random.fork()));
           fault.accept(random.fork());
           network.channel(Channel.reliable());
           faults.endRules();
-          // Healing everything usually keeps the leader, so no successor can hide that it is stuck.
-          List<Integer> healed = heal(random.onceIn(3), random.fork());
+          List<Integer> healed = healAllOrMajorities(random);
           workload.demandProgress(healed, faults.connectedClients(), random.fork());
         });
   }
 
-  private void mayAddAnother(SwarmRandom random) {
+  private void mayAddBackgroundFault(SwarmRandom random) {
     if (random.onceIn(6)) {
       faults.inject(workload, random.fork());
-    } else if (!crashing.isEmpty() && random.onceIn(5)) {
-      slowSyncs(random.one(LONGEST_SYNCS));
+    } else if (!crashable.isEmpty() && random.onceIn(5)) {
+      slowSyncs(random.one(MAX_SYNC_TIMES));
     }
   }
 
-  private List<Integer> heal(boolean onlyMajorities, SwarmRandom random) {
-    List<Integer> healed = network.servers();
+  /**
+   * Ends the faults, and returns the servers that must now make progress. Usually these are all
+   * servers, because that tends to keep the leader, and a new leader would hide that the old one is
+   * stuck.
+   */
+  private List<Integer> healAllOrMajorities(SwarmRandom random) {
+    boolean onlyMajorities = random.onceIn(3);
+    SwarmRandom majorityRandom = random.fork(); // Stored traces expect this draw in both cases.
     if (onlyMajorities) {
-      healed = faults.healMajorities(random);
-    } else {
-      faults.healAll();
+      return healMajorities(majorityRandom);
     }
+    List<Integer> healed = network.servers();
+    faults.healAll();
     network.noteHealed(healed);
     return healed;
   }
 
-  private void slowSyncs(long longest) {
-    network.player().step("slow-syncs", () -> world.slowSyncs(longest));
+  /** Ends the faults for the smallest majority of each group, and returns the healed servers. */
+  private List<Integer> healMajorities(SwarmRandom random) {
+    List<Integer> healed = faults.healMajorities(random);
+    network.noteHealed(healed);
+    return healed;
   }
 
-  /** Duplicates arrive during syncs, and a server crashes when it replies with unsynced writes. */
+  private void slowSyncs(long maxSyncTime) {
+    network.player().step("slow-syncs", () -> world.slowSyncs(maxSyncTime));
+  }
+
+  /**
+   * Slows down syncs, duplicates requests so that they arrive during a sync, and may crash a server
+   * that replies while it has unsynced writes.
+   */
   private void crashDuringSlowSyncs(SwarmRandom random) {
     List<Integer> group = faults.target(random);
-    long longest = random.one(LONGEST_SYNCS);
-    double rate = random.onceIn(2) ? 0.5 : 0.1;
-    long down = random.onceIn(2) ? 1 : 300 * MILLI;
-    slowSyncs(longest);
+    long maxSyncTime = random.one(MAX_SYNC_TIMES);
+    double crashProbability = random.onceIn(2) ? 0.5 : 0.1;
+    long downtime = random.onceIn(2) ? 1 : 300 * MILLI;
+    slowSyncs(maxSyncTime);
     network.rule(
         (m, choices) -> {
           boolean crash =
-              choices.happens("crash-unsynced", m, repliesUnsynced(m, group) ? rate : 0);
-          return crash ? new Verdict.Crash(down) : Verdict.PASS;
+              choices.happens(
+                  "crash-unsynced", m, repliesUnsynced(m, group) ? crashProbability : 0);
+          return crash ? new Verdict.Crash(downtime) : Verdict.PASS;
         });
-    network.rule(Rule.duplicate(0.5, longest / 4));
+    network.rule(Rule.duplicate(0.5, maxSyncTime / 4));
     workload.compete(random.fork());
     network.runUntil(workload::isIdle, random.from(20 * MILLI, SECOND));
     if (!random.onceIn(3)) {
@@ -187,100 +218,112 @@ final class AimedCycles {
     int sender = m.from();
     return m.reply()
         && group.contains(sender)
-        && crashing.contains(sender)
+        && crashable.contains(sender)
         && world.hasUnsyncedWrites(sender);
   }
 
-  /** Usually the leader fails first, so its successor's first messages of the type are lost. */
+  /**
+   * Drops all requests of one type, or all replies to them. Usually the leader fails first, so that
+   * the loss hits its successor's first messages.
+   */
   private void loseOneType(SwarmRandom random) {
     List<Integer> group = faults.target(random);
-    int length = random.from(SECOND, 3 * SECOND);
+    int duration = random.from(SECOND, 3 * SECOND);
     beginOperations(random.fork());
-    String type = sentType(random.source().nextLong());
-    boolean replies = random.onceIn(3);
+    String type = pickSentType(random.source().nextLong());
+    boolean losesReplies = random.onceIn(3);
     int leader = faults.busiest(group);
-    if (random.onceIn(2) && crashing.contains(leader)) {
+    if (random.onceIn(2) && crashable.contains(leader)) {
       faults.crash(leader);
     } else if (!random.onceIn(4)) {
       faults.isolate(leader, group, random.fork());
     }
     network.rule(
         (m, choices) -> {
-          boolean lost = m.reply() == replies && Messages.name(m.request()).equals(type);
+          boolean lost = m.reply() == losesReplies && Messages.name(m.request()).equals(type);
           return choices.happensIf("drop-type", m, lost) ? Verdict.DROP : Verdict.PASS;
         });
     if (random.onceIn(2)) {
       workload.compete(random.fork());
     }
-    network.run(length);
+    network.run(duration);
   }
 
-  /** One of the types of request that servers have sent to others so far; "" if there is none. */
-  private String sentType(long salt) {
+  /** Picks a type of request that a server has sent to another node; null if there is none. */
+  private @Nullable String pickSentType(long salt) {
     List<String> types =
         RunIndex.all(network.events(), TraceEvent.Send.class)
             .filter(send -> send.from() < world.peers() && send.from() != send.to())
             .map(send -> Messages.name(send.msg()))
             .distinct()
             .toList();
-    return types.isEmpty() ? "" : new SwarmRandom(salt).one(types);
+    return types.isEmpty() ? null : new SwarmRandom(salt).one(types);
   }
 
-  /** Returns while operations are in flight. */
+  /** Starts competing operations, and lets so little time pass that they are still in flight. */
   private void beginOperations(SwarmRandom random) {
     workload.compete(random.fork());
     network.run(random.from(MILLI, 12 * MILLI));
   }
 
   private void changeMajority(SwarmRandom random) {
-    network.rule(new ChangingMajority(faults.target(random), crashing, random.fork()));
-    compete(random);
+    network.rule(new ChangingMajority(faults.target(random), crashable, random.fork()));
+    runCompetingRounds(random);
   }
 
-  /** A restart is over long before the messages of the previous life have arrived. */
+  /**
+   * Combines slow messages with fast restarts, so that messages from before a server's crash arrive
+   * after its restart.
+   */
   private void delayPastRestarts(SwarmRandom random) {
     Rule crash = Rule.crash(random.onceIn(3) ? 0 : 0.1, MILLI);
     Rule crashServers =
-        (m, choices) -> crashing.contains(m.from()) ? crash.judge(m, choices) : Verdict.PASS;
+        (m, choices) -> crashable.contains(m.from()) ? crash.judge(m, choices) : Verdict.PASS;
     Latency latency = Latency.logUniform(MILLI / 2, 200 * MILLI);
     network.channel(new Channel(latency, List.of(Rule.loseRequests(0.2), crashServers)));
-    compete(random);
+    runCompetingRounds(random);
   }
 
-  private void compete(SwarmRandom random) {
+  private void runCompetingRounds(SwarmRandom random) {
     for (int round = random.from(1, 3); round > 0; round--) {
       workload.compete(random.fork());
-      int limit = world.length() + MAX_EVENTS_PER_ROUND;
-      network.runUntil(() -> workload.isIdle() || world.length() > limit, 2 * SECOND);
+      int eventLimit = world.length() + MAX_EVENTS_PER_ROUND;
+      network.runUntil(() -> workload.isIdle() || world.length() > eventLimit, 2 * SECOND);
     }
   }
 
-  /** The others continue, and new requests wait for the server when it resumes. */
-  private void pause(SwarmRandom random) {
+  /**
+   * Pauses a server, usually the leader, while the others continue. New operations start just
+   * before it resumes.
+   */
+  private void pauseServer(SwarmRandom random) {
     List<Integer> group = faults.target(random);
-    int length = random.from(SECOND / 2, 3 * SECOND);
+    int duration = random.from(SECOND / 2, 3 * SECOND);
     int beforeEnd = random.from(MILLI, 100 * MILLI);
     beginOperations(random.fork());
     if (random.onceIn(2)) {
-      // An idle client still believes in the old leader when that resumes.
+      // Let the clients finish, so that they have no reason to look for a new leader.
       network.runUntil(workload::isIdle, SECOND / 2);
     }
     int leader = faults.busiest(group);
     int other = random.one(group);
-    network.pause(random.onceIn(4) ? other : leader, length);
+    network.pause(random.onceIn(4) ? other : leader, duration);
     workload.burst(random.fork());
-    network.run(length - beforeEnd);
+    network.run(duration - beforeEnd);
     workload.compete(random.fork());
     network.run(beforeEnd + 10 * MILLI);
   }
 
-  /** Returns to old instances, keys and requests after many later ones. */
-  private void returnAfterVolume(SwarmRandom random) {
+  /**
+   * Completes many operations at a majority, usually restarts it, and then uses old instances, keys
+   * and requests again. This detects code that evicts state too early.
+   */
+  private void revisitAfterManyOperations(SwarmRandom random) {
     boolean large = world.peers() <= FEW_SERVERS ? !random.onceIn(3) : random.onceIn(8);
     int count = large ? LARGE_VOLUME : SMALL_VOLUME;
     faults.reconnectClients();
-    // The servers that are away miss what the others decide, and later have to ask for it.
-    List<Integer> healed = heal(true, random.fork());
+    // The disconnected servers miss these operations, and have to catch up later.
+    List<Integer> healed = healMajorities(random.fork());
     if (random.onceIn(2)) {
       network.rule(Rule.duplicate(0.3, 10L * MILLI * count));
     }
@@ -295,18 +338,18 @@ final class AimedCycles {
       faults.crashAndRestart(healed);
     }
     faults.reconnectClients();
-    healed = heal(random.onceIn(3), random.fork());
+    healed = healAllOrMajorities(random);
     workload.revisit(healed, random.fork());
     faults.healAll();
   }
 
-  /** Unusual values must survive snapshots and restarts, and reach the servers that were away. */
-  private void returnToEdgeValues(SwarmRandom random) {
-    List<Integer> healed = heal(true, random.fork());
+  /** Checks that unusual values survive snapshots and restarts, and reach lagging servers. */
+  private void writeAndReadEdgeValues(SwarmRandom random) {
+    List<Integer> healed = healMajorities(random.fork());
     workload.writeEdgeValues(healed, random.fork());
     workload.fill(SMALL_VOLUME, healed, faults.connectedClients(), random.fork());
     faults.crashAndRestart(healed);
-    workload.readEdgeValues(heal(true, random.fork()), random.fork());
+    workload.readEdgeValues(healMajorities(random.fork()), random.fork());
     faults.healAll();
   }
 }

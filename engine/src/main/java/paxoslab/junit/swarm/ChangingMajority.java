@@ -8,38 +8,43 @@ import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /**
- * Connects another bare majority of a group after every few replies. A fault that lasts for a time
- * seldom begins between two steps of an operation; these always do. Clients reach all servers.
+ * A network fault that connects only the smallest majority of a group, and swaps one of its members
+ * after every few replies. Because replies trigger the changes, they fall between two steps of an
+ * operation, which timed faults seldom do. Clients reach all servers.
  *
- * <p>Only the resulting losses and crashes are recorded, so a shrunk run can drop each separately.
+ * <p>The trace records each resulting loss and crash separately, so shrinking can remove any of
+ * them.
  */
 final class ChangingMajority implements Rule {
-  /** After a change, no server may reach another until about this many messages are lost. */
+  /**
+   * The mean number of lost messages in a blackout, which may follow a change and cuts all links in
+   * the group.
+   */
   private static final int MESSAGES_PER_BLACKOUT = 5;
 
   private final List<Integer> group;
-  private final List<Integer> crashing;
+  private final List<Integer> crashable;
   private final SwarmRandom random;
   private final int repliesPerChange;
   private final boolean hasBlackouts;
 
   /** The disconnected servers; the first has been away longest. */
-  private final ArrayDeque<Integer> away;
+  private final ArrayDeque<Integer> disconnected;
 
   private boolean blackout;
 
   /**
    * A rule for one cycle.
    *
-   * @param crashing the servers that may crash, and restart immediately, at a change
+   * @param crashable the servers that may crash, and restart immediately, at a change
    */
-  ChangingMajority(List<Integer> group, List<Integer> crashing, SwarmRandom random) {
+  ChangingMajority(List<Integer> group, List<Integer> crashable, SwarmRandom random) {
     this.group = group;
-    this.crashing = random.onceIn(2) ? crashing : List.of();
+    this.crashable = random.onceIn(2) ? crashable : List.of();
     this.random = random;
     this.repliesPerChange = Math.max(2, group.size() - 1);
     this.hasBlackouts = !random.onceIn(3);
-    this.away = new ArrayDeque<>(random.some(group, Math.max(1, (group.size() - 1) / 2)));
+    this.disconnected = new ArrayDeque<>(random.some(group, Math.max(1, (group.size() - 1) / 2)));
   }
 
   @Override
@@ -47,12 +52,12 @@ final class ChangingMajority implements Rule {
     if (!group.contains(m.from()) || !group.contains(m.to())) {
       return Verdict.PASS;
     }
-    boolean lost = blackout || away.contains(m.from()) || away.contains(m.to());
+    boolean lost = blackout || disconnected.contains(m.from()) || disconnected.contains(m.to());
     boolean changes = !lost && m.reply() && random.onceIn(repliesPerChange);
-    boolean crashes = changes && crashing.contains(m.from()) && random.onceIn(2);
+    boolean crashes = changes && crashable.contains(m.from()) && random.onceIn(2);
     if (changes) {
-      away.remove();
-      away.add(random.onceIn(2) ? m.from() : m.to());
+      disconnected.remove();
+      disconnected.add(random.onceIn(2) ? m.from() : m.to());
       blackout = hasBlackouts && random.onceIn(2);
     } else if (blackout) {
       blackout = !random.onceIn(MESSAGES_PER_BLACKOUT);

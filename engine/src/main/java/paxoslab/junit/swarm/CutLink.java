@@ -8,18 +8,21 @@ import paxoslab.sim.Verdict;
 import paxoslab.sim.World;
 
 /**
- * Replaces a leader without its knowledge, writes at its successor, and reads at the old leader.
- * One read follows the write immediately, while a lease may last. Another is waiting when
- * duplicates of the requests from before the change arrive. Times are microseconds.
+ * A fault of a swarm test that looks for stale reads. It cuts off a leader without its knowledge,
+ * writes at its successor, and reads twice at the old leader.
+ *
+ * <p>The first read follows the write immediately, while the old leader may still trust a lease.
+ * The second is pending when duplicates of requests from before the leader change arrive. Times are
+ * in microseconds.
  */
 final class CutLink {
   private static final int MAX_CLIENTS = 4;
 
   /** Long enough for an election and a write, even if the writer's first calls time out. */
-  private static final int DUPLICATES_AFTER = 1_800_000;
+  private static final int DUPLICATE_DELAY = 1_800_000;
 
-  private static final int OPERATION = 300_000;
-  private static final int JUST_BEFORE = 5_000;
+  private static final int OPERATION_TIME = 300_000;
+  private static final int LAST_READ_LEAD_TIME = 5_000;
 
   private final SwarmNetwork network;
   private final World world;
@@ -42,47 +45,49 @@ final class CutLink {
     List<Integer> readers = clients.subList(writers.size(), clients.size());
     network.settle();
     workload.write(writers.get(0), random.fork());
-    network.runUntil(workload::isIdle, OPERATION);
+    network.runUntil(workload::isIdle, OPERATION_TIME);
 
-    long duplicatesDue = world.now() + DUPLICATES_AFTER;
+    long duplicatesDue = world.now() + DUPLICATE_DELAY;
     network.rule(
         (m, choices) ->
             choices.happensIf("duplicate-late", m, !m.reply())
-                ? new Verdict.Duplicate(DUPLICATES_AFTER)
+                ? new Verdict.Duplicate(DUPLICATE_DELAY)
                 : Verdict.PASS);
-    // This also teaches the readers who leads.
+    // These reads are duplicated, and also let the readers find the leader.
     readers.forEach(reader -> workload.read(reader, random.fork()));
-    network.runUntil(workload::isIdle, OPERATION);
+    network.runUntil(workload::isIdle, OPERATION_TIME);
     network.clearRules();
 
     int leader = faults.busiest(group);
     int follower = SwarmFaults.other(leader, group, random.fork());
-    network.rule(new Cut(leader, follower, group, writers));
+    network.rule(new GradualIsolation(leader, follower, group, writers));
     for (int writer : writers) {
       workload.write(writer, random.fork());
       // The writers retry at different times, so one of them soon finds the successor.
-      network.run(random.from(0, OPERATION));
+      network.run(random.from(0, OPERATION_TIME));
     }
-    long lastRead = duplicatesDue - JUST_BEFORE;
-    network.runUntil(() -> writers.stream().anyMatch(workload::isIdle), network.until(lastRead));
+    long lastReadTime = duplicatesDue - LAST_READ_LEAD_TIME;
+    network.runUntil(
+        () -> writers.stream().anyMatch(workload::isIdle), network.until(lastReadTime));
     workload.read(readers.get(0), random.fork());
-    network.run(network.until(lastRead));
+    network.run(network.until(lastReadTime));
     workload.read(readers.get(readers.size() - 1), random.fork());
-    network.run(OPERATION);
+    network.run(OPERATION_TIME);
   }
 
   /**
    * Cuts the leader's links to one follower and to the writers. Its other links stay up until that
-   * follower turns to the others, so the leader hears from a majority for as long as possible.
+   * follower sends a request to another server, so the leader hears from a majority for as long as
+   * possible.
    */
-  private static final class Cut implements Rule {
+  private static final class GradualIsolation implements Rule {
     private final int leader;
     private final int follower;
     private final List<Integer> group;
     private final List<Integer> writers;
     private boolean challenged;
 
-    Cut(int leader, int follower, List<Integer> group, List<Integer> writers) {
+    GradualIsolation(int leader, int follower, List<Integer> group, List<Integer> writers) {
       this.leader = leader;
       this.follower = follower;
       this.group = group;

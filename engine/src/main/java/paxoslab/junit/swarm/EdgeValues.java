@@ -4,12 +4,15 @@ import java.util.List;
 import paxoslab.api.Fate;
 import paxoslab.api.Status;
 
-/** Values that the handouts allow, and that code tends to confuse, split or take for "none". */
+/** Unusual but legal values, which buggy code tends to confuse, split or mistake for "no value". */
 public final class EdgeValues {
-  /** Two different values that are equal by their text, their hash code or their number. */
+  /** Two different values that a careless comparison, such as by text or hash code, finds equal. */
   public record Rivals(Object first, Object second) {}
 
-  /** Every kind of Paxos value. None depends on a string's letters, which the grader replaces. */
+  /**
+   * Pairs of every type that Paxos accepts. No pair depends on a string's characters, because the
+   * grader replaces them.
+   */
   public static final List<Rivals> PROPOSALS =
       List.of(
           new Rivals(1L, 1),

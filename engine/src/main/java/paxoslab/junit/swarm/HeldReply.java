@@ -14,16 +14,19 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
 /**
- * Holds one exchange between two groups across several reconfigurations. The caller is cut off from
- * its group as it sends the request, so it can't act on the reply. When it returns, and a duplicate
- * of the request arrives, the group is in a later exchange of that type. Times are microseconds.
+ * A fault of a swarm test that makes an exchange between two replica groups, such as a shard
+ * transfer, outlast several reconfigurations.
+ *
+ * <p>The caller is cut off from its own group as it sends the request, so it can't act on the
+ * reply. By the time it rejoins and a duplicate of the request arrives, its group is in a later
+ * exchange of the same type, and must not confuse the two. Times are in microseconds.
  */
 final class HeldReply {
-  private static final int UNTIL_EXCHANGE = 1_500_000;
-  private static final int HOLD = 2_500_000;
+  private static final int MAX_WAIT_FOR_REQUEST = 1_500_000;
+  private static final int HOLD_TIME = 2_500_000;
 
   /** The time in which the caller catches up with its group, and acts on the reply. */
-  private static final int AFTER_HOLD = 1_200_000;
+  private static final int CATCH_UP_TIME = 1_200_000;
 
   private final SwarmNetwork network;
   private final SwarmFaults faults;
@@ -41,35 +44,42 @@ final class HeldReply {
     network.rule(exchange);
     int client = random.one(faults.connectedClients());
     workload.reconfigure(client, random.fork());
-    network.runUntil(() -> exchange.held != null, UNTIL_EXCHANGE);
-    network.run(exchange.held == null ? 0 : HOLD + AFTER_HOLD);
+    network.runUntil(() -> exchange.heldRequest != null, MAX_WAIT_FOR_REQUEST);
+    network.run(exchange.heldRequest == null ? 0 : HOLD_TIME + CATCH_UP_TIME);
     workload.read(client, random.fork());
   }
 
-  /** The most frequent type of request between groups, which is how they poll; "" if none. */
-  private String pollType() {
-    Map<String, Integer> counts = new TreeMap<>(Map.of("", 0));
+  /**
+   * The most frequent type of request between groups, assumed to be polling; null if there is none.
+   */
+  private @Nullable String pollType() {
+    Map<String, Integer> counts = new TreeMap<>();
     RunIndex.all(network.events(), TraceEvent.Send.class)
         .filter(send -> isBetweenGroups(send.from(), send.to()))
         .forEach(send -> counts.merge(Messages.name(send.msg()), 1, Integer::sum));
-    return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
+    return counts.isEmpty()
+        ? null
+        : Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
 
   private boolean isBetweenGroups(int from, int to) {
     return Math.max(from, to) < network.world().peers() && !isInOneGroup(from, to);
   }
 
-  private boolean isInOneGroup(int one, int other) {
-    return faults.groups().stream().anyMatch(group -> group.containsAll(List.of(one, other)));
+  private boolean isInOneGroup(int first, int second) {
+    return faults.groups().stream().anyMatch(group -> group.containsAll(List.of(first, second)));
   }
 
-  /** Lets the caller's group finish the held exchange, but not the next one of its type. */
+  /**
+   * Applies the fault to the first request between groups that is not a poll. The caller's group
+   * can finish that exchange, but its later requests of the same type are lost.
+   */
   private final class Exchange implements Rule {
-    private final String pollType;
-    private @Nullable Message held;
+    private final @Nullable String pollType;
+    private @Nullable Message heldRequest;
     private long heldUntil;
 
-    Exchange(String pollType) {
+    Exchange(@Nullable String pollType) {
       this.pollType = pollType;
     }
 
@@ -78,24 +88,24 @@ final class HeldReply {
       if (m.reply() || !isBetweenGroups(m.from(), m.to())) {
         return choices.happensIf("drop-link", m, isCut(m)) ? Verdict.DROP : Verdict.PASS;
       }
-      if (held == null && !m.type().equals(pollType)) {
-        held = m;
-        heldUntil = network.world().now() + HOLD;
+      if (heldRequest == null && !m.type().equals(pollType)) {
+        heldRequest = m;
+        heldUntil = network.world().now() + HOLD_TIME;
         boolean duplicated = choices.happensIf("duplicate-late", m, true);
-        return duplicated ? new Verdict.Duplicate(HOLD) : Verdict.PASS;
+        return duplicated ? new Verdict.Duplicate(HOLD_TIME) : Verdict.PASS;
       }
       boolean isLater =
-          held != null
-              && m.type().equals(held.type())
-              && isInOneGroup(m.from(), held.from())
-              && !m.request().equals(held.request());
+          heldRequest != null
+              && m.type().equals(heldRequest.type())
+              && isInOneGroup(m.from(), heldRequest.from())
+              && !m.request().equals(heldRequest.request());
       return choices.happensIf("drop-later", m, isLater) ? Verdict.DROP : Verdict.PASS;
     }
 
     private boolean isCut(Message m) {
-      return held != null
+      return heldRequest != null
           && network.world().now() < heldUntil
-          && (m.from() == held.from() || m.to() == held.from())
+          && (m.from() == heldRequest.from() || m.to() == heldRequest.from())
           && isInOneGroup(m.from(), m.to());
     }
   }

@@ -6,44 +6,47 @@ import java.util.Set;
 import paxoslab.sim.Verdict;
 
 /**
- * Holds up the instance or slot of one write, while a second write at the same server takes a later
- * one. Then a client reads at another server. This detects code that replies or executes above a
- * hole. Times are microseconds.
+ * A cycle of a swarm test that leaves a hole in the log. It drops the requests for one write's
+ * instance or slot, while a second write at the same server takes a later one. Then a client reads
+ * at another server. This detects code that replies to or executes a command above a hole. Times
+ * are in microseconds.
  */
 record HeldSlot(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload) {
   /** A client tries five servers in turn within this time. */
-  private static final long TO_FIND_SERVER = 2_500_000;
+  private static final long FIND_SERVER_TIME = 2_500_000;
 
   /** A server has synced and sent its first requests for a write within this time. */
-  private static final long TO_PROPOSE = 15_000;
+  private static final long PROPOSE_TIME = 15_000;
 
-  private static final long OPERATION = 200_000;
+  private static final long OPERATION_TIME = 200_000;
 
   void play(SwarmRandom random) {
     List<Integer> group = faults.target(random);
     List<Integer> clients = workload.clients();
     int server = faults.busiest(group);
     if (clients.isEmpty()) {
+      // Paxos has no clients, so the peer makes both proposals itself.
       holdFirstWrite(server, server, server, random);
     } else if (clients.size() >= 3) {
-      List<Integer> three = random.some(clients, 3);
-      int reader = three.get(2);
+      List<Integer> participants = random.some(clients, 3);
+      int reader = participants.get(2);
+      // The writers reach only this server, and the reader reaches only the others.
       network.rule(
           (m, choices) -> {
-            boolean request = clients.contains(m.from()) && group.contains(m.to());
-            boolean wanted = m.from() == reader ? m.to() != server : m.to() == server;
-            return choices.happensIf("drop-route", m, request && !wanted)
+            boolean isClientRequest = clients.contains(m.from()) && group.contains(m.to());
+            boolean isAllowedRoute = m.from() == reader ? m.to() != server : m.to() == server;
+            return choices.happensIf("drop-route", m, isClientRequest && !isAllowedRoute)
                 ? Verdict.DROP
                 : Verdict.PASS;
           });
-      three.forEach(client -> workload.read(client, random.fork()));
+      participants.forEach(client -> workload.read(client, random.fork()));
       network.runUntil(
-          () -> three.subList(0, 2).stream().allMatch(workload::isIdle), TO_FIND_SERVER);
+          () -> participants.subList(0, 2).stream().allMatch(workload::isIdle), FIND_SERVER_TIME);
       // Where only the leader serves, the reader finds no other server.
-      network.runUntil(workload::isIdle, 3 * OPERATION);
-      holdFirstWrite(server, three.get(0), three.get(1), random);
+      network.runUntil(workload::isIdle, 3 * OPERATION_TIME);
+      holdFirstWrite(server, participants.get(0), participants.get(1), random);
       workload.read(reader, random.fork());
-      network.runUntil(() -> workload.isIdle(reader), OPERATION);
+      network.runUntil(() -> workload.isIdle(reader), OPERATION_TIME);
     } else {
       return;
     }
@@ -52,9 +55,9 @@ record HeldSlot(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload
     workload.demandOneEach(network.servers(), clients, random.fork());
   }
 
-  private void holdFirstWrite(int server, int first, int second, SwarmRandom random) {
-    long proposedBy = network.world().now() + TO_PROPOSE;
-    Set<Object> held = new HashSet<>();
+  private void holdFirstWrite(int server, int firstWriter, int secondWriter, SwarmRandom random) {
+    long proposedBy = network.world().now() + PROPOSE_TIME;
+    Set<Object> blockedSlots = new HashSet<>();
     network.rule(
         (m, choices) -> {
           if (m.reply() || m.from() != server) {
@@ -64,15 +67,15 @@ record HeldSlot(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload
           // request.
           Object slot = m.seq() >= 0 ? m.seq() : m.request();
           if (network.world().now() < proposedBy) {
-            held.add(slot);
+            blockedSlots.add(slot);
           }
-          return choices.happensIf("drop-slot", m, held.contains(slot))
+          return choices.happensIf("drop-slot", m, blockedSlots.contains(slot))
               ? Verdict.DROP
               : Verdict.PASS;
         });
-    workload.write(first, random.fork());
-    network.run(TO_PROPOSE);
-    workload.write(second, random.fork());
-    network.runUntil(() -> workload.isIdle(second), OPERATION);
+    workload.write(firstWriter, random.fork());
+    network.run(PROPOSE_TIME);
+    workload.write(secondWriter, random.fork());
+    network.runUntil(() -> workload.isIdle(secondWriter), OPERATION_TIME);
   }
 }

@@ -5,45 +5,45 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Isolates a server and a client in the middle of a request for minutes, while the others make
- * progress. Another client waits as long to retry a completed operation. This detects code that
- * gives up, skips work or discards state after a timeout.
+ * A cycle of a swarm test that isolates a server and a client for minutes in the middle of a
+ * request, while the others make progress. Another client waits as long to retry a completed
+ * operation. This detects code that gives up, skips work or discards state after a timeout.
  */
 record LongOutage(SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload) {
-  /** Longer than a timeout of two minutes. Heartbeats make more time expensive. */
-  private static final Duration LENGTH = Duration.ofSeconds(125);
+  /** Just outlasts a timeout of two minutes. A longer outage would simulate too many heartbeats. */
+  private static final Duration OUTAGE_TIME = Duration.ofSeconds(125);
 
   /** Microseconds in which a client tries five servers in turn. */
-  private static final long TO_FIND_SERVER = 2_500_000;
+  private static final long FIND_SERVER_MICROS = 2_500_000;
 
-  private static final int SMALLEST_GROUP = 3;
+  private static final int MIN_GROUP_SIZE = 3;
 
   void play(SwarmRandom random) {
     List<Integer> group = faults.target(random);
-    if (!faults.groups().contains(group) || group.size() < SMALLEST_GROUP) {
+    if (!faults.groups().contains(group) || group.size() < MIN_GROUP_SIZE) {
       return; // The others could make no progress.
     }
     int server = faults.busiest(group);
     List<Integer> clients = random.some(workload.clients(), workload.clients().size());
     if (clients.size() > 2) {
       faults.disconnect(clients.get(1), workload, random.fork());
-      network.run(TO_FIND_SERVER);
+      network.run(FIND_SERVER_MICROS);
     }
-    List<Integer> stranded = clients.stream().limit(1).toList();
-    List<Integer> served = new ArrayList<>(faults.connectedClients());
-    served.removeAll(stranded);
+    List<Integer> strandedClients = clients.stream().limit(1).toList();
+    List<Integer> servedClients = new ArrayList<>(faults.connectedClients());
+    servedClients.removeAll(strandedClients);
     List<Integer> others = SwarmFaults.others(server, network.servers());
-    List<Integer> mainSide = joined(others, served);
+    List<Integer> mainSide = concat(others, servedClients);
 
-    network.partition(List.of(joined(List.of(server), stranded), mainSide));
-    workload.write(stranded.isEmpty() ? server : stranded.get(0), random.fork());
-    network.run(TO_FIND_SERVER);
-    // Each further retry could leave a waiting handler, and so a thread, at the server.
-    network.partition(List.of(List.of(server), stranded, mainSide));
+    network.partition(List.of(concat(List.of(server), strandedClients), mainSide));
+    workload.write(strandedClients.isEmpty() ? server : strandedClients.get(0), random.fork());
+    network.run(FIND_SERVER_MICROS);
+    // Cut off the client too, because each retry could block another thread at the server.
+    network.partition(List.of(List.of(server), strandedClients, mainSide));
     network.noteHealed(others);
-    workload.demandOneEach(others, served, random.fork());
-    network.player().runUpTo(LENGTH);
-    workload.demandOneEach(others, served, random.fork());
+    workload.demandOneEach(others, servedClients, random.fork());
+    network.player().runUpTo(OUTAGE_TIME);
+    workload.demandOneEach(others, servedClients, random.fork());
 
     faults.reconnectClients();
     faults.healAll();
@@ -52,9 +52,9 @@ record LongOutage(SwarmNetwork network, SwarmFaults faults, SwarmWorkload worklo
     workload.revisit(network.servers(), random.fork());
   }
 
-  private static List<Integer> joined(List<Integer> some, List<Integer> more) {
-    List<Integer> all = new ArrayList<>(some);
-    all.addAll(more);
+  private static List<Integer> concat(List<Integer> first, List<Integer> second) {
+    List<Integer> all = new ArrayList<>(first);
+    all.addAll(second);
     return all;
   }
 }

@@ -7,15 +7,17 @@ import java.util.function.IntToDoubleFunction;
 import paxoslab.scenario.ScriptPlayer.Part;
 
 /**
- * Chooses the faults that wait for one moment of the protocol, such as a new leader's first
- * message. One of them may replace a cycle's random faults, so a run costs about the same. Each is
- * a keyed choice, such as {@code swarm/cut-link-2}, and has its own draws.
+ * Chooses among the faults of a swarm test that wait for a specific moment of the protocol, such as
+ * a new leader's first message. One of them may replace a cycle's random faults, so a run costs
+ * about the same. The trace records the choice under a key such as {@code swarm/cut-link-2}, and
+ * each fault has its own random generator.
  */
 final class RareMoments {
-  /** A kind of fault, and its probability in a cycle that no earlier kind has taken. */
-  private record Kind(String name, IntToDoubleFunction share, Consumer<SwarmRandom> fault) {
-    Kind(String name, double share, Consumer<SwarmRandom> fault) {
-      this(name, cycle -> share, fault);
+  /** A kind of fault, and its probability in each cycle if no earlier kind was chosen. */
+  private record Kind(
+      String name, IntToDoubleFunction probabilityByCycle, Consumer<SwarmRandom> fault) {
+    Kind(String name, double probability, Consumer<SwarmRandom> fault) {
+      this(name, cycle -> probability, fault);
     }
   }
 
@@ -24,30 +26,32 @@ final class RareMoments {
   private final List<Kind> kinds = new ArrayList<>();
 
   RareMoments(
-      SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashing) {
+      SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashable) {
     this.network = network;
     this.faults = faults;
     if (faults.groups().size() > 1) {
-      // Later, random operations have scattered the data, so that no exchange repeats another.
-      IntToDoubleFunction share = cycle -> cycle == 1 ? 0.8 : 0;
-      kinds.add(new Kind("held-reply", share, new HeldReply(network, faults, workload)::play));
+      // This fault needs the same data to move twice. After the first cycle, random operations have
+      // scattered the data.
+      IntToDoubleFunction onlyInFirstCycle = cycle -> cycle == 1 ? 0.8 : 0;
+      kinds.add(
+          new Kind("held-reply", onlyInFirstCycle, new HeldReply(network, faults, workload)::play));
     }
     if (workload.clients().size() > 1) {
       kinds.add(new Kind("cut-link", 0.15, new CutLink(network, faults, workload)::play));
     }
-    Takeovers takeovers = new Takeovers(network, faults, workload, crashing);
+    Takeovers takeovers = new Takeovers(network, faults, workload, crashable);
     kinds.add(new Kind("late-rival", 0.2, takeovers::holdRival));
     kinds.add(new Kind("failed-takeovers", 0.2, takeovers::interrupt));
-    if (!crashing.isEmpty()) {
+    if (!crashable.isEmpty()) {
       kinds.add(new Kind("torn-writes", 0.15, new TornWrites(network, faults, workload)::play));
     }
   }
 
-  /** Returns false if the seed leaves this cycle to other faults. The caller heals the network. */
+  /** Runs at most one of the faults, and returns whether it did. The caller heals the network. */
   boolean play(int cycle) {
     for (Kind kind : kinds) {
       String name = kind.name() + '-' + cycle;
-      if (network.chooses(name, kind.share().applyAsDouble(cycle))) {
+      if (network.chooses(name, kind.probabilityByCycle().applyAsDouble(cycle))) {
         network.player().part(Part.FAULT, name, () -> play(kind, network.random(name)));
         return true;
       }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
@@ -18,8 +19,18 @@ import paxoslab.sim.Verdict;
 import paxoslab.sim.World;
 import paxoslab.trace.TraceEvent;
 
-/** The random faults of a swarm: each seed uses a subset of the kinds. Times are microseconds. */
+/**
+ * Injects and ends the faults of a swarm test: partitions, lost, delayed and duplicated messages,
+ * disconnected clients, and crashes.
+ *
+ * <p>Each seed enables a random subset of the kinds of fault, from which {@link #inject} picks one.
+ * Faults accumulate until {@link #healAll} or {@link #healMajorities} ends them. The test doesn't
+ * know the protocol, so it treats the {@linkplain #busiest busiest} server as the leader.
+ *
+ * <p>Servers and clients are identified by their node numbers. Times are in microseconds.
+ */
 final class SwarmFaults {
+  /** The kinds of fault, with the crashes last. */
   private enum Kind {
     ISOLATE_BUSIEST,
     ISOLATE_ANY,
@@ -32,34 +43,40 @@ final class SwarmFaults {
     CRASH_AFTER_MESSAGES,
     CRASH_AFTER_WRITES;
 
-    boolean crashes() {
+    boolean isCrash() {
       return compareTo(CRASH_ONE) >= 0;
     }
   }
 
-  /** The servers that stay away while the others must make progress. */
+  /** How {@link #healMajorities} picks the minority of a group that stays isolated. */
   private enum Minority {
+    /** Random servers, which also crash in half of the cases. */
     ANY,
-    /** It keeps running and takes requests, while the others must take over. */
+    /** Includes the leader, which keeps running while the others must take over. */
     BUSIEST,
-    /** Those that reply to the busiest one crash, so it needs the ones that lag behind. */
-    HELPERS
+    /** The servers that replied most often. They crash, so the leader needs those that lag. */
+    ACTIVE_FOLLOWERS
   }
 
-  private static final List<Minority> MINORITIES =
-      List.of(Minority.ANY, Minority.BUSIEST, Minority.BUSIEST, Minority.HELPERS, Minority.HELPERS);
+  private static final List<Minority> WEIGHTED_MINORITIES =
+      List.of(
+          Minority.ANY,
+          Minority.BUSIEST,
+          Minority.BUSIEST,
+          Minority.ACTIVE_FOLLOWERS,
+          Minority.ACTIVE_FOLLOWERS);
 
   /** A reply that is this late still arrives before its call times out. */
   static final long SHORT_DELAY = 480_000;
 
   private static final long LONG_DELAY = 3_000_000;
-  private static final long LONGEST_DOWNTIME = 300_000;
+  private static final long MAX_DOWNTIME = 300_000;
   private static final double CRASH_RATE = 0.1;
 
   /** The crashes that earlier messages and writes have triggered happen within this time. */
-  private static final long CRASHES_DUE = 10_000;
+  private static final long PENDING_CRASH_TIME = 10_000;
 
-  /** The number of replies, for each group, that tell which servers are active. */
+  /** How many of the latest replies per target are counted to find the active servers. */
   private static final int RECENT_REPLIES = 12;
 
   private final SwarmNetwork network;
@@ -73,32 +90,42 @@ final class SwarmFaults {
   private final List<List<Integer>> targets;
 
   private final List<Integer> clients;
-  private final List<Integer> crashing;
+
+  /** The servers that may crash. Attempts to crash or restart any other server do nothing. */
+  private final List<Integer> crashable;
+
+  /** The kinds of fault that this seed enables. */
   private final List<Kind> kinds;
+
+  /** This seed's latency and random message faults, to which the injected faults are added. */
   private final Channel background;
 
   /** Clients that lose their connection when the next reply is sent to them. */
-  private final Set<Integer> doomed = new TreeSet<>();
+  private final Set<Integer> clientsToDisconnect = new TreeSet<>();
 
-  /** Those of them that have lost it. They may retry long after their operation took effect. */
-  private final Set<Integer> disconnected = new TreeSet<>();
+  /**
+   * Clients that have lost their connection. They may retry long after their operation took effect.
+   */
+  private final Set<Integer> disconnectedClients = new TreeSet<>();
 
   SwarmFaults(
       SwarmNetwork network,
       List<List<Integer>> groups,
       List<Integer> clients,
-      List<Integer> crashing,
+      List<Integer> crashable,
       SwarmRandom random) {
     this.network = network;
     this.world = network.world();
     this.servers = network.servers();
     this.groups = groups;
-    List<Integer> rest = new ArrayList<>(servers);
-    groups.forEach(rest::removeAll);
+    List<Integer> ungrouped = new ArrayList<>(servers);
+    groups.forEach(ungrouped::removeAll);
     this.targets =
-        Stream.concat(groups.stream(), Stream.of(rest)).filter(some -> !some.isEmpty()).toList();
+        Stream.concat(groups.stream(), Stream.of(ungrouped))
+            .filter(target -> !target.isEmpty())
+            .toList();
     this.clients = clients;
-    this.crashing = crashing;
+    this.crashable = crashable;
     this.kinds = random.subset(Stream.of(Kind.values()).filter(this::isPossible).toList());
     this.background =
         switch (random.from(1, 6)) {
@@ -109,60 +136,60 @@ final class SwarmFaults {
   }
 
   private boolean isPossible(Kind kind) {
-    return kind == Kind.DISCONNECT_CLIENT
-        ? clients.size() > 1
-        : !kind.crashes() || !crashing.isEmpty();
+    if (kind == Kind.DISCONNECT_CLIENT) {
+      return clients.size() > 1;
+    }
+    return !kind.isCrash() || !crashable.isEmpty();
   }
 
-  /** Starts the noise that this seed has under all its faults. */
   void begin() {
     network.channel(background);
   }
 
-  /** Adds a fault to those that are in force. */
+  /** Adds one random fault. Earlier faults continue, except that a partition replaces another. */
   void inject(SwarmWorkload workload, SwarmRandom random) {
     List<Integer> group = target(random);
-    Predicate<Message> picked = someMessages(random);
-    double share = random.onceIn(2) ? 1 : 0.5;
+    Predicate<Message> affected = randomMessageFilter(random);
+    double probability = random.onceIn(2) ? 1 : 0.5;
     long delay = random.onceIn(2) ? SHORT_DELAY : LONG_DELAY;
-    Rule lose = (m, choices) -> choices.happens("drop", m, share) ? Verdict.DROP : Verdict.PASS;
+    Rule lose =
+        (m, choices) -> choices.happens("drop", m, probability) ? Verdict.DROP : Verdict.PASS;
     switch (random.one(kinds)) {
       case ISOLATE_BUSIEST -> isolate(busiest(group), group, random);
       case ISOLATE_ANY -> isolate(random.one(group), group, random);
-      case LOSE -> add(picked, lose);
-      case DELAY -> add(picked, Rule.delay(share, 1_000, delay));
-      case DUPLICATE -> add(picked, Rule.duplicate(share, delay));
+      case LOSE -> addRule(affected, lose);
+      case DELAY -> addRule(affected, Rule.delay(probability, 1_000, delay));
+      case DUPLICATE -> addRule(affected, Rule.duplicate(probability, delay));
       case DISCONNECT_CLIENT -> disconnect(random.one(clients), workload, random);
       case CRASH_ONE -> crash(random.onceIn(2) ? busiest(group) : random.one(group));
       case CRASH_GROUP -> crashAndRestart(group);
       case CRASH_AFTER_MESSAGES ->
-          add(
-              picked.and(m -> group.contains(m.from()) && crashing.contains(m.from())),
-              Rule.crash(CRASH_RATE, LONGEST_DOWNTIME));
-      case CRASH_AFTER_WRITES ->
-          network
-              .player()
-              .step(
-                  "rule",
-                  () ->
-                      world.crashAfterWrites(
-                          node -> group.contains(node) && crashing.contains(node),
-                          CRASH_RATE,
-                          LONGEST_DOWNTIME));
+          addRule(
+              affected.and(m -> group.contains(m.from()) && crashable.contains(m.from())),
+              Rule.crash(CRASH_RATE, MAX_DOWNTIME));
+      case CRASH_AFTER_WRITES -> crashAfterWrites(group);
     }
+  }
+
+  private void crashAfterWrites(List<Integer> group) {
+    IntPredicate mayCrash = node -> group.contains(node) && crashable.contains(node);
+    network.player().step("rule", () -> world.crashAfterWrites(mayCrash, CRASH_RATE, MAX_DOWNTIME));
   }
 
   List<List<Integer>> groups() {
     return groups;
   }
 
-  /** The servers at which a fault aims. */
+  /** Picks the set of servers at which a fault aims. */
   List<Integer> target(SwarmRandom random) {
     return random.one(targets);
   }
 
-  /** A third of all message types, of all links, or of all pairs of a type and a link. */
-  private static Predicate<Message> someMessages(SwarmRandom random) {
+  /**
+   * Returns a filter that matches a random third of the message types, of the links, or of the
+   * pairs of both. It hashes the message, so it gives the same answer each time.
+   */
+  private static Predicate<Message> randomMessageFilter(SwarmRandom random) {
     long salt = random.source().nextLong();
     ToIntFunction<Message> key =
         switch (random.from(1, 3)) {
@@ -173,7 +200,7 @@ final class SwarmFaults {
     return m -> new SwarmRandom(salt ^ (key.applyAsInt(m) * 0x9E3779B97F4A7C15L)).onceIn(3);
   }
 
-  private void add(Predicate<Message> applies, Rule rule) {
+  private void addRule(Predicate<Message> applies, Rule rule) {
     network.rule((m, choices) -> applies.test(m) ? rule.judge(m, choices) : Verdict.PASS);
   }
 
@@ -182,18 +209,21 @@ final class SwarmFaults {
     return Collections.max(group, byRecentReplies(TraceEvent.DeliverReply::to));
   }
 
-  /** Orders servers by how often they were at this end of the latest replies between servers. */
-  private Comparator<Integer> byRecentReplies(ToIntFunction<TraceEvent.DeliverReply> end) {
+  /**
+   * Orders servers by how many of the latest replies between servers they sent or received.
+   *
+   * @param endpoint selects a reply's sender or its receiver
+   */
+  private Comparator<Integer> byRecentReplies(ToIntFunction<TraceEvent.DeliverReply> endpoint) {
     List<TraceEvent> events = network.events();
     int[] replies = new int[world.peers()];
-    for (int i = events.size() - 1, seen = 0;
-        i >= 0 && seen < RECENT_REPLIES * targets.size();
-        i--) {
+    int remaining = RECENT_REPLIES * targets.size();
+    for (int i = events.size() - 1; i >= 0 && remaining > 0; i--) {
       if (events.get(i) instanceof TraceEvent.DeliverReply reply
           && Math.max(reply.from(), reply.to()) < world.peers()
           && reply.from() != reply.to()) {
-        replies[end.applyAsInt(reply)]++;
-        seen++;
+        replies[endpoint.applyAsInt(reply)]++;
+        remaining--;
       }
     }
     return Comparator.comparingInt(server -> replies[server]);
@@ -203,7 +233,8 @@ final class SwarmFaults {
   void isolate(int server, List<Integer> group, SwarmRandom random) {
     List<Integer> others = others(server, group);
     List<Integer> side = new ArrayList<>(List.of(server));
-    side.addAll(random.some(others, random.from(1, Math.max(1, group.size() / 2)) - 1));
+    int sideSize = random.from(1, Math.max(1, group.size() / 2));
+    side.addAll(random.some(others, sideSize - 1));
     List<Integer> rest = new ArrayList<>(servers);
     rest.removeAll(side);
     if (!clients.isEmpty() && random.onceIn(2)) {
@@ -221,120 +252,126 @@ final class SwarmFaults {
     return group.stream().filter(other -> other != server).toList();
   }
 
-  /** Another server of the group, unless it has only this one. */
+  /** Picks another server of the group, or returns this one if it is the only member. */
   static int other(int server, List<Integer> group, SwarmRandom random) {
     List<Integer> others = others(server, group);
     return others.isEmpty() ? server : random.one(others);
   }
 
   /**
-   * Ends the faults for a bare majority of each group and for all servers outside the groups, and
-   * returns these. The others are isolated, though clients still reach them if there is only one
-   * group. No running server is restarted, because that could free one that is stuck.
+   * Ends the faults for the smallest majority of each group and for all servers outside the groups,
+   * and returns these servers. The others are isolated, though clients still reach them if there is
+   * only one group. No running server is restarted, because that could hide that it is stuck.
    */
   List<Integer> healMajorities(SwarmRandom random) {
-    List<Integer> away = new ArrayList<>();
-    List<Integer> down = new ArrayList<>();
+    List<Integer> isolated = new ArrayList<>();
+    List<Integer> toCrash = new ArrayList<>();
     for (List<Integer> group : groups) {
       List<Integer> order = random.some(group, group.size());
+      // This is a view, so reordering the servers below changes who is in the minority.
       List<Integer> minority = order.subList(0, (group.size() - 1) / 2);
-      switch (random.one(MINORITIES)) {
-        case ANY -> down.addAll(random.onceIn(2) ? minority : List.of());
+      switch (random.one(WEIGHTED_MINORITIES)) {
+        case ANY -> toCrash.addAll(random.onceIn(2) ? minority : List.of());
         case BUSIEST -> Collections.swap(order, 0, order.indexOf(busiest(group)));
-        case HELPERS -> {
+        case ACTIVE_FOLLOWERS -> {
           order.sort(byRecentReplies(TraceEvent.DeliverReply::from).reversed());
-          down.addAll(minority);
+          toCrash.addAll(minority);
         }
       }
-      away.addAll(minority);
+      isolated.addAll(minority);
     }
-    List<Integer> healed = servers.stream().filter(server -> !away.contains(server)).toList();
+    List<Integer> healed = servers.stream().filter(server -> !isolated.contains(server)).toList();
     network.channel(Channel.reliable());
-    repair(healed);
-    if (away.isEmpty()) {
+    clearRulesAndRestart(healed);
+    if (isolated.isEmpty()) {
       network.heal();
     } else {
-      // Among several groups, a client may take an isolated replica's rejection for its group's.
+      // With several groups, clients must not reach an isolated replica, because they could mistake
+      // its stale rejection for the answer of its whole group.
       List<Integer> side = new ArrayList<>(healed);
       side.addAll(groups.size() > 1 ? clients : List.of());
-      network.partition(Stream.concat(Stream.of(side), away.stream().map(List::of)).toList());
+      network.partition(Stream.concat(Stream.of(side), isolated.stream().map(List::of)).toList());
     }
-    down.forEach(this::crash);
+    toCrash.forEach(this::crash);
     return healed;
   }
 
   /** Ends all faults except those of disconnected clients. */
   void healAll() {
-    repair(servers);
+    clearRulesAndRestart(servers);
     network.heal();
   }
 
-  void crashAndRestart(List<Integer> some) {
-    some.forEach(this::crash);
-    restart(some);
+  void crashAndRestart(List<Integer> nodes) {
+    nodes.forEach(this::crash);
+    restart(nodes);
   }
 
   void crash(int server) {
     crash(server, 0);
   }
 
-  /** The disk keeps this many of the server's unsynced writes. */
-  void crash(int server, int kept) {
-    if (crashing.contains(server)) {
-      network.player().step("crash/" + server, () -> world.crash(server, kept));
+  /** Crashes a server, whose disk keeps this many of its unsynced writes. */
+  void crash(int server, int keptWrites) {
+    if (crashable.contains(server)) {
+      network.player().step("crash/" + server, () -> world.crash(server, keptWrites));
     }
   }
 
-  void restart(List<Integer> some) {
-    for (int server : some) {
-      if (crashing.contains(server)) {
+  void restart(List<Integer> nodes) {
+    for (int server : nodes) {
+      if (crashable.contains(server)) {
         network.player().step("restart/" + server, () -> world.restart(server));
       }
     }
   }
 
+  /**
+   * Starts an operation at a client, and cuts the client off just before it gets a reply. Does
+   * nothing if the client is already cut off, or is the last connected one.
+   */
   void disconnect(int client, SwarmWorkload workload, SwarmRandom random) {
-    if (doomed.size() + 1 < clients.size() && doomed.add(client)) {
-      network.rule((m, choices) -> judgeConnection(m));
+    if (clientsToDisconnect.size() + 1 < clients.size() && clientsToDisconnect.add(client)) {
+      network.rule((m, choices) -> dropIfDisconnected(m));
       workload.request(client, random);
     }
   }
 
-  private Verdict judgeConnection(Message m) {
-    if (doomed.contains(m.to())) {
-      disconnected.add(m.to());
+  private Verdict dropIfDisconnected(Message m) {
+    if (clientsToDisconnect.contains(m.to())) {
+      disconnectedClients.add(m.to());
     }
-    boolean lost = disconnected.contains(m.to()) || disconnected.contains(m.from());
+    boolean lost = disconnectedClients.contains(m.to()) || disconnectedClients.contains(m.from());
     return lost ? Verdict.DROP : Verdict.PASS;
   }
 
   void reconnectClients() {
-    doomed.clear();
-    disconnected.clear();
+    clientsToDisconnect.clear();
+    disconnectedClients.clear();
   }
 
   List<Integer> connectedClients() {
-    return clients.stream().filter(client -> !doomed.contains(client)).toList();
+    return clients.stream().filter(client -> !clientsToDisconnect.contains(client)).toList();
   }
 
   /** Ends the faults of messages and disks, and waits for the crashes that they have triggered. */
   void endRules() {
     clearRules();
-    network.run(CRASHES_DUE);
+    network.run(PENDING_CRASH_TIME);
   }
 
   private void clearRules() {
     network.clearRules();
-    if (!doomed.isEmpty()) {
-      network.rule((m, choices) -> judgeConnection(m));
+    if (!clientsToDisconnect.isEmpty()) {
+      network.rule((m, choices) -> dropIfDisconnected(m));
     }
   }
 
   /** Ends all faults except partitions and disconnected clients, and restarts these servers. */
-  private void repair(List<Integer> restarted) {
+  private void clearRulesAndRestart(List<Integer> restarted) {
     clearRules();
-    if (kinds.stream().anyMatch(Kind::crashes)) {
-      network.run(CRASHES_DUE);
+    if (kinds.stream().anyMatch(Kind::isCrash)) {
+      network.run(PENDING_CRASH_TIME);
     }
     restart(restarted);
   }

@@ -14,28 +14,34 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
 
-/** A swarm's steps, each of which a shrunk run may omit. Times are microseconds. */
+/**
+ * Controls the network and the virtual time for a swarm test. Each action goes through the {@link
+ * ScriptPlayer}, so that shrinking a failed run can omit it. Times are in microseconds.
+ */
 public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer player) {
-  /** The time in which servers that were away meet the others again. */
-  private static final long TO_REJOIN = 700_000;
+  /** The time that reconnected servers get to rejoin the others. */
+  private static final long REJOIN_TIME = 700_000;
 
   /** Longer than a usual heartbeat interval. */
-  private static final long TO_OBSERVE = 250_000;
+  private static final long OBSERVATION_TIME = 250_000;
 
-  /** A keyed choice with this probability. It is false in a trace that doesn't have it. */
-  boolean chooses(String name, double share) {
-    return world.choices().drawn("swarm/" + name, u -> u < share ? 1 : 0) != 0;
+  /**
+   * Returns true with this probability, and records the choice under its name. A replay returns the
+   * recorded choice, or false if the trace has none.
+   */
+  boolean chooses(String name, double probability) {
+    return world.choices().drawn("swarm/" + name, u -> u < probability ? 1 : 0) != 0;
   }
 
   /**
-   * True for one of each {@code period} consecutive seeds, so that a test's default seeds can't
-   * miss it.
+   * Returns true for exactly one of every {@code period} consecutive seeds. Unlike a random choice,
+   * it can't be false for all of them by chance.
    */
   boolean isTurn(int period, int turn) {
     return Math.floorMod(supervisor.header().seed(), period) == turn;
   }
 
-  /** The draws of the part with this name. */
+  /** Returns a generator that depends only on the run's seed and this name. */
   SwarmRandom random(String name) {
     return SwarmRandom.of(supervisor.header().seed(), name);
   }
@@ -88,20 +94,20 @@ public record SwarmNetwork(World world, Supervisor supervisor, ScriptPlayer play
     player.step("run", () -> world.runUntil(condition, atMostMicros));
   }
 
-  /** The time that is left until then. */
+  /** Returns the time that is left until the given time, or 0 if it has passed. */
   long until(long time) {
     return Math.max(0, time - world.now());
   }
 
-  /** Lets the servers meet again after a fault. */
+  /** Gives reconnected servers time to rejoin the others. */
   void settle() {
-    run(TO_REJOIN);
+    run(REJOIN_TIME);
   }
 
   /** Waits a little, and returns the types of request that these servers have sent meanwhile. */
   Set<String> observeTypes(List<Integer> senders) {
     int start = events().size();
-    run(TO_OBSERVE);
+    run(OBSERVATION_TIME);
     return RunIndex.all(events().subList(start, events().size()), TraceEvent.Send.class)
         .filter(send -> senders.contains(send.from()))
         .map(send -> Messages.name(send.msg()))

@@ -6,18 +6,21 @@ import java.util.List;
 import java.util.Random;
 import java.util.SplittableRandom;
 
-/** The random draws of a swarm test. */
+/** The random number generator of a swarm test, with methods that pick elements of lists. */
 public record SwarmRandom(Random source) {
   public SwarmRandom(long seed) {
     this(new Random(seed));
   }
 
-  /** The draws of one named part of a run, which don't depend on any other draws. */
+  /** Returns a generator for one named part of a run, which is independent of all other parts. */
   static SwarmRandom of(long seed, String name) {
     return new SwarmRandom(new SplittableRandom(seed ^ ((long) name.hashCode() << 32)).nextLong());
   }
 
-  /** Separate draws for one step, so that a shrunk run without it leaves the others unchanged. */
+  /**
+   * Returns a separate generator for one step. However many numbers that step draws, later steps
+   * get the same ones.
+   */
   public SwarmRandom fork() {
     return new SwarmRandom(source.nextLong());
   }
@@ -27,27 +30,27 @@ public record SwarmRandom(Random source) {
   }
 
   /** A number in a range that includes both ends. */
-  public int from(int least, int most) {
-    return least + source.nextInt(most - least + 1);
+  public int from(int min, int max) {
+    return min + source.nextInt(max - min + 1);
   }
 
-  public <T> T one(List<T> all) {
-    return all.get(source.nextInt(all.size()));
+  public <T> T one(List<T> elements) {
+    return elements.get(source.nextInt(elements.size()));
   }
 
-  public <T> List<T> some(List<T> all, int count) {
-    List<T> shuffled = new ArrayList<>(all);
+  public <T> List<T> some(List<T> elements, int count) {
+    List<T> shuffled = new ArrayList<>(elements);
     Collections.shuffle(shuffled, source);
     return shuffled.subList(0, count);
   }
 
-  /** At least one element; each size is as likely as any other. */
-  public <T> List<T> subset(List<T> all) {
-    return some(all, from(1, all.size()));
+  /** Returns a non-empty subset. All sizes are equally likely. */
+  public <T> List<T> subset(List<T> elements) {
+    return some(elements, from(1, elements.size()));
   }
 
   /** All elements in half of the draws, else a {@link #subset}. */
-  public <T> List<T> allOrSubset(List<T> all) {
-    return onceIn(2) ? all : subset(all);
+  public <T> List<T> allOrSubset(List<T> elements) {
+    return onceIn(2) ? elements : subset(elements);
   }
 }

@@ -8,56 +8,61 @@ import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.ScriptPlayer.Part;
 
 /**
- * One run of a swarm test. It has three cycles of random faults or {@link RareMoments}, and {@link
- * AimedCycles} between them. Each cycle ends with a demand for progress.
+ * One run of a swarm test. It consists of <em>cycles</em>, each of which injects faults, ends them,
+ * and requires the servers to make progress. There are three ordinary cycles, with either random
+ * faults or one of the {@link RareMoments}. {@link AimedCycles} run before and after them.
  */
 public final class SwarmRun {
   private static final int CYCLES = 3;
   private static final int RACES = 4;
   private static final int MAX_FAULTS_PER_CYCLE = 2;
-  private static final int LONGEST_FAULT_MILLIS = 2_000;
+  private static final int MAX_FAULT_MILLIS = 2_000;
 
   /** One fault in four is over before anybody's timeout. */
-  private static final int LONGEST_BRIEF_FAULT_MILLIS = 100;
+  private static final int MAX_BRIEF_FAULT_MILLIS = 100;
 
-  /** A fault's draws. They are made even if it is replaced, so that later draws stay the same. */
-  private record RandomFault(boolean heals, SwarmRandom kind, SwarmRandom burst, int millis) {}
+  /**
+   * The random choices for one fault. They are drawn even if a rare moment replaces the fault, so
+   * that later random numbers stay the same.
+   */
+  private record RandomFault(
+      boolean healsFirst, SwarmRandom faultRandom, SwarmRandom burstRandom, int millis) {}
 
   private final SwarmNetwork network;
   private final ScriptPlayer player;
   private final SwarmWorkload workload;
   private final SwarmRandom random;
   private final SwarmFaults faults;
-  private final AimedCycles aimed;
-  private final RareMoments moments;
+  private final AimedCycles aimedCycles;
+  private final RareMoments rareMoments;
 
   /**
-   * A run that has not begun.
+   * Prepares a run.
    *
    * @param groups the sets of servers that each need only a majority; a server may be in none
-   * @param crashing the servers that may crash and restart
+   * @param crashable the servers that may crash and restart
    */
   public SwarmRun(
       SwarmNetwork network,
       SwarmWorkload workload,
       List<List<Integer>> groups,
-      List<Integer> crashing,
+      List<Integer> crashable,
       SwarmRandom random) {
     this.network = network;
     this.player = network.player();
     this.workload = workload;
     this.random = random;
-    this.faults = new SwarmFaults(network, groups, workload.clients(), crashing, random.fork());
-    this.aimed = new AimedCycles(network, faults, workload, crashing);
-    this.moments = new RareMoments(network, faults, workload, crashing);
+    this.faults = new SwarmFaults(network, groups, workload.clients(), crashable, random.fork());
+    this.aimedCycles = new AimedCycles(network, faults, workload, crashable);
+    this.rareMoments = new RareMoments(network, faults, workload, crashable);
   }
 
-  /** Afterwards all servers are up, and the network is whole and reliable. */
+  /** Runs all cycles. Afterwards all servers are up, and the network is connected and reliable. */
   public void play(Set<SwarmExtra> extras) {
     player.randomized();
     workload.warmUp(random.fork());
     for (int cycle = 1; cycle <= CYCLES; cycle++) {
-      aimed.playBefore(cycle);
+      aimedCycles.playBefore(cycle);
       int number = cycle;
       player.part(Part.CYCLE, "random-" + cycle, () -> randomCycle(number));
       if (cycle == CYCLES || random.onceIn(3)) {
@@ -65,19 +70,19 @@ public final class SwarmRun {
         network.settle();
       }
     }
-    aimed.playAtEnd(extras);
+    aimedCycles.playAtEnd(extras);
   }
 
   /** As {@link #play}, with {@linkplain AimedCycles#playRace races} and at most one rare moment. */
   public void playRaces() {
     player.randomized();
     for (int cycle = 1; cycle < RACES; cycle++) {
-      aimed.playRace(cycle);
+      aimedCycles.playRace(cycle);
     }
-    if (moments.play(RACES)) {
-      player.part(Part.CYCLE, "after-" + RACES, () -> demandProgress(true));
+    if (rareMoments.play(RACES)) {
+      player.part(Part.CYCLE, "after-" + RACES, this::requireProgressAfterRareMoment);
     } else {
-      aimed.playRace(RACES);
+      aimedCycles.playRace(RACES);
     }
     faults.reconnectClients();
     faults.healAll();
@@ -88,7 +93,7 @@ public final class SwarmRun {
     for (int left = random.from(0, MAX_FAULTS_PER_CYCLE); left > 0; left--) {
       drawn.add(drawFault());
     }
-    boolean replaced = moments.play(cycle);
+    boolean replaced = rareMoments.play(cycle);
     if (!replaced) {
       faults.begin();
       drawn.forEach(fault -> player.part(Part.FAULT, () -> inject(fault)));
@@ -96,34 +101,38 @@ public final class SwarmRun {
     if (cycle == CYCLES || random.onceIn(3)) {
       faults.reconnectClients();
     }
-    demandProgress(replaced);
+    if (replaced) {
+      requireProgressAfterRareMoment();
+    } else {
+      workload.demandProgress(healMajorities(), faults.connectedClients(), random.fork());
+    }
   }
 
   /** A rare moment has had its own operations, so a burst after it would only cost time. */
-  private void demandProgress(boolean afterMoment) {
+  private void requireProgressAfterRareMoment() {
+    workload.demandOneEach(healMajorities(), faults.connectedClients(), random.fork());
+  }
+
+  private List<Integer> healMajorities() {
     List<Integer> healed = faults.healMajorities(random.fork());
     network.noteHealed(healed);
-    if (afterMoment) {
-      workload.demandOneEach(healed, faults.connectedClients(), random.fork());
-    } else {
-      workload.demandProgress(healed, faults.connectedClients(), random.fork());
-    }
+    return healed;
   }
 
   private RandomFault drawFault() {
-    boolean heals = random.onceIn(2);
-    SwarmRandom kind = random.fork();
-    SwarmRandom burst = random.fork();
-    int longest = random.onceIn(4) ? LONGEST_BRIEF_FAULT_MILLIS : LONGEST_FAULT_MILLIS;
-    return new RandomFault(heals, kind, burst, random.from(0, longest));
+    boolean healsFirst = random.onceIn(2);
+    SwarmRandom faultRandom = random.fork();
+    SwarmRandom burstRandom = random.fork();
+    int maxMillis = random.onceIn(4) ? MAX_BRIEF_FAULT_MILLIS : MAX_FAULT_MILLIS;
+    return new RandomFault(healsFirst, faultRandom, burstRandom, random.from(0, maxMillis));
   }
 
   private void inject(RandomFault fault) {
-    if (fault.heals()) {
+    if (fault.healsFirst()) {
       faults.healAll();
     }
-    faults.inject(workload, fault.kind());
-    workload.burst(fault.burst());
+    faults.inject(workload, fault.faultRandom());
+    workload.burst(fault.burstRandom());
     network.run(1_000L * fault.millis());
   }
 }

@@ -2,7 +2,11 @@ package paxoslab.junit.swarm;
 
 import java.util.List;
 
-/** What the application requests in a swarm test. Nodes are given by their index. */
+/**
+ * Makes the requests of a swarm test: clients' operations on a service, or proposals at Paxos
+ * peers. Nodes are given by their index. A method that <em>completes</em> requests makes them and
+ * waits for them, and fails the test if they take too long.
+ */
 public interface SwarmWorkload {
   /** The clients that take part in this run; Paxos peers have none. */
   List<Integer> clients();
@@ -40,7 +44,7 @@ public interface SwarmWorkload {
   /** Completes requests with {@link EdgeValues}, at some of these servers. */
   void writeEdgeValues(List<Integer> servers, SwarmRandom random);
 
-  /** Completes requests that show what has become of those values. */
+  /** Completes requests that show whether the values of {@link #writeEdgeValues} are intact. */
   void readEdgeValues(List<Integer> servers, SwarmRandom random);
 
   /** Makes one request at a node, and doesn't wait for it. */

@@ -11,39 +11,46 @@ import paxoslab.sim.Verdict;
 import paxoslab.wire.Messages;
 
 /**
- * Makes a leader fail, and then disturbs the recovery. A server counts as a <em>candidate</em> once
- * it sends a type of request that its idle group doesn't use, such as a prepare. It <em>takes
- * over</em> when it goes on to another type. Times are microseconds.
+ * The faults of a swarm test that make a leader fail, and then disturb the election of its
+ * successor.
+ *
+ * <p>The test doesn't know the protocol, so it infers an election from the types of request. A
+ * server counts as a <em>candidate</em> once it sends a type that its group doesn't use while idle,
+ * such as a prepare. It <em>takes over</em> when it then sends another type, such as an accept.
+ * Times are in microseconds.
  */
 final class Takeovers {
   private enum Failure {
     /** The server's own calls fail, but it still handles requests. */
     MUTE,
+    /** All messages between the server and its group are lost. */
     CUT_OFF,
-    /** It restarts immediately. */
+    /** The server crashes and restarts immediately. */
     CRASH
   }
 
-  /** One to three usual election timeouts, so the winner may have given up by then. */
-  private static final int SHORTEST_HOLD = 500_000;
+  /**
+   * A hold lasts one to three usual election timeouts, so the winner may have given up by its end.
+   */
+  private static final int MIN_HOLD_TIME = 500_000;
 
-  private static final int LONGEST_HOLD = 1_000_000;
+  private static final int MAX_HOLD_TIME = 1_000_000;
 
-  private static final int ROUND_TRIP = 10_000;
-  private static final int ELECTION = 1_000_000;
+  private static final int ROUND_TRIP_TIME = 10_000;
+  private static final int ELECTION_TIME = 1_000_000;
   private static final int MAX_FAILED_TAKEOVERS = 3;
 
   private final SwarmNetwork network;
   private final SwarmFaults faults;
   private final SwarmWorkload workload;
-  private final List<Integer> crashing;
+  private final List<Integer> crashable;
 
   Takeovers(
-      SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashing) {
+      SwarmNetwork network, SwarmFaults faults, SwarmWorkload workload, List<Integer> crashable) {
     this.network = network;
     this.faults = faults;
     this.workload = workload;
-    this.crashing = crashing;
+    this.crashable = crashable;
   }
 
   /**
@@ -53,52 +60,54 @@ final class Takeovers {
   void holdRival(SwarmRandom random) {
     Recovery recovery = new Recovery(faults.target(random), Failure.CUT_OFF, 1, random.fork());
     recovery.holdsReplies = random.onceIn(4);
-    recovery.hold =
-        recovery.holdsReplies ? SwarmFaults.SHORT_DELAY : random.from(SHORTEST_HOLD, LONGEST_HOLD);
+    recovery.holdTime =
+        recovery.holdsReplies ? SwarmFaults.SHORT_DELAY : random.from(MIN_HOLD_TIME, MAX_HOLD_TIME);
     network.rule(recovery);
     if (workload.clients().isEmpty()) {
       // Paxos peers have no leader, and become candidates only when they propose.
       workload.compete(random.fork());
     }
-    network.runUntil(recovery::isOver, 2 * ELECTION);
-    network.run(LONGEST_HOLD);
+    network.runUntil(recovery::isOver, 2 * ELECTION_TIME);
+    network.run(MAX_HOLD_TIME);
   }
 
   /** The leader fails during operations, and then so does each of its first successors. */
   void interrupt(SwarmRandom random) {
     List<Integer> group = faults.target(random);
     Failure failure = random.onceIn(2) ? Failure.MUTE : random.one(List.of(Failure.values()));
-    if (failure == Failure.CRASH && !crashing.containsAll(group)) {
+    if (failure == Failure.CRASH && !crashable.containsAll(group)) {
       failure = Failure.CUT_OFF;
     }
     int takeovers = random.from(2, MAX_FAILED_TAKEOVERS);
     Recovery recovery = new Recovery(group, failure, takeovers, random.fork());
-    recovery.stillSent = random.from(1, group.size());
+    recovery.requestsBeforeFailure = random.from(1, group.size());
     network.rule(recovery);
     workload.compete(random.fork());
-    network.runUntil(recovery::isOver, (long) takeovers * ELECTION);
-    network.runUntil(workload::isIdle, ELECTION);
+    network.runUntil(recovery::isOver, (long) takeovers * ELECTION_TIME);
+    network.runUntil(workload::isIdle, ELECTION_TIME);
   }
 
-  /** Only one server fails at a time: first the leader, then each server that takes over. */
+  /**
+   * A network fault that makes one server fail at a time: first the leader, and then each server
+   * that takes over.
+   */
   private final class Recovery implements Rule {
     private final List<Integer> group;
     private final Set<String> idleTypes;
     private final Failure successorsFailure;
     private final SwarmRandom random;
 
-    /** By candidate: the type of its first request. */
-    private final Map<Integer, String> candidates = new HashMap<>();
+    private final Map<Integer, String> firstTypeByCandidate = new HashMap<>();
 
     private int takeoversLeft;
-    private int failed;
+    private int failedServer;
     private Failure failure = Failure.MUTE;
 
-    /** The number of requests that the failed server still gets out. */
-    private int stillSent;
+    /** The number of requests that the failed server may still send before they are lost. */
+    private int requestsBeforeFailure;
 
     /** How long the first candidate's first round is held; zero for not at all. */
-    private long hold;
+    private long holdTime;
 
     private boolean holdsReplies;
     private int firstCandidate = -1;
@@ -111,7 +120,7 @@ final class Takeovers {
       this.idleTypes = network.observeTypes(group);
       this.successorsFailure = successorsFailure;
       this.takeoversLeft = takeovers;
-      this.failed = faults.busiest(group);
+      this.failedServer = faults.busiest(group);
       this.random = random;
     }
 
@@ -124,47 +133,48 @@ final class Takeovers {
       if (!group.contains(m.from()) || !group.contains(m.to())) {
         return Verdict.PASS;
       }
-      boolean takesOver = !m.reply() && m.from() != failed && takesOver(m);
+      boolean takesOver = !m.reply() && m.from() != failedServer && detectTakeover(m);
       if (takesOver) {
         takeoversLeft--;
-        failed = m.from();
+        failedServer = m.from();
         failure = successorsFailure;
-        stillSent = random.onceIn(2) ? 0 : random.from(0, group.size() - 1);
+        requestsBeforeFailure = random.onceIn(2) ? 0 : random.from(0, group.size() - 1);
       }
       if (choices.happensIf("crash-at-takeover", m, takesOver && failure == Failure.CRASH)) {
         return new Verdict.Crash(1);
       } else if (choices.happensIf("drop-failed", m, isLost(m))) {
         return Verdict.DROP;
       }
-      boolean held = hold > 0 && choices.happensIf("hold", m, isOfFirstRound(m));
-      return held ? new Verdict.Delay(hold) : Verdict.PASS;
+      boolean isDelayed = holdTime > 0 && choices.happensIf("hold", m, isOfFirstRound(m));
+      return isDelayed ? new Verdict.Delay(holdTime) : Verdict.PASS;
     }
 
-    private boolean takesOver(Message request) {
+    /** Updates the candidates, and returns true if the sender takes over with this request. */
+    private boolean detectTakeover(Message request) {
       int sender = request.from();
       String type = Messages.name(request.request());
       if (!idleTypes.contains(type)) {
-        candidates.putIfAbsent(sender, type);
+        firstTypeByCandidate.putIfAbsent(sender, type);
       }
-      if (firstCandidate < 0 && candidates.containsKey(sender)) {
+      if (firstCandidate < 0 && firstTypeByCandidate.containsKey(sender)) {
         firstCandidate = sender;
         firstRoundAt = network.world().now();
       }
-      if (isOver() || candidates.getOrDefault(sender, type).equals(type)) {
+      if (isOver() || firstTypeByCandidate.getOrDefault(sender, type).equals(type)) {
         return false;
       }
-      candidates.clear();
+      firstTypeByCandidate.clear();
       return true;
     }
 
     private boolean isLost(Message m) {
-      if (!m.reply() && m.from() == failed && stillSent > 0) {
-        stillSent--;
+      if (!m.reply() && m.from() == failedServer && requestsBeforeFailure > 0) {
+        requestsBeforeFailure--;
         return false;
       }
       return switch (failure) {
-        case MUTE -> caller(m) == failed;
-        case CUT_OFF -> m.from() == failed || m.to() == failed;
+        case MUTE -> caller(m) == failedServer;
+        case CUT_OFF -> m.from() == failedServer || m.to() == failedServer;
         case CRASH -> false;
       };
     }
@@ -172,7 +182,7 @@ final class Takeovers {
     private boolean isOfFirstRound(Message m) {
       return caller(m) == firstCandidate
           && m.reply() == holdsReplies
-          && network.world().now() - firstRoundAt < ROUND_TRIP;
+          && network.world().now() - firstRoundAt < ROUND_TRIP_TIME;
     }
 
     private static int caller(Message m) {

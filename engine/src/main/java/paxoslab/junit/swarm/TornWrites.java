@@ -9,8 +9,9 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
 
 /**
- * Crashes a server between two writes of one handler, so that its disk keeps only the first. The
- * server has fallen behind and its leader has failed, because catching up takes the most writes.
+ * A fault of a swarm test that crashes a server between two writes of one handler, so that its disk
+ * keeps only the first. Beforehand it lets the server fall behind and cuts off the leader, because
+ * a server writes the most while it catches up.
  */
 final class TornWrites {
   private static final int OPERATIONS_MICROS = 300_000;
@@ -39,44 +40,48 @@ final class TornWrites {
       // Paxos peers write only while somebody proposes.
       workload.compete(random.fork());
     }
-    Search search = new Search(server, random.fork());
+    SecondWriteSearch search = new SecondWriteSearch(server, random.fork());
     network.runUntil(search::findsSecondWrite, RECOVERY_MICROS);
-    if (search.second != null) {
-      faults.crash(server, search.unsynced.indexOf(search.second));
+    if (search.secondWrite != null) {
+      faults.crash(server, search.unsynced.indexOf(search.secondWrite));
       faults.restart(List.of(server));
-      // The others' memory, or the server from which it was copying, would repair the damage.
+      // Usually restart the others, and isolate one, so that they are less likely to repair the
+      // damage before it shows.
       faults.crashAndRestart(random.onceIn(3) ? List.of() : SwarmFaults.others(server, group));
       faults.isolateAlone(SwarmFaults.other(server, group, random.fork()));
       network.run(RECOVERY_MICROS);
     }
   }
 
-  /** Follows one server's disk through the run, and picks a write that comes from now on. */
-  private final class Search {
+  /**
+   * Tracks one server's unsynced writes, and picks a future write that follows another in the same
+   * handler.
+   */
+  private final class SecondWriteSearch {
     private final int server;
     private final SwarmRandom random;
     private final List<Disk> unsynced = new ArrayList<>();
-    private final int start = network.events().size();
-    private int read;
+    private final int firstEligibleEvent = network.events().size();
+    private int nextEvent;
     private @Nullable Disk latestWrite;
     private int latestSynced = TraceEvent.NONE;
-    private @Nullable Disk second;
+    private @Nullable Disk secondWrite;
 
-    Search(int server, SwarmRandom random) {
+    SecondWriteSearch(int server, SwarmRandom random) {
       this.server = server;
       this.random = random;
     }
 
     boolean findsSecondWrite() {
       List<TraceEvent> events = network.events();
-      for (; read < events.size(); read++) {
-        if (events.get(read) instanceof Disk event && event.peer() == server) {
+      for (; nextEvent < events.size(); nextEvent++) {
+        if (events.get(nextEvent) instanceof Disk event && event.peer() == server) {
           observe(event);
-        } else if (events.get(read) instanceof TraceEvent.Kill kill && kill.peer() == server) {
+        } else if (events.get(nextEvent) instanceof TraceEvent.Kill kill && kill.peer() == server) {
           unsynced.clear();
         }
       }
-      return second != null;
+      return secondWrite != null;
     }
 
     private void observe(Disk event) {
@@ -84,8 +89,11 @@ final class TornWrites {
         latestSynced = event.id();
         unsynced.removeIf(write -> write.id() < event.cause());
       } else if (event.op() == DiskOp.WRITE || event.op() == DiskOp.DELETE) {
-        if (second == null && event.id() >= start && isSecond(event) && !random.onceIn(4)) {
-          second = event;
+        if (secondWrite == null
+            && event.id() >= firstEligibleEvent
+            && isSecondWriteOfHandler(event)
+            && !random.onceIn(4)) {
+          secondWrite = event;
         }
         latestWrite = event;
         unsynced.add(event);
@@ -93,7 +101,7 @@ final class TornWrites {
     }
 
     /** The handler may have synced between the two writes. */
-    private boolean isSecond(Disk write) {
+    private boolean isSecondWriteOfHandler(Disk write) {
       return latestWrite != null
           && !Objects.equals(latestWrite.name(), write.name())
           && (write.cause() == latestWrite.cause() || write.cause() == latestSynced);
