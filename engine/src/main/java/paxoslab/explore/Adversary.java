@@ -17,7 +17,7 @@ import paxoslab.sim.World;
  * }</pre>
  */
 public final class Adversary {
-  /** The most partitions or clogged links of a run. */
+  /** The maximum number of partitions or clogged links in a run. */
   public static final int FAULTS = 3;
 
   private static final long MILLI = 1_000;
@@ -31,7 +31,10 @@ public final class Adversary {
     this.strategy = strategy;
   }
 
-  /** An adversary that uses the world's choices; messages arrive in the order of time. */
+  /**
+   * Returns an adversary whose strategy, drawn from the world's choices, works by latencies and not
+   * by picking the next message.
+   */
   public static Adversary inTime(World world) {
     return new Adversary(world, Strategy.inTime(world.choices()));
   }
@@ -47,9 +50,9 @@ public final class Adversary {
   }
 
   /**
-   * Starts a partition or a clogged link, for a while; nothing if the strategy has neither.
+   * Schedules a temporary partition or clogged link. Does nothing if the strategy uses neither.
    *
-   * @param number the fault's number; each happens once
+   * @param number identifies the fault's random choices; use each number only once
    */
   public void fault(int number) {
     boolean partitions = strategy == Strategy.PARTITIONS;
@@ -57,21 +60,23 @@ public final class Adversary {
       return;
     }
     Choices choices = world.choices();
-    long begins = world.now() + choices.drawn("fault-at/" + number, u -> (long) (u * 400 * MILLI));
-    long ends = begins + choices.drawn("fault-for/" + number, u -> (long) (u * 1_500 * MILLI));
-    long which = choices.drawn("fault/" + number, u -> (long) (u * (1 << 20)));
+    long startTime =
+        world.now() + choices.drawn("fault-at/" + number, u -> (long) (u * 400 * MILLI));
+    long endTime =
+        startTime + choices.drawn("fault-for/" + number, u -> (long) (u * 1_500 * MILLI));
+    long selector = choices.drawn("fault/" + number, u -> (long) (u * (1 << 20)));
     if (partitions) {
-      at(begins, () -> world.partition(groups(which)));
-      at(ends, world::heal);
+      schedule(startTime, () -> world.partition(partitionFor(selector)));
+      schedule(endTime, world::heal);
     } else {
-      int from = (int) (which % world.peers());
-      int to = (from + 1 + (int) (which / world.peers() % (world.peers() - 1))) % world.peers();
-      at(begins, () -> world.clog(from, to));
-      at(ends, () -> world.unclog(from, to));
+      int from = (int) (selector % world.peers());
+      int to = (from + 1 + (int) (selector / world.peers() % (world.peers() - 1))) % world.peers();
+      schedule(startTime, () -> world.clog(from, to));
+      schedule(endTime, () -> world.unclog(from, to));
     }
   }
 
-  private void at(long micros, Runnable change) {
+  private void schedule(long micros, Runnable change) {
     world.at(
         micros,
         () -> {
@@ -82,14 +87,14 @@ public final class Adversary {
   }
 
   /** Two groups, neither empty: bit i of the mask gives the group of peer i. */
-  private String groups(long which) {
-    int masks = (1 << world.peers()) - 2;
-    long left = 1 + which % masks;
-    StringBuilder one = new StringBuilder();
-    StringBuilder other = new StringBuilder();
+  private String partitionFor(long selector) {
+    int maskCount = (1 << world.peers()) - 2;
+    long mask = 1 + selector % maskCount;
+    StringBuilder firstGroup = new StringBuilder();
+    StringBuilder secondGroup = new StringBuilder();
     for (int peer = 0; peer < world.peers(); peer++) {
-      ((left >> peer & 1) == 1 ? one : other).append(peer).append(' ');
+      ((mask >> peer & 1) == 1 ? firstGroup : secondGroup).append(peer).append(' ');
     }
-    return one + "| " + other.toString().strip();
+    return firstGroup + "| " + secondGroup.toString().strip();
   }
 }

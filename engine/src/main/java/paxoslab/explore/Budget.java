@@ -3,30 +3,30 @@ package paxoslab.explore;
 import java.util.function.LongSupplier;
 
 /**
- * The work that a search for an explanation may still do. It counts events rather than seconds, so
- * that the same run always shrinks to the same result.
+ * Limits the work of shrinking or explaining a failed run. It counts simulated events rather than
+ * seconds, so that the result is the same on every machine.
  */
 public final class Budget {
-  private final long events;
+  private final long maxEvents;
   private final LongSupplier otherWork;
   private final long otherWorkBefore;
   private long spent;
 
   /** A budget for runs that cost only their events. */
-  public Budget(long events) {
-    this(events, () -> 0);
+  public Budget(long maxEvents) {
+    this(maxEvents, () -> 0);
   }
 
-  /** A budget that also pays for each rise of {@code otherWork} from now on. */
-  public Budget(long events, LongSupplier otherWork) {
-    this.events = events;
+  /** A budget that is also charged for every later increase of the counter {@code otherWork}. */
+  public Budget(long maxEvents, LongSupplier otherWork) {
+    this.maxEvents = maxEvents;
     this.otherWork = otherWork;
     this.otherWorkBefore = otherWork.getAsLong();
   }
 
   /** The events that are left: 0 if everything is spent. */
   public long left() {
-    return Math.max(0, events - spent - (otherWork.getAsLong() - otherWorkBefore));
+    return Math.max(0, maxEvents - spent - (otherWork.getAsLong() - otherWorkBefore));
   }
 
   public boolean isSpent() {
@@ -39,6 +39,6 @@ public final class Budget {
 
   /** An unspent budget of the same size. */
   Budget renewed() {
-    return new Budget(events, otherWork);
+    return new Budget(maxEvents, otherWork);
   }
 }

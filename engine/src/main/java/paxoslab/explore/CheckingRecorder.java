@@ -24,29 +24,29 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
   private final List<Finding> findings = new ArrayList<>();
   private final Header header;
   private final Checks checks;
-  private final Predicate<String> rules;
-  private final int mostEvents;
+  private final Predicate<String> isRuleEnabled;
+  private final int maxEvents;
   private @Nullable World world;
-  private boolean broken;
+  private boolean hasViolation;
   private @Nullable RunCoverage coverage;
-  private @Nullable String switchedOff;
+  private @Nullable String warningOnlyRule;
 
   /**
-   * Watches a run of this header.
+   * Creates a recorder for the run that the header describes.
    *
-   * @param rules selects the rules that count; violations of others are ignored
-   * @param mostEvents a run that has more is abandoned
+   * @param isRuleEnabled selects the rules that count; violations of others are ignored
+   * @param maxEvents the number of events at which the run is abandoned
    */
-  CheckingRecorder(Header header, Predicate<String> rules, int mostEvents) {
+  CheckingRecorder(Header header, Predicate<String> isRuleEnabled, int maxEvents) {
     this.header = header;
-    this.checks = new Checks(header, this::found);
-    this.rules = rules;
-    this.mostEvents = mostEvents;
+    this.checks = new Checks(header, this::onFinding);
+    this.isRuleEnabled = isRuleEnabled;
+    this.maxEvents = maxEvents;
   }
 
   /** From now on, a violation of this rule is only a warning. */
   void switchOff(String rule) {
-    switchedOff = rule;
+    warningOnlyRule = rule;
   }
 
   /** Collects the coverage of a run with this strategy from now on. */
@@ -55,9 +55,11 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
     return coverage;
   }
 
+  /** Sets the world that this recorder stops at a violation. */
   void watch(World watched) {
     world = watched;
-    // Few instances are watched, and queries within a step need no thread switch.
+    // Querying all peers is cheap here, because there are few instances and it needs no thread
+    // switch.
     watched.askEverythingAtEnds();
   }
 
@@ -73,24 +75,24 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
     }
   }
 
-  private void found(Finding finding) {
-    if (finding.rule().equals(switchedOff)) {
+  private void onFinding(Finding finding) {
+    if (finding.rule().equals(warningOnlyRule)) {
       findings.add(finding.asAdvice());
       return;
     }
-    if (!rules.test(finding.rule())) {
+    if (!isRuleEnabled.test(finding.rule())) {
       return;
     }
     findings.add(finding);
     if (finding.severity() != Severity.ADVICE) {
-      broken = true;
+      hasViolation = true;
       stop();
     }
   }
 
   /** True if the run was abandoned at the limit on events. */
   boolean isTooLong() {
-    return world != null && world.length() >= mostEvents;
+    return world != null && world.length() >= maxEvents;
   }
 
   private void stop() {
@@ -101,32 +103,39 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
 
   /** True if a rule is violated, a peer's code failed, or there were too many events. */
   boolean isOver() {
-    return broken || isTooLong() || (world != null && world.fault() != null);
+    return hasViolation || isTooLong() || (world != null && world.fault() != null);
   }
 
   /** Reports a violation that the checks don't detect. */
   void reportViolation(String rule, String text) {
-    add(rule, TraceEvent.NONE, events.size() - 1, text, null, null);
+    addViolation(rule, TraceEvent.NONE, events.size() - 1, text, null, null);
   }
 
   /** Reports a peer whose code violated a rule of the API. */
   void reportViolation(PeerFault fault) {
     Effect.Fault error = fault.fault();
-    add(error.rule(), fault.peer(), fault.at(), error.text(), error.where(), error.cause());
+    addViolation(
+        error.rule(), fault.peer(), fault.at(), error.text(), error.where(), error.cause());
   }
 
   /** Reports a peer whose code never waits. */
   void reportViolation(StuckTaskException stuck, int peer) {
-    Effect.Fault why = stuck.why();
-    add(why.rule(), peer, events.size() - 1, why.text(), why.where(), why.cause());
+    Effect.Fault fault = stuck.why();
+    addViolation(fault.rule(), peer, events.size() - 1, fault.text(), fault.where(), fault.cause());
   }
 
-  private void add(
-      String rule, int peer, int at, String text, @Nullable String where, @Nullable String cause) {
+  private void addViolation(
+      String rule,
+      int peer,
+      int eventId,
+      String text,
+      @Nullable String sourceLine,
+      @Nullable String cause) {
     Severity severity = Rules.find(rule).orElseThrow().severity();
-    List<Integer> evidence = at < 0 ? List.of() : List.of(at);
-    findings.add(new Finding(rule, severity, at, peer, text, evidence, where).because(cause));
-    broken = true;
+    List<Integer> evidence = eventId < 0 ? List.of() : List.of(eventId);
+    findings.add(
+        new Finding(rule, severity, eventId, peer, text, evidence, sourceLine).because(cause));
+    hasViolation = true;
   }
 
   /** Ends the run, so that the checks of a whole run report their results. */
@@ -139,10 +148,13 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
     return new Trace(header, choices.made(), events, findings);
   }
 
-  /** The Send or Reply whose arrival caused this one; negative if there was none. */
-  int causeOf(int message) {
-    int cause = events.get(message).cause();
-    TraceEvent arrival = events.get(cause < 0 ? message : cause);
+  /**
+   * Given the id of a Send or Reply, returns the id of the Send or Reply whose arrival caused it,
+   * or a negative number if there is none.
+   */
+  int causeOf(int messageEventId) {
+    int cause = events.get(messageEventId).cause();
+    TraceEvent arrival = events.get(cause < 0 ? messageEventId : cause);
     return arrival instanceof TraceEvent.Deliver || arrival instanceof TraceEvent.DeliverReply
         ? arrival.send()
         : TraceEvent.NONE;

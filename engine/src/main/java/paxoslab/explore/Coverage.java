@@ -10,18 +10,19 @@ import java.util.Set;
 /** Accumulates the coverage statistics of a search. */
 public final class Coverage {
   private final Set<Long> states = new HashSet<>();
-  private final Map<RequiredCoverage, Integer> sometimes = new EnumMap<>(RequiredCoverage.class);
-  private final Map<String, Integer> strategies = new LinkedHashMap<>();
+  private final Map<RequiredCoverage, Integer> runsBySituation =
+      new EnumMap<>(RequiredCoverage.class);
+  private final Map<String, Integer> runsByStrategy = new LinkedHashMap<>();
   private int runs;
   private int abandoned;
   private long events;
 
   public Coverage() {
-    for (RequiredCoverage what : RequiredCoverage.values()) {
-      sometimes.put(what, 0);
+    for (RequiredCoverage situation : RequiredCoverage.values()) {
+      runsBySituation.put(situation, 0);
     }
     for (Strategy strategy : Strategy.values()) {
-      strategies.put(strategy.words, 0);
+      runsByStrategy.put(strategy.description, 0);
     }
   }
 
@@ -31,8 +32,10 @@ public final class Coverage {
     if (run.coverage() != null) {
       abandoned += run.coverage().abandoned ? 1 : 0;
       states.addAll(run.coverage().states);
-      run.coverage().happened.forEach(what -> sometimes.merge(what, 1, Integer::sum));
-      strategies.merge(run.coverage().strategy.words, 1, Integer::sum);
+      run.coverage()
+          .happened
+          .forEach(situation -> runsBySituation.merge(situation, 1, Integer::sum));
+      runsByStrategy.merge(run.coverage().strategy.description, 1, Integer::sum);
     }
   }
 
@@ -56,20 +59,20 @@ public final class Coverage {
   }
 
   /**
-   * The states as hashes of 64 bits, sorted: the states of several searches can be counted
-   * together.
+   * The sorted 64-bit hashes of the acceptor states, from which the distinct states of several
+   * searches can be counted.
    */
   public long[] acceptorStateHashes() {
     return states.stream().mapToLong(Long::longValue).sorted().toArray();
   }
 
-  /** For each event that must happen in some run, the number of runs in which it did. */
+  /** For each required situation, the number of runs that reached it. */
   public Map<RequiredCoverage, Integer> sometimes() {
-    return Collections.unmodifiableMap(sometimes);
+    return Collections.unmodifiableMap(runsBySituation);
   }
 
   /** The number of runs of each strategy. */
   public Map<String, Integer> strategies() {
-    return Collections.unmodifiableMap(strategies);
+    return Collections.unmodifiableMap(runsByStrategy);
   }
 }

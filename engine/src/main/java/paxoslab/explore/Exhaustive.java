@@ -29,29 +29,26 @@ import paxoslab.sim.World;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Model-checks a solution: runs all schedules of real peers in a small scope, up to the order of
- * arrivals at different peers.
+ * Model-checks one Paxos instance by running the solution's peers under every schedule of a small
+ * {@link Scope}. A schedule is an order of <em>moves</em>: calls of {@code start}, and arrivals of
+ * prepares, accepts and their replies. Each schedule runs from the beginning with new peers. {@link
+ * ScheduleTree} picks the moves, and skips schedules that differ only in the order of moves at
+ * different peers.
  *
- * <p>The calls of start, the prepares, the accepts and their replies arrive in every order. No
- * message is lost except those of later ballots than the scope has, those that a timer resends, and
- * those that are neither prepare nor accept. A message that a peer sends to itself arrives
+ * <p>To keep the search finite, the network drops ballots beyond the scope's limit, messages that a
+ * timer resends, and all other types of message. A message that a peer sends to itself arrives
  * immediately.
  *
- * <p>Timers can't be reordered like arrivals, because all peers share one clock. So the first pass
- * delivers every message before any timer, and then lets time pass. If a peer now sends another
- * message of the scope, the search is repeated on a slower network, where such timers fire between
- * the arrivals. That still omits some orders; see {@link Gap#TIMERS}.
- *
- * <pre>{@code
- * Exhaustive all = new Exhaustive(solution, pool, new Scope(3, 2, 1));
- * Optional<RunResult> failing = all.run(() -> true, traces -> {});
- * }</pre>
+ * <p>Timers can't be reordered like moves, because all peers share one clock. So the first pass
+ * over the schedules makes all moves before any timer fires, and then lets time pass. If a timer
+ * then sends a new message, another pass waits after each move, so that such timers fire between
+ * the moves. That still omits some orders; see {@link Gap#TIMERS}.
  */
 public final class Exhaustive {
+  /** The only instance in which peers propose. */
   private static final int SEQ = 0;
 
   private static final int MAX_EVENTS = 100_000;
@@ -59,15 +56,15 @@ public final class Exhaustive {
   private static final int MAX_ARRIVALS = 1_000;
   private static final int MAX_HISTORIES = 100_000;
 
-  /** How long timers and timeouts are watched after the last arrival. */
-  private static final long HORIZON_MICROS = 2_000_000;
+  /** The longest time that a run waits for timers and timeouts after a move. */
+  private static final long MAX_TIMER_WAIT_MICROS = 2_000_000;
 
-  /** Leaves time for all arrivals, at microseconds each, before a call times out. */
-  private static final long LONGEST_HOLD_MICROS = Header.RPC_TIMEOUT_MICROS - 10_000;
+  /** How long a call may wait for a timer. The margin lets it complete before it times out. */
+  private static final long MAX_HOLD_MICROS = Header.RPC_TIMEOUT_MICROS - 10_000;
 
   /** A reason why a search didn't cover its scope. */
   public enum Gap {
-    /** It was stopped, by its budget or by a violation. */
+    /** The search was stopped early, by its budget or by a violation. */
     SCHEDULES_LEFT,
     /** A peer sent a message after a timer, whose order among the arrivals isn't enumerated. */
     TIMERS,
@@ -80,56 +77,64 @@ public final class Exhaustive {
   /** The messages that a peer has received. They determine its state. */
   private record History(int peer, List<Received> messages) {}
 
-  private record Received(int arrival, Object content) {}
-
-  /** Identifies a message across schedules, by its content and its index among equal messages. */
-  private record Arrival(
-      boolean reply, int from, int to, Class<?> type, int ballot, int occurrence) {}
+  private record Received(int move, Object content) {}
 
   private final SolutionPeers peers;
   private final Scope scope;
-  private final Map<Arrival, Integer> numbers = new HashMap<>();
+  private final MoveNumbering numbering;
 
-  /** By move: its peer. The first moves are the proposers' starts. */
-  private final List<Integer> processes = new ArrayList<>();
-
+  /** Replays a failing schedule in the way that its saved trace will be replayed. */
   private final Schedules replays;
 
-  private final @Nullable Consumer<Map<Integer, List<Integer>>> comparison;
+  /** Null except in tests of the search itself; see the constructor. */
+  private final @Nullable Consumer<Map<Integer, List<Integer>>> orderListener;
+
   private final Set<Gap> gaps = EnumSet.of(Gap.SCHEDULES_LEFT, Gap.NO_DECISION);
 
-  /** The final states whose timers this pass has watched. Far fewer exist than schedules. */
-  private final Set<History> watched = new HashSet<>();
+  /**
+   * The final states of peers in which this pass has already waited for timers. Many schedules end
+   * in the same states, and need not wait again.
+   */
+  private final Set<History> timerCheckedStates = new HashSet<>();
 
   private ScheduleTree tree;
-  private long tracesOfEarlierPasses;
+  private long schedulesOfEarlierPasses;
 
-  /** How long this pass waits for timers after an arrival. */
-  private long patienceMicros = 1;
+  /** How long this pass waits for timers after each move. */
+  private long timerWaitMicros = 1;
 
-  /** The longest time so far from an arrival to the sending of a new message. */
-  private long longestWaitMicros;
+  /** The longest time so far from a move to the sending of a new message. */
+  private long longestSendDelayMicros;
 
-  /** All schedules of this scope, whose ballots must be limited. */
+  /** Creates a search of this scope, which must limit the number of ballots. */
   public Exhaustive(Solution solution, CarrierPool pool, Scope scope) {
     this(solution, pool, scope, null);
   }
 
-  /** With a comparison, runs all orders without reduction, and passes it each peer's arrivals. */
+  /**
+   * If {@code orderListener} is not null, the search skips no schedule, and passes it the order of
+   * each peer's moves after every run. Tests use this to check that skipping loses nothing.
+   */
   Exhaustive(
       Solution solution,
       CarrierPool pool,
       Scope scope,
-      @Nullable Consumer<Map<Integer, List<Integer>>> comparison) {
+      @Nullable Consumer<Map<Integer, List<Integer>>> orderListener) {
     if (scope.ballots() == 0) {
       throw new IllegalArgumentException("a scope without a limit of ballots has no end");
     }
     this.peers = new SolutionPeers(solution, pool, scope);
     this.scope = scope;
-    this.comparison = comparison;
-    IntStream.range(0, scope.proposers()).forEach(processes::add);
+    this.orderListener = orderListener;
+    this.numbering = new MoveNumbering(scope.proposers());
     this.replays = new Schedules(solution, pool, scope);
-    this.tree = new ScheduleTree(processes::get, comparison == null);
+    this.tree = newTree();
+  }
+
+  private ScheduleTree newTree() {
+    return new ScheduleTree(
+        numbering::peerOf,
+        orderListener == null ? ScheduleTree.Reduction.PARTIAL_ORDER : ScheduleTree.Reduction.NONE);
   }
 
   /**
@@ -141,12 +146,12 @@ public final class Exhaustive {
    */
   public Optional<RunResult> run(BooleanSupplier shouldContinue, LongConsumer listener) {
     while (shouldContinue.getAsBoolean()) {
-      if (new SingleRun(Choices.unrecorded()).attempt().failure().isPresent()) {
+      if (new SingleRun(Choices.unrecorded()).execute().failure().isPresent()) {
         return Optional.of(recordFailure());
       }
-      boolean more = tree.advance() || beginSlowerPass();
+      boolean hasMore = tree.advance() || beginSlowerPass();
       listener.accept(traces());
-      if (!more) {
+      if (!hasMore) {
         gaps.remove(Gap.SCHEDULES_LEFT);
         return Optional.empty();
       }
@@ -154,24 +159,27 @@ public final class Exhaustive {
     return Optional.empty();
   }
 
-  /** False if the finished pass waited long enough for every message. */
+  /**
+   * Begins a pass that waits longer for timers. Returns false instead if the finished pass waited
+   * long enough for every message, or as long as is allowed.
+   */
   private boolean beginSlowerPass() {
-    if (longestWaitMicros < patienceMicros || patienceMicros == HORIZON_MICROS) {
+    if (longestSendDelayMicros < timerWaitMicros || timerWaitMicros == MAX_TIMER_WAIT_MICROS) {
       return false;
     }
-    patienceMicros = Math.min(2 * longestWaitMicros, HORIZON_MICROS);
-    tracesOfEarlierPasses = traces();
-    tree = new ScheduleTree(processes::get, comparison == null);
-    watched.clear();
+    timerWaitMicros = Math.min(2 * longestSendDelayMicros, MAX_TIMER_WAIT_MICROS);
+    schedulesOfEarlierPasses = traces();
+    tree = newTree();
+    timerCheckedStates.clear();
     return true;
   }
 
   /** Repeats the current run, and records it as {@link Schedules} will replay it. */
   private RunResult recordFailure() {
     tree.again();
-    RunResult found = new SingleRun(Choices.recorded(Map.of())).attempt();
+    RunResult found = new SingleRun(Choices.recorded(Map.of())).execute();
     Map<String, Long> choices = new LinkedHashMap<>(found.trace().choiceValues());
-    // Only this strategy keeps the recorded latencies after a moment without messages in flight.
+    // Replays with any other strategy ignore the recorded latencies once the network has healed.
     choices.put(Strategy.KEY, (long) Strategy.PCTCP.ordinal());
     RunResult replayed = replays.replay(0, choices, MAX_EVENTS);
     // A replay ends once all peers have decided, which may be before the violation.
@@ -180,7 +188,7 @@ public final class Exhaustive {
 
   /** The number of schedules that ran to their end. */
   public long traces() {
-    return tracesOfEarlierPasses + tree.traces();
+    return schedulesOfEarlierPasses + tree.traces();
   }
 
   /** The reasons why the search so far doesn't cover its scope. */
@@ -193,24 +201,24 @@ public final class Exhaustive {
     return gaps.isEmpty();
   }
 
-  /** One run. */
+  /** Runs one schedule. As the world's {@link Picker}, it decides which message arrives next. */
   private final class SingleRun implements Picker {
     private final Choices choices;
-    private final CheckingRecorder watcher =
+    private final CheckingRecorder recorder =
         new CheckingRecorder(peers.header(0), rule -> true, MAX_EVENTS);
 
-    /** The number of each message, by the event that sent it. */
-    private final Map<Integer, Integer> numberOf = new HashMap<>();
-
-    private final Map<Integer, List<Integer>> seen = new HashMap<>();
-    private final Map<Arrival, Integer> alike = new HashMap<>();
+    private final MoveNumbering.RunMoves moves = numbering.newRun();
+    private final Map<Integer, List<Integer>> movesByPeer = new HashMap<>();
     private final List<History> histories = new ArrayList<>();
     private final Rule ballotLimit = scope.ballotLimit();
+
+    /** The proposers that have not called {@code start} yet. */
     private final BitSet unstarted = new BitSet();
-    private @Nullable World running;
-    private int sent;
-    private int arrived;
-    private long lastArrival;
+
+    private @Nullable World runningWorld;
+    private int sentCount;
+    private int arrivedCount;
+    private long lastMoveTime;
 
     SingleRun(Choices choices) {
       this.choices = choices;
@@ -219,162 +227,164 @@ public final class Exhaustive {
       }
     }
 
-    RunResult attempt() {
-      peers.play(0, choices, watcher, this, this::scenario);
-      if (watcher.isTooLong() || arrived == MAX_ARRIVALS) {
+    RunResult execute() {
+      peers.play(0, choices, recorder, this, this::runScenario);
+      if (recorder.isTooLong() || arrivedCount == MAX_ARRIVALS) {
         gaps.add(Gap.ABANDONED_RUNS);
       }
-      return new RunResult(watcher.trace(choices), List.of());
+      return new RunResult(recorder.trace(choices), List.of());
     }
 
-    private void scenario(World world) {
+    private void runScenario(World world) {
       world.channel(new Channel(Latency.recorded(), List.of()));
-      running = world;
-      world.rule((m, any) -> judge(m, world.now() - lastArrival));
+      runningWorld = world;
+      world.rule((m, any) -> dropOutOfScope(m, world.now() - lastMoveTime));
       unstarted.set(0, scope.proposers());
-      world.at(0, () -> deliverNext(List.of(), world));
-      world.runUntil(() -> tree.isBlocked() || isFinished(world), MAX_ARRIVALS * HORIZON_MICROS);
-      if (tree.isBlocked() || watcher.isOver()) {
-        // A replay would otherwise start these proposers first.
+      world.at(0, () -> takeNextMove(List.of(), world));
+      world.runUntil(
+          () -> tree.isBlocked() || isFinished(world), MAX_ARRIVALS * MAX_TIMER_WAIT_MICROS);
+      if (tree.isBlocked() || recorder.isOver()) {
+        // The run ended early, because it is redundant, too long or has failed. Record a late start
+        // for the remaining proposers, which a replay would otherwise start at time 0.
         unstarted.stream()
             .forEach(peer -> choices.record(Schedules.START_AT + peer, world.now() + 1));
         return;
       }
-      histories.removeIf(watched::contains);
+      // If a peer has ended in a new state, see whether a timer sends another message.
+      histories.removeIf(timerCheckedStates::contains);
       if (!histories.isEmpty()) {
-        world.runUntil(() -> sent > arrived, HORIZON_MICROS);
+        world.runUntil(() -> sentCount > arrivedCount, MAX_TIMER_WAIT_MICROS);
       }
-      if (!watcher.isOver()) {
-        watcher.end();
+      if (!recorder.isOver()) {
+        recorder.end();
       }
-      if (!watcher.isOver()) {
-        passed(world);
+      if (!recorder.isOver()) {
+        onRunPassed(world);
       }
     }
 
-    /** Only now are the states marked as watched, so that a failing run repeats exactly. */
-    private void passed(World world) {
-      if (watched.size() > MAX_HISTORIES) {
-        watched.clear();
+    /**
+     * Marks states as checked only after a run has passed, so that a failing run repeats exactly.
+     */
+    private void onRunPassed(World world) {
+      if (timerCheckedStates.size() > MAX_HISTORIES) {
+        timerCheckedStates.clear();
       }
-      watched.addAll(histories);
+      timerCheckedStates.addAll(histories);
       if (world.knowledge().chosenCount(SEQ) > 0) {
         gaps.remove(Gap.NO_DECISION);
       }
-      if (comparison != null) {
-        comparison.accept(seen);
+      if (orderListener != null) {
+        orderListener.accept(movesByPeer);
       }
     }
 
     private boolean isFinished(World world) {
-      return ((sent == arrived && unstarted.isEmpty()) || arrived == MAX_ARRIVALS)
-          && world.now() >= lastArrival + patienceMicros;
+      boolean noMoveLeft = sentCount == arrivedCount && unstarted.isEmpty();
+      return (noMoveLeft || arrivedCount == MAX_ARRIVALS)
+          && world.now() >= lastMoveTime + timerWaitMicros;
     }
 
-    /** Passes the messages of the scope. One that is sent later than an arrival follows a timer. */
-    private Verdict judge(Message m, long waitMicros) {
+    /** Drops the messages that the search doesn't schedule, and counts the others. */
+    private Verdict dropOutOfScope(Message m, long sendDelayMicros) {
       boolean inScope = m.ballot() >= 0 && !(ballotLimit.judge(m, choices) instanceof Verdict.Drop);
-      if (inScope && waitMicros > 0) {
+      // Handlers take no virtual time, so only a timer can send later than the last move.
+      boolean sentByTimer = sendDelayMicros > 0;
+      if (inScope && sentByTimer) {
         gaps.add(Gap.TIMERS);
       }
-      if (!inScope || (waitMicros > 0 && m.occurrence() > 0)) {
+      if (!inScope || (sentByTimer && m.occurrence() > 0)) {
         choices.recordLatency(m, Latency.NEVER_MICROS);
         return Verdict.DROP;
       }
-      longestWaitMicros = Math.max(longestWaitMicros, waitMicros);
-      sent++;
+      longestSendDelayMicros = Math.max(longestSendDelayMicros, sendDelayMicros);
+      sentCount++;
       return Verdict.PASS;
     }
 
-    /** Schedules an action, because the world's time jumps from one event to the next. */
-    private void waitFrom(long arrival, World world) {
-      lastArrival = arrival;
+    /**
+     * Begins the wait for timers after a move. Its end is scheduled as an action, because virtual
+     * time would otherwise jump past it.
+     */
+    private void startTimerWait(long moveTime, World world) {
+      lastMoveTime = moveTime;
       world.at(
-          arrival + patienceMicros,
+          moveTime + timerWaitMicros,
           () -> {
             // The world calls its picker only while messages are in flight.
-            if (lastArrival == arrival && sent == arrived && !unstarted.isEmpty()) {
-              deliverNext(List.of(), world);
+            if (lastMoveTime == moveTime && sentCount == arrivedCount && !unstarted.isEmpty()) {
+              takeNextMove(List.of(), world);
             }
           });
     }
 
     /** True if a timer is due soon, and no call would time out while its messages wait for it. */
-    private boolean firesFirst(long timer, List<MessageInFlight> inFlight) {
-      return timer < lastArrival + patienceMicros
-          && inFlight.stream().allMatch(message -> timer < callTime(message) + LONGEST_HOLD_MICROS);
+    private boolean timerFiresFirst(long timerDue, List<MessageInFlight> inFlight) {
+      return timerDue < lastMoveTime + timerWaitMicros
+          && inFlight.stream().allMatch(message -> timerDue < callTime(message) + MAX_HOLD_MICROS);
     }
 
+    /** Returns when the call began to which this request or reply belongs. */
     private long callTime(MessageInFlight message) {
-      int request = message.reply() ? watcher.causeOf(message.sent()) : message.sent();
-      return watcher.events.get(request).t();
+      int request = message.reply() ? recorder.causeOf(message.sent()) : message.sent();
+      return recorder.events.get(request).t();
     }
 
     private Object content(MessageInFlight message) {
-      return watcher.events.get(message.sent()) instanceof TraceEvent.Reply reply
+      return recorder.events.get(message.sent()) instanceof TraceEvent.Reply reply
           ? reply.msg()
           : message.request();
     }
 
     @Override
     public int pick(List<MessageInFlight> inFlight) {
-      World world = Objects.requireNonNull(running);
-      if (firesFirst(world.nextTimer(), inFlight) || arrived == MAX_ARRIVALS) {
+      World world = Objects.requireNonNull(runningWorld);
+      if (timerFiresFirst(world.nextTimer(), inFlight) || arrivedCount == MAX_ARRIVALS) {
         return NOTHING;
       }
-      return deliverNext(inFlight, world);
+      return takeNextMove(inFlight, world);
     }
 
-    /** Returns the index of the next message, or NOTHING if a start or nothing comes next. */
-    private int deliverNext(List<MessageInFlight> inFlight, World world) {
-      int[] known = new int[inFlight.size()];
-      for (int i = 0; i < known.length; i++) {
-        MessageInFlight message = inFlight.get(i);
-        known[i] = numberOf.computeIfAbsent(message.sent(), sent -> number(message));
+    /**
+     * Takes the tree's next move. Returns the index of the message that the world must deliver, or
+     * {@code NOTHING} if the move is a start or there is no move.
+     */
+    private int takeNextMove(List<MessageInFlight> inFlight, World world) {
+      int[] messageMoves = new int[inFlight.size()];
+      for (int i = 0; i < messageMoves.length; i++) {
+        messageMoves[i] = moves.moveOf(inFlight.get(i));
       }
-      int next =
-          tree.next(() -> IntStream.concat(IntStream.of(known), unstarted.stream()).toArray());
-      for (int i = 0; i < known.length; i++) {
-        if (known[i] == next) {
-          arrived++;
-          receive(next, content(inFlight.get(i)), world);
+      int nextMove =
+          tree.next(
+              () -> IntStream.concat(IntStream.of(messageMoves), unstarted.stream()).toArray());
+      for (int i = 0; i < messageMoves.length; i++) {
+        if (messageMoves[i] == nextMove) {
+          arrivedCount++;
+          recordMove(nextMove, content(inFlight.get(i)), world);
           return i;
         }
       }
-      if (next != ScheduleTree.END && unstarted.get(next)) {
-        start(next, world);
+      if (nextMove != ScheduleTree.END && unstarted.get(nextMove)) {
+        start(nextMove, world);
       }
       return NOTHING;
     }
 
     private void start(int proposer, World world) {
       Value value = new Value.Text("v" + proposer);
-      long at = choices.record(Schedules.START_AT + proposer, world.now() + 1);
+      long startTime = choices.record(Schedules.START_AT + proposer, world.now() + 1);
       unstarted.clear(proposer);
-      world.at(at, () -> world.start(proposer, SEQ, value));
-      receive(proposer, value, world);
+      world.at(startTime, () -> world.start(proposer, SEQ, value));
+      recordMove(proposer, value, world);
     }
 
-    private void receive(int move, Object content, World world) {
-      int peer = processes.get(move);
-      if (comparison != null) {
-        seen.computeIfAbsent(peer, to -> new ArrayList<>()).add(move);
+    private void recordMove(int move, Object content, World world) {
+      int peer = numbering.peerOf(move);
+      if (orderListener != null) {
+        movesByPeer.computeIfAbsent(peer, to -> new ArrayList<>()).add(move);
       }
       histories.get(peer).messages().add(new Received(move, content));
-      waitFrom(world.now() + 1, world);
-    }
-
-    private int number(MessageInFlight m) {
-      Arrival first =
-          new Arrival(
-              m.reply(), m.from(), m.to(), m.request().getClass(), Messages.ballot(m.request()), 0);
-      int occurrence = alike.merge(first, 1, Integer::sum) - 1;
-      return numbers.computeIfAbsent(
-          new Arrival(m.reply(), m.from(), m.to(), first.type(), first.ballot(), occurrence),
-          arrival -> {
-            processes.add(m.to());
-            return processes.size() - 1;
-          });
+      startTimerWait(world.now() + 1, world);
     }
   }
 }

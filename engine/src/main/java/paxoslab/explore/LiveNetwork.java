@@ -10,8 +10,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * The partition and the cut links of a live run. Each change returns a new network, and {@link
- * #stepsTo} gives the steps that lead there.
+ * The partition and the cut links of a live run, which the user steers. Each change returns a new
+ * network, and {@link #stepsTo} gives the steps that lead there.
  *
  * @param sides the nodes that reach each other; a client on no side reaches all servers
  * @param cuts the steps that have cut one direction of a link
@@ -32,9 +32,9 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
     };
   }
 
-  private LiveNetwork withCuts(List<LiveStep> more) {
+  private LiveNetwork withCuts(List<LiveStep> addedCuts) {
     List<LiveStep> all = new ArrayList<>(cuts);
-    all.addAll(more);
+    all.addAll(addedCuts);
     return new LiveNetwork(servers, sides, all);
   }
 
@@ -57,8 +57,8 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
   }
 
   /** True if the partition lies between two nodes. */
-  public boolean separates(int one, int other) {
-    return sideOf(one) >= 0 && sideOf(other) >= 0 && sideOf(one) != sideOf(other);
+  public boolean separates(int first, int second) {
+    return sideOf(first) >= 0 && sideOf(second) >= 0 && sideOf(first) != sideOf(second);
   }
 
   /** True if the partition separates a server from all others. */
@@ -68,7 +68,7 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
             .allMatch(other -> other == server || separates(server, other));
   }
 
-  /** Separates some nodes from the others of the first {@code nodes}, in place of a partition. */
+  /** Replaces the partition by one between {@code side} and all other nodes below {@code nodes}. */
   public LiveNetwork split(Collection<Integer> side, int nodes) {
     SortedSet<Integer> rest = new TreeSet<>(IntStream.range(0, nodes).boxed().toList());
     side.forEach(rest::remove);
@@ -77,7 +77,7 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
 
   /** Gives a node its own side. */
   public LiveNetwork isolating(int node) {
-    return moving(node, sides.size());
+    return withNodeMoved(node, sides.size());
   }
 
   /** Moves a node to the largest side that it isn't on, or to its own if there is none. */
@@ -88,26 +88,26 @@ public record LiveNetwork(int servers, List<SortedSet<Integer>> sides, List<Live
             .boxed()
             .max(Comparator.comparingInt(side -> sides.get(side).headSet(servers).size()))
             .orElse(sides.size());
-    return moving(node, largest);
+    return withNodeMoved(node, largest);
   }
 
-  private LiveNetwork moving(int node, int to) {
+  private LiveNetwork withNodeMoved(int node, int targetSide) {
     List<SortedSet<Integer>> next = new ArrayList<>();
     sides.forEach(side -> next.add(new TreeSet<>(side)));
     next.add(new TreeSet<>());
     next.forEach(side -> side.remove(node));
-    next.get(to).add(node);
+    next.get(targetSide).add(node);
     return withSides(next);
   }
 
   private LiveNetwork withSides(List<SortedSet<Integer>> next) {
-    List<SortedSet<Integer>> kept = next.stream().filter(side -> !side.isEmpty()).toList();
-    return new LiveNetwork(servers, kept.size() > 1 ? kept : whole(servers).sides, cuts);
+    List<SortedSet<Integer>> nonEmpty = next.stream().filter(side -> !side.isEmpty()).toList();
+    return new LiveNetwork(servers, nonEmpty.size() > 1 ? nonEmpty : whole(servers).sides, cuts);
   }
 
   /** Cuts both directions of a link, or restores them if one is cut. */
-  public LiveNetwork toggling(int one, int other) {
-    List<LiveStep> link = List.of(LiveStep.cut(one, other), LiveStep.cut(other, one));
+  public LiveNetwork toggling(int first, int second) {
+    List<LiveStep> link = List.of(LiveStep.cut(first, second), LiveStep.cut(second, first));
     List<LiveStep> rest = cuts.stream().filter(cut -> !link.contains(cut)).toList();
     return rest.equals(cuts) ? withCuts(link) : new LiveNetwork(servers, sides, rest);
   }

@@ -16,13 +16,10 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
 /**
- * An interactive run that the user steers. It begins with new peers, every message waits until the
- * user delivers it, and the application's calls are choices like any other. So such a run is a
- * trace that can be replayed.
- *
- * <pre>{@code
- * Trace nothing = LiveRun.begin(solution, pool, 3);
- * }</pre>
+ * An interactive run of Paxos peers, in which every message waits until the user delivers it. The
+ * user's actions are stored as choices in the run's trace. To continue the run, a caller adds a
+ * choice, such as the one from {@link #next}, and {@linkplain #replay replays} the trace from the
+ * beginning.
  */
 public final class LiveRun {
   /** The scenario's name in a trace. */
@@ -31,19 +28,21 @@ public final class LiveRun {
   /** The largest number of peers. */
   public static final int MOST_PEERS = 9;
 
-  private static final String PEERS = "peers";
-  private static final String WITHOUT = "without";
+  private static final String PEERS_PARAM = "peers";
+  private static final String DISABLED_RULE_PARAM = "without";
 
-  /** A run with a disabled rule continues until two values are chosen. */
-  private static final Set<String> TWO_VALUES =
+  /**
+   * The only rules that end a run with a disabled rule. They detect that two values were chosen.
+   */
+  private static final Set<String> AGREEMENT_RULES =
       Set.of(Rules.ONE_CHOICE.id(), Rules.AGREEMENT.id(), Rules.STABLE.id());
 
   private static final long SEED = 1;
 
   private final SolutionPeers peers;
-  private final @Nullable String without;
+  private final @Nullable String disabledRule;
   private final long seed;
-  private final Map<String, Long> values;
+  private final Map<String, Long> choiceValues;
   private final LiveScript script;
 
   private LiveRun(
@@ -51,19 +50,19 @@ public final class LiveRun {
       CarrierPool pool,
       Map<String, String> params,
       long seed,
-      Map<String, Long> values) {
-    int count = Scope.number(params, PEERS);
+      Map<String, Long> choiceValues) {
+    int count = Scope.number(params, PEERS_PARAM);
     Scope.requirePeers(count);
-    this.without = params.get(WITHOUT);
-    String title = "A run by hand" + (without == null ? "" : " without " + without);
+    this.disabledRule = params.get(DISABLED_RULE_PARAM);
+    String title = "A run by hand" + (disabledRule == null ? "" : " without " + disabledRule);
     this.peers = new SolutionPeers(solution, pool, SCENARIO, title, count, params);
     this.seed = seed;
-    this.values = values;
-    this.script = LiveScript.of(values, count);
+    this.choiceValues = choiceValues;
+    this.script = LiveScript.of(choiceValues, count);
   }
 
   /**
-   * Peers that were just created, with no step taken.
+   * Begins a live run, and returns its trace before any step.
    *
    * @param peers the number of peers, 1 to {@link #MOST_PEERS}
    * @throws IllegalArgumentException if it is another number
@@ -76,13 +75,13 @@ public final class LiveRun {
    * Begins a live run with one rule disabled: violating it is only a warning, and the run continues
    * until two values are chosen.
    *
-   * @param without the rule's id; null to enforce all rules
+   * @param disabledRule the rule's id; null to enforce all rules
    */
   public static Trace begin(
-      Solution solution, CarrierPool pool, int peers, @Nullable String without) {
-    Map<String, String> params = new LinkedHashMap<>(Map.of(PEERS, String.valueOf(peers)));
-    if (without != null) {
-      params.put(WITHOUT, without);
+      Solution solution, CarrierPool pool, int peers, @Nullable String disabledRule) {
+    Map<String, String> params = new LinkedHashMap<>(Map.of(PEERS_PARAM, String.valueOf(peers)));
+    if (disabledRule != null) {
+      params.put(DISABLED_RULE_PARAM, disabledRule);
     }
     return new LiveRun(solution, pool, params, SEED, Map.of(Choices.HELD, 1L)).play();
   }
@@ -94,7 +93,7 @@ public final class LiveRun {
    *     run
    */
   public static Trace replay(Solution solution, CarrierPool pool, Trace recorded) {
-    return replay(solution, pool, recorded, (heard, nextEvent) -> {});
+    return replay(solution, pool, recorded, (stimulus, nextEvent) -> {});
   }
 
   /** Replays a live run, with a listener that gets each stimulus, and the id of the next event. */
@@ -126,29 +125,29 @@ public final class LiveRun {
   }
 
   private Trace play() {
-    Choices choices = Choices.recorded(values);
-    CheckingRecorder watcher =
+    Choices choices = Choices.recorded(choiceValues);
+    CheckingRecorder recorder =
         new CheckingRecorder(
             peers.header(seed),
-            rule -> without == null || TWO_VALUES.contains(rule),
+            rule -> disabledRule == null || AGREEMENT_RULES.contains(rule),
             Integer.MAX_VALUE);
-    if (without != null) {
-      watcher.switchOff(without);
+    if (disabledRule != null) {
+      recorder.switchOff(disabledRule);
     }
     peers.play(
         seed,
         choices,
-        watcher,
+        recorder,
         null,
-        world -> script.play(choices, new PeerDriver(world, watcher)));
-    return watcher.trace(choices);
+        world -> script.play(choices, new PeerDriver(world, recorder)));
+    return recorder.trace(choices);
   }
 
-  private record PeerDriver(World world, CheckingRecorder watcher) implements LiveScript.Driver {
+  private record PeerDriver(World world, CheckingRecorder recorder) implements LiveScript.Driver {
     @Override
     public boolean runUntil(long micros) {
       world.run(Math.max(0, micros - world.now()));
-      return !watcher.isOver();
+      return !recorder.isOver();
     }
 
     @Override

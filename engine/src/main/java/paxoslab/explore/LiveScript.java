@@ -10,15 +10,16 @@ import paxoslab.trace.Choice;
 /**
  * The steps of a live run, which the user types or chooses in the cluster view. Each step is a
  * {@linkplain paxoslab.sim.Choices choice} such as {@code live/2/crash/1} whose value is its
- * virtual time plus one, so the run replays like any other.
+ * virtual time plus one, because a choice of zero isn't recorded. So the run replays like any
+ * other.
  *
  * @param steps in the order in which they happen
  */
 public record LiveScript(List<Planned> steps) {
-  private static final String STEP = "live/";
+  private static final String STEP_KEY_PREFIX = "live/";
 
   /** The key of the choice whose value is the run's end: its virtual microsecond plus one. */
-  private static final String UNTIL = "live/until";
+  private static final String END_KEY = "live/until";
 
   /** A step with its number, its time in virtual microseconds, and the key of its choice. */
   public record Planned(int number, long at, String key, LiveStep step) {}
@@ -41,17 +42,17 @@ public record LiveScript(List<Planned> steps) {
     List<Planned> steps = new ArrayList<>();
     choices.forEach(
         (key, value) -> {
-          if (key.startsWith(STEP) && !key.equals(UNTIL)) {
-            steps.add(planned(key, value - 1, nodes));
+          if (key.startsWith(STEP_KEY_PREFIX) && !key.equals(END_KEY)) {
+            steps.add(parseStep(key, value - 1, nodes));
           }
         });
     steps.sort(Comparator.comparingInt(Planned::number));
     return new LiveScript(List.copyOf(steps));
   }
 
-  private static Planned planned(String key, long at, int nodes) {
+  private static Planned parseStep(String key, long at, int nodes) {
     int number = numberOf(key);
-    LiveStep step = LiveStep.of(key.substring(key.indexOf('/', STEP.length()) + 1));
+    LiveStep step = LiveStep.of(key.substring(key.indexOf('/', STEP_KEY_PREFIX.length()) + 1));
     if (step.highestPeer() >= nodes) {
       throw new IllegalArgumentException(
           "the choice \"%s\" is about peer %d of %d".formatted(key, step.highestPeer(), nodes));
@@ -70,18 +71,18 @@ public record LiveScript(List<Planned> steps) {
 
   /** The virtual microsecond at which a run with these choices ends. */
   public static long end(Map<String, Long> choices) {
-    return Math.max(0, choices.getOrDefault(UNTIL, 0L) - 1);
+    return Math.max(0, choices.getOrDefault(END_KEY, 0L) - 1);
   }
 
   /** The choice that lets virtual time pass up to a microsecond. */
   public static Choice until(long micros) {
-    return new Choice(UNTIL, micros + 1);
+    return new Choice(END_KEY, micros + 1);
   }
 
   /** The choice that appends a step. */
   public Choice next(LiveStep step, long micros) {
     int number = steps.isEmpty() ? 0 : steps.get(steps.size() - 1).number() + 1;
-    return new Choice(STEP + number + '/' + step.key(), micros + 1);
+    return new Choice(STEP_KEY_PREFIX + number + '/' + step.key(), micros + 1);
   }
 
   /** The steps up to and including a virtual microsecond. */
@@ -127,6 +128,6 @@ public record LiveScript(List<Planned> steps) {
       choices.drawn(planned.key(), u -> 0);
       driver.take(planned.step());
     }
-    driver.runUntil(choices.drawn(UNTIL, u -> 0) - 1);
+    driver.runUntil(choices.drawn(END_KEY, u -> 0) - 1);
   }
 }

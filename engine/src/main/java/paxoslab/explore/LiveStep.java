@@ -13,16 +13,24 @@ import paxoslab.sim.World;
 import paxoslab.wire.Value;
 
 /**
- * A step that the user chooses in a live run: a call of the application, a crash or restart, or a
- * change of the network.
+ * One action of the user in an interactive (<em>live</em>) run: a call of the application, a crash
+ * or restart, or a change of the network. A trace stores the step as its {@link #key}, such as
+ * {@code cut/0/2}, which {@link #of} parses for a replay.
  *
- * @param peer the node that takes the step; the highest one if it names several
- * @param number the instance, or the peer at the other end of a link
+ * <p>The meaning of the components depends on the kind, so use the factory methods. A component
+ * that the kind doesn't use is 0 or empty.
+ *
+ * @param peer the node that the step applies to; for a partition or cutoff, the highest node that
+ *     it names
+ * @param number the instance of a start or done, or the destination of a cut or redirect
  * @param value the proposed value, a client's call, the isolated servers as in {@code 1,3}, or the
  *     sides of a partition as in {@code 0,1|2,3,4}
  */
 public record LiveStep(Kind kind, int peer, int number, String value) {
-  /** The kinds of steps, each with the formats of its choice key and its description. */
+  /**
+   * The kinds of step. The arguments of both formats are {@code peer}, {@code number} and {@code
+   * value}, in this order.
+   */
   public enum Kind {
     START("start/%d/%d/%s", "p%d start(%d, \"%s\")"),
     DONE("done/%d/%d", "p%d done(%d)"),
@@ -37,12 +45,12 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     REQUEST("request/%d/%3$s", "node %d calls %3$s"),
     HEAL("heal", "heal the network");
 
-    final String key;
-    final String text;
+    final String keyFormat;
+    final String descriptionFormat;
 
-    Kind(String key, String text) {
-      this.key = key;
-      this.text = text;
+    Kind(String keyFormat, String descriptionFormat) {
+      this.keyFormat = keyFormat;
+      this.descriptionFormat = descriptionFormat;
     }
   }
 
@@ -73,22 +81,22 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
 
   /** Isolates each of one or more servers from the other servers, and ends earlier cuts. */
   private static LiveStep cutOff(SortedSet<Integer> servers) {
-    return new LiveStep(Kind.CUTOFF, servers.last(), 0, joined(servers.stream(), ","));
+    return new LiveStep(Kind.CUTOFF, servers.last(), 0, join(servers.stream(), ","));
   }
 
   /** Separates nonempty sides, and ends earlier cuts. A client on no side reaches all servers. */
   public static LiveStep partition(List<SortedSet<Integer>> sides) {
     int highest = sides.stream().mapToInt(SortedSet::last).max().orElseThrow();
-    List<String> lists = sides.stream().map(side -> joined(side.stream(), ",")).toList();
-    return new LiveStep(Kind.PARTITION, highest, 0, String.join("|", lists));
+    List<String> sideLists = sides.stream().map(side -> join(side.stream(), ",")).toList();
+    return new LiveStep(Kind.PARTITION, highest, 0, String.join("|", sideLists));
   }
 
-  /** See {@link World#timeOut}. */
+  /** The server's clock skips forward from timer to timer, until the server acts. */
   public static LiveStep timeOut(int server) {
     return new LiveStep(Kind.TIMEOUT, server, 0, "");
   }
 
-  /** See {@link World#redirect}. */
+  /** The client's next request goes to this server, wherever the client sends it. */
   public static LiveStep redirect(int client, int server) {
     return new LiveStep(Kind.REDIRECT, client, server, "");
   }
@@ -114,29 +122,31 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
   }
 
   /**
-   * The step with this {@link #key}.
+   * Parses a step's {@link #key}.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if the key is malformed
    */
   public static LiveStep of(String key) {
     try {
-      LiveStep step = parse(key);
+      LiveStep step = parseLeniently(key);
+      // The parser is lenient, so check that the step has exactly this key.
       if (step.peer >= 0 && step.number >= 0 && step.key().equals(key)) {
         return step;
       }
     } catch (IllegalArgumentException e) {
-      throw new IllegalArgumentException(malformed(key), e);
+      throw new IllegalArgumentException(malformedKeyMessage(key), e);
     }
-    throw new IllegalArgumentException(malformed(key));
+    throw new IllegalArgumentException(malformedKeyMessage(key));
   }
 
-  private static LiveStep parse(String key) {
+  private static LiveStep parseLeniently(String key) {
     Kind kind = Kind.valueOf(key.split("/", 2)[0].toUpperCase(Locale.ROOT));
+    // The last part is a call or a value, which may itself contain slashes.
     String[] parts = key.split("/", kind == Kind.REQUEST ? 3 : 4);
     if (kind == Kind.CUTOFF && parts.length > 1) {
-      return cutOff(nodes(parts[1]));
+      return cutOff(parseNodes(parts[1]));
     } else if (kind == Kind.PARTITION && parts.length > 1) {
-      return partition(sides(parts[1]));
+      return partition(parseSides(parts[1]));
     }
     int peer = parts.length > 1 ? Integer.parseInt(parts[1]) : 0;
     if (kind == Kind.REQUEST && parts.length > 2) {
@@ -146,31 +156,33 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     return new LiveStep(kind, peer, number, parts.length > 3 ? parts[3] : "");
   }
 
-  private static SortedSet<Integer> nodes(String list) {
+  private static SortedSet<Integer> parseNodes(String list) {
     return Stream.of(list.split(",", -1))
         .map(Integer::parseUnsignedInt)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static List<SortedSet<Integer>> sides(String lists) {
-    return Stream.of(lists.split("\\|", -1)).map(LiveStep::nodes).toList();
+  private static List<SortedSet<Integer>> parseSides(String sideLists) {
+    return Stream.of(sideLists.split("\\|", -1)).map(LiveStep::parseNodes).toList();
   }
 
-  /** The sides that a step of kind {@link Kind#CUTOFF} or {@link Kind#PARTITION} leaves. */
+  /**
+   * The sets of nodes that stay connected after a {@link Kind#CUTOFF} or {@link Kind#PARTITION}.
+   */
   List<SortedSet<Integer>> sides(int servers) {
     if (kind == Kind.PARTITION) {
-      return sides(value);
+      return parseSides(value);
     }
     SortedSet<Integer> others = new TreeSet<>(IntStream.range(0, servers).boxed().toList());
     List<SortedSet<Integer>> sides = new ArrayList<>(List.of(others));
-    for (int isolated : nodes(value)) {
+    for (int isolated : parseNodes(value)) {
       others.remove(isolated);
       sides.add(new TreeSet<>(Set.of(isolated)));
     }
     return sides;
   }
 
-  private static String malformed(String key) {
+  private static String malformedKeyMessage(String key) {
     return "the choice \""
         + key
         + "\" is no step of a live run: start/PEER/INSTANCE/VALUE, done/PEER/INSTANCE, kill/PEER,"
@@ -178,25 +190,27 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
         + " cut/FROM/TO, cutoff/PEER, partition/NODES|NODES or heal";
   }
 
-  /**
-   * This step's part of its key in the run's {@link paxoslab.sim.Choices}, such as {@code
-   * start/0/1/x}.
-   */
+  /** Returns the form in which a trace stores this step, such as {@code start/0/1/x}. */
   public String key() {
-    return String.format(Locale.ROOT, kind.key, peer, number, value);
+    return String.format(Locale.ROOT, kind.keyFormat, peer, number, value);
   }
 
   /** The step in words, such as {@code p0 start(1, "x")}. */
   public String text() {
-    return String.format(Locale.ROOT, kind.text, peer, number, value);
+    return String.format(Locale.ROOT, kind.descriptionFormat, peer, number, value);
   }
 
-  /** The highest index of a peer that it names. */
+  /** The highest index of a node that this step names. */
   int highestPeer() {
     return kind == Kind.CUT || kind == Kind.REDIRECT ? Math.max(peer, number) : peer;
   }
 
-  /** Takes the step. A request needs the clients of a test, which queue their operations. */
+  /**
+   * Applies this step to the simulation.
+   *
+   * @throws IllegalArgumentException for a {@link Kind#REQUEST}, which the caller must queue at a
+   *     client instead
+   */
   public void play(World world) {
     switch (kind) {
       case START -> world.start(peer, number, new Value.Text(value));
@@ -205,7 +219,7 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
       case CRASH -> world.crash(peer, 0);
       case RESTART -> world.restart(peer);
       case CUT -> world.cut(peer, number);
-      case CUTOFF, PARTITION -> world.partition(groups(world.peers()));
+      case CUTOFF, PARTITION -> world.partition(formatSides(world.peers()));
       case TIMEOUT -> world.timeOut(peer);
       case REDIRECT -> world.redirect(peer, number);
       case HEAL -> world.heal();
@@ -214,13 +228,13 @@ public record LiveStep(Kind kind, int peer, int number, String value) {
     }
   }
 
-  private String groups(int servers) {
+  private String formatSides(int servers) {
     return sides(servers).stream()
-        .map(side -> joined(side.stream(), " "))
+        .map(side -> join(side.stream(), " "))
         .collect(Collectors.joining(" | "));
   }
 
-  private static String joined(Stream<Integer> nodes, String separator) {
+  private static String join(Stream<Integer> nodes, String separator) {
     return nodes.map(String::valueOf).collect(Collectors.joining(separator));
   }
 }

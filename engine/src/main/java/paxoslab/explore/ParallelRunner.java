@@ -19,12 +19,11 @@ import paxoslab.host.CarrierPool;
  * search's result doesn't depend on the number of threads.
  */
 final class ParallelRunner implements AutoCloseable {
-  /** Enough runs to keep a thread busy while earlier ones are checked. */
-  private static final int AHEAD_OF_EACH = 4;
+  /** Enough batches to keep a thread busy while earlier results are consumed. */
+  private static final int PENDING_BATCHES_PER_THREAD = 4;
 
   /**
-   * The number of runs returned together: waking the thread that checks them costs as much as a
-   * message.
+   * The number of runs that are returned together, so that the consuming thread wakes less often.
    */
   private static final int BATCH_SIZE = 8;
 
@@ -32,35 +31,35 @@ final class ParallelRunner implements AutoCloseable {
   private final Queue<CarrierPool> pools = new ConcurrentLinkedQueue<>();
   private final ThreadLocal<Schedules> schedules;
   private final Queue<Future<List<RunResult>>> pendingBatches = new ArrayDeque<>();
-  private final int most;
-  private final int step;
-  private Iterator<RunResult> latest = Collections.emptyIterator();
+  private final int maxPendingBatches;
+  private final int seedStep;
+  private Iterator<RunResult> currentBatch = Collections.emptyIterator();
   private long nextSeed;
 
   /**
    * Starts with the first seed.
    *
-   * @param step the distance from one seed to the next
+   * @param seedStep the distance from one seed to the next
    */
-  ParallelRunner(int count, Schedules schedules, long firstSeed, int step) {
-    this.threads = Executors.newFixedThreadPool(count, ParallelRunner::daemon);
-    this.schedules = ThreadLocal.withInitial(() -> schedules.on(pool()));
-    this.most = count * AHEAD_OF_EACH;
-    this.step = step;
+  ParallelRunner(int threadCount, Schedules schedules, long firstSeed, int seedStep) {
+    this.threads = Executors.newFixedThreadPool(threadCount, ParallelRunner::newDaemonThread);
+    this.schedules = ThreadLocal.withInitial(() -> schedules.on(newPool()));
+    this.maxPendingBatches = threadCount * PENDING_BATCHES_PER_THREAD;
+    this.seedStep = seedStep;
     this.nextSeed = firstSeed;
   }
 
-  private static Thread daemon(Runnable work) {
+  private static Thread newDaemonThread(Runnable work) {
     Thread thread = new Thread(work, "paxoslab-player");
     thread.setDaemon(true);
     return thread;
   }
 
   /**
-   * A separate carrier pool for each thread keeps a run's threads on one processor, where one wakes
-   * another in a tenth of the time.
+   * Creates the pool of carriers, the threads that run the peers' tasks, for one worker. Separate
+   * pools keep a run's threads on one processor, where they wake each other ten times faster.
    */
-  private CarrierPool pool() {
+  private CarrierPool newPool() {
     CarrierPool pool = new CarrierPool();
     pools.add(pool);
     return pool;
@@ -68,17 +67,17 @@ final class ParallelRunner implements AutoCloseable {
 
   /** The run of the next seed. */
   RunResult next() {
-    if (!latest.hasNext()) {
-      latest = more().iterator();
+    if (!currentBatch.hasNext()) {
+      currentBatch = nextBatch().iterator();
     }
-    return latest.next();
+    return currentBatch.next();
   }
 
-  private List<RunResult> more() {
-    while (pendingBatches.size() < most) {
+  private List<RunResult> nextBatch() {
+    while (pendingBatches.size() < maxPendingBatches) {
       long first = nextSeed;
-      pendingBatches.add(threads.submit(() -> play(first)));
-      nextSeed += (long) BATCH_SIZE * step;
+      pendingBatches.add(threads.submit(() -> runBatch(first)));
+      nextSeed += (long) BATCH_SIZE * seedStep;
     }
     try {
       return pendingBatches.remove().get();
@@ -92,10 +91,10 @@ final class ParallelRunner implements AutoCloseable {
     }
   }
 
-  private List<RunResult> play(long firstSeed) {
+  private List<RunResult> runBatch(long firstSeed) {
     List<RunResult> runs = new ArrayList<>(BATCH_SIZE);
     for (int i = 0; i < BATCH_SIZE; i++) {
-      runs.add(schedules.get().play(firstSeed + (long) i * step));
+      runs.add(schedules.get().play(firstSeed + (long) i * seedStep));
     }
     return runs;
   }
@@ -108,7 +107,7 @@ final class ParallelRunner implements AutoCloseable {
   /** Ends all threads after their current runs, and discards the runs that were computed ahead. */
   @Override
   public void close() {
-    pendingBatches.forEach(run -> run.cancel(false));
+    pendingBatches.forEach(batch -> batch.cancel(false));
     threads.shutdown();
     try {
       if (threads.awaitTermination(1, TimeUnit.MINUTES)) {

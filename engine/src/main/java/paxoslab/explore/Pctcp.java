@@ -11,20 +11,20 @@ import paxoslab.sim.Picker;
 /**
  * Probabilistic concurrency testing with chain partitioning (Ozkan, Majumdar, Niksic, Befrouei and
  * Weissenbacher, "Randomized Testing of Distributed Systems with Probabilistic Guarantees", OOPSLA
- * 2018): messages form chains, in each of which every message is caused by the one before; chains
- * have random priorities; the message of the highest chain arrives first; at a few random moments
- * the active chain falls to the lowest priority. A bug that shows whenever d events come in some
- * order, among n events of at most w concurrent chains, is found with a probability of at least 1 /
- * (w² n^(d-1)).
+ * 2018). It picks the message that arrives next.
  *
- * <p>From time to time a timer or a timeout comes instead of a message, or late messages would
- * never meet a proposer that has given up on them. The announcement of a decision comes last, and
- * mostly not at all while a proposer still waits for something: see {@link
- * Strategy#withLateDecisions}.
+ * <p>Messages form chains, in which each message is caused by the one before. Chains have random
+ * priorities, and the message of the highest chain arrives first. At a few random points that chain
+ * falls to the lowest priority. If a bug needs d of n events in a certain order, and at most w
+ * chains are concurrent, a run finds it with a probability of at least 1 / (w² n^(d-1)).
+ *
+ * <p>Sometimes the picker lets a timer or timeout fire instead, so that a late message can reach a
+ * proposer that has given up on it. Announcements of a decision arrive last, for the reason given
+ * at {@link Strategy#withLateDecisions}.
  */
 final class Pctcp implements Picker {
-  /** The number of the d events that may be placed freely, besides the first. */
-  private static final int CHANGES = 2;
+  /** How often a chain's priority falls in one run; d - 1 in the formula above. */
+  private static final int PRIORITY_CHANGES = 2;
 
   private static final int EXPECTED_MESSAGES = 60;
   private static final double TIMER_PROBABILITY = 0.4;
@@ -32,12 +32,12 @@ final class Pctcp implements Picker {
   /** The probability that time passes if only announcements of a decision are in flight. */
   private static final double TIMER_PROBABILITY_BEFORE_DECISION = 0.9;
 
-  /** Below every priority to which a chain falls. */
-  private static final double LAST = -1e6;
+  /** Added to the priority of an announcement, to put it below every other message. */
+  private static final double DECISION_PENALTY = -1e6;
 
   private final SplittableRandom random;
   private final IntUnaryOperator causeOf;
-  private final List<Integer> changes = new ArrayList<>();
+  private final List<Integer> changePoints = new ArrayList<>();
 
   /** The chain of each message by the id of its Send or Reply. */
   private final Map<Integer, Integer> chainOf = new HashMap<>();
@@ -58,8 +58,8 @@ final class Pctcp implements Picker {
   Pctcp(long seed, IntUnaryOperator causeOf) {
     this.random = new SplittableRandom(seed);
     this.causeOf = causeOf;
-    for (int i = 0; i < CHANGES; i++) {
-      changes.add(random.nextInt(EXPECTED_MESSAGES));
+    for (int i = 0; i < PRIORITY_CHANGES; i++) {
+      changePoints.add(random.nextInt(EXPECTED_MESSAGES));
     }
   }
 
@@ -74,7 +74,8 @@ final class Pctcp implements Picker {
       return 0;
     } else if (random.nextDouble() < TIMER_PROBABILITY) {
       return NOTHING;
-    } else if (areDecisions(inFlight) && random.nextDouble() < TIMER_PROBABILITY_BEFORE_DECISION) {
+    } else if (areAllDecisions(inFlight)
+        && random.nextDouble() < TIMER_PROBABILITY_BEFORE_DECISION) {
       return NOTHING;
     }
     int highest = 0;
@@ -83,21 +84,21 @@ final class Pctcp implements Picker {
         highest = i;
       }
     }
-    if (changes.contains(picks++)) {
+    if (changePoints.contains(picks++)) {
       priorities.set(chain(inFlight.get(highest)), -random.nextDouble() - picks);
     }
     return highest;
   }
 
   private double priority(MessageInFlight message) {
-    return priorities.get(chain(message)) + (isDecision(message) ? LAST : 0);
+    return priorities.get(chain(message)) + (isDecision(message) ? DECISION_PENALTY : 0);
   }
 
   private static boolean isDecision(MessageInFlight message) {
-    return Strategy.isDecision(false, message.request());
+    return Strategy.isDecision(message.request());
   }
 
-  private static boolean areDecisions(List<MessageInFlight> inFlight) {
+  private static boolean areAllDecisions(List<MessageInFlight> inFlight) {
     for (MessageInFlight message : inFlight) {
       if (!isDecision(message)) {
         return false;
@@ -107,10 +108,10 @@ final class Pctcp implements Picker {
   }
 
   private int chain(MessageInFlight message) {
-    return chainOf.computeIfAbsent(message.sent(), this::join);
+    return chainOf.computeIfAbsent(message.sent(), this::assignChain);
   }
 
-  private int join(int message) {
+  private int assignChain(int message) {
     int cause = causeOf.applyAsInt(message);
     int chain = cause < 0 ? -1 : tails.indexOf(cause);
     if (chain < 0) {

@@ -9,42 +9,42 @@ import paxoslab.wire.Messages;
 /** Tracks a run's voting messages in flight: prepares, accepts and their replies. */
 final class PendingVoteMessages {
   private final List<TraceEvent> events;
-  private final RunIndex run;
-  private int seen;
+  private final RunIndex index;
+  private int nextEvent;
 
   /** Requests that have neither arrived nor been lost. */
-  private int requests;
+  private int requestsInFlight;
 
   /** Calls whose callers wait. */
-  private int calls;
+  private int openCalls;
 
   /** Follows a growing list of events. */
   PendingVoteMessages(List<TraceEvent> events) {
     this.events = events;
-    this.run = new RunIndex(events);
+    this.index = new RunIndex(events);
   }
 
   /** True if a message in flight may still change an acceptor, or a proposer's count. */
   boolean anyInFlight() {
-    while (seen < events.size()) {
-      see(events.get(seen++));
+    while (nextEvent < events.size()) {
+      observe(events.get(nextEvent++));
     }
-    return requests > 0 || calls > 0;
+    return requestsInFlight > 0 || openCalls > 0;
   }
 
-  private void see(TraceEvent event) {
-    Send request = run.request(event).orElse(null);
+  private void observe(TraceEvent event) {
+    Send request = index.request(event).orElse(null);
     if (request == null || Messages.ballot(request.msg()) < 0) {
       return;
     }
     if (event instanceof Send) {
-      requests++;
-      calls++;
+      requestsInFlight++;
+      openCalls++;
     } else if (event instanceof TraceEvent.Timeout || event instanceof TraceEvent.DeliverReply) {
-      calls--;
+      openCalls--;
     } else if ((event instanceof TraceEvent.Deliver || event instanceof TraceEvent.Drop)
-        && run.reply(event).isEmpty()) {
-      requests--;
+        && index.reply(event).isEmpty()) {
+      requestsInFlight--;
     }
   }
 }

@@ -20,14 +20,14 @@ public enum RequiredCoverage {
   /** A peer restarted from its disk; only a search with crashes reaches this. */
   CAME_BACK("a peer crashed and restarted");
 
-  private final String words;
+  private final String description;
 
-  RequiredCoverage(String words) {
-    this.words = words;
+  RequiredCoverage(String description) {
+    this.description = description;
   }
 
-  /** The event as a clause. */
+  /** Describes the situation in a clause. */
   public String words() {
-    return words;
+    return description;
   }
 }

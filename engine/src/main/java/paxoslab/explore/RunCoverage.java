@@ -18,15 +18,15 @@ import paxoslab.wire.Messages;
 
 /** Collects the coverage of one run of one instance: the situations and states that it reached. */
 final class RunCoverage {
-  private static final long ODD = 0x9E3779B97F4A7C15L;
+  private static final long HASH_MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   final Strategy strategy;
   final Set<RequiredCoverage> happened = EnumSet.noneOf(RequiredCoverage.class);
 
   /**
-   * The states in which the run showed all acceptors together: for each its highest promise, and
-   * the highest ballot that it accepted, with its value, as its replies report them. As hashes of
-   * 64 bits, like in model checkers: even among a million states a collision is unlikely.
+   * A 64-bit hash of each combined state of the acceptors that the run reached. An acceptor's state
+   * is its highest promise and its highest accepted ballot and value, as its replies show them. A
+   * collision is unlikely even among a million states.
    */
   final List<Long> states = new ArrayList<>();
 
@@ -34,62 +34,64 @@ final class RunCoverage {
   boolean abandoned;
 
   private final Set<Integer> ballots = new HashSet<>();
-  private final Set<Integer> accepted = new HashSet<>();
+  private final Set<Integer> acceptedBallots = new HashSet<>();
   private final BallotBook book;
-  private final Object[] own;
+  private final Object[] ownValueByPeer;
 
   RunCoverage(Strategy strategy, BallotBook book) {
     this.strategy = strategy;
     this.book = book;
-    own = new Object[book.peers()];
+    ownValueByPeer = new Object[book.peers()];
   }
 
   /** Processes an event that the ballot book has already seen. */
   void on(TraceEvent event) {
     Handling handling = book.handling();
-    if (event instanceof TraceEvent.Send s) {
-      sent(s);
+    if (event instanceof TraceEvent.Send send) {
+      onSend(send);
     } else if (event instanceof TraceEvent.Deliver
         && handling != null
         && handling.instance != null) {
       int promised = handling.acceptor().promised().ballot();
-      note(
+      recordIf(
           RequiredCoverage.LATE_ACCEPT,
-          handling.send.msg() instanceof AcceptArgs a && a.n() < promised);
-    } else if (event instanceof TraceEvent.Reply r) {
-      answered(r, handling);
-    } else if (event instanceof TraceEvent.Drop d && book.run.reply(d).isPresent()) {
-      note(RequiredCoverage.REPLY_LOST, d.why() != TraceEvent.Why.DEAD);
+          handling.send.msg() instanceof AcceptArgs accept && accept.n() < promised);
+    } else if (event instanceof TraceEvent.Reply reply) {
+      onReply(reply, handling);
+    } else if (event instanceof TraceEvent.Drop drop && book.run.reply(drop).isPresent()) {
+      recordIf(RequiredCoverage.REPLY_LOST, drop.why() != TraceEvent.Why.DEAD);
     } else if (event instanceof TraceEvent.Restart) {
-      note(RequiredCoverage.CAME_BACK, true);
-    } else if (event instanceof TraceEvent.Call c && c.value() != null && !c.isStores()) {
-      own[c.peer()] = c.value();
+      happened.add(RequiredCoverage.CAME_BACK);
+    } else if (event instanceof TraceEvent.Call call && call.value() != null && !call.isStores()) {
+      ownValueByPeer[call.peer()] = call.value();
     }
   }
 
-  private void sent(TraceEvent.Send s) {
-    int ballot = Messages.ballot(s.msg());
+  private void onSend(TraceEvent.Send send) {
+    int ballot = Messages.ballot(send.msg());
     if (ballot >= 0) {
       ballots.add(ballot);
-      note(RequiredCoverage.THREE_BALLOTS, ballots.size() >= 3);
+      recordIf(RequiredCoverage.THREE_BALLOTS, ballots.size() >= 3);
     }
-    note(RequiredCoverage.ADOPTED, s.msg() instanceof AcceptArgs a && !a.v().equals(own[s.from()]));
+    recordIf(
+        RequiredCoverage.ADOPTED,
+        send.msg() instanceof AcceptArgs accept && !accept.v().equals(ownValueByPeer[send.from()]));
   }
 
-  private void answered(TraceEvent.Reply r, @Nullable Handling handling) {
-    boolean yes = Messages.isYes(r.msg());
-    boolean isVote = r.msg() instanceof PrepareReply || r.msg() instanceof AcceptReply;
-    note(RequiredCoverage.PREEMPTED, isVote && !yes);
-    if (yes && handling != null && handling.instance != null) {
-      states.add(state(handling.instance));
-      if (handling.send.msg() instanceof AcceptArgs a) {
-        accepted.add(a.n());
-        note(RequiredCoverage.TWO_ACCEPTED, accepted.size() >= 2);
+  private void onReply(TraceEvent.Reply reply, @Nullable Handling handling) {
+    boolean granted = Messages.isYes(reply.msg());
+    boolean isVote = reply.msg() instanceof PrepareReply || reply.msg() instanceof AcceptReply;
+    recordIf(RequiredCoverage.PREEMPTED, isVote && !granted);
+    if (granted && handling != null && handling.instance != null) {
+      states.add(hashAcceptors(handling.instance));
+      if (handling.send.msg() instanceof AcceptArgs accept) {
+        acceptedBallots.add(accept.n());
+        recordIf(RequiredCoverage.TWO_ACCEPTED, acceptedBallots.size() >= 2);
       }
     }
   }
 
-  private long state(InstanceRecord instance) {
+  private long hashAcceptors(InstanceRecord instance) {
     long hash = 0;
     for (int peer = 0; peer < book.peers(); peer++) {
       Accepted highest = instance.acceptor(peer).highest();
@@ -101,13 +103,13 @@ final class RunCoverage {
   }
 
   private static long hash(long before, int part) {
-    long hash = (before ^ part) * ODD;
+    long hash = (before ^ part) * HASH_MULTIPLIER;
     return hash ^ hash >>> 32;
   }
 
-  private void note(RequiredCoverage what, boolean happens) {
+  private void recordIf(RequiredCoverage situation, boolean happens) {
     if (happens) {
-      happened.add(what);
+      happened.add(situation);
     }
   }
 }

@@ -7,19 +7,20 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 
 /**
- * Enumerates all schedules of a system that can only be rerun from its beginning, with dynamic
- * partial order reduction. Schedules that differ only in the order of arrivals at different
- * processes (a Mazurkiewicz trace) count as one. A move is the arrival of one message; it has the
- * same number in all runs.
+ * Enumerates the schedules of a message-passing system by depth-first search. A schedule is a
+ * sequence of <em>moves</em>. A move is the arrival of one message at a process, and has the same
+ * number in all runs. The system can't be rewound, so each run repeats a prefix of the previous one
+ * and then takes a different move.
  *
- * <p>Source sets determine which moves must be tried at a point, sleep sets which need not be tried
- * again (Abdulla, Aronis, Jonsson and Sagonas, "Optimal Dynamic Partial Order Reduction", POPL
- * 2014, algorithm 1): whenever two moves at one process could have come in the other order, the
- * point before the first of them gets a move that leads there. That is sound only if an arrival
- * never takes away another one: a late reply must arrive like any other, and no run may stop early.
+ * <p>Schedules that differ only in the order of moves at different processes are equivalent, and
+ * only one of them runs to its end. This is algorithm 1 of Abdulla, Aronis, Jonsson and Sagonas,
+ * "Optimal Dynamic Partial Order Reduction", POPL 2014. Two moves at one process <em>race</em> if
+ * they could have come in the other order. For each race, the node of the first move gets an
+ * alternative move that leads to the other order. This is sound only if no move disables another,
+ * so a late reply must arrive like any other, and no run may stop early.
  *
  * <pre>{@code
- * ScheduleTree schedules = new ScheduleTree(system::processOf, true);
+ * ScheduleTree schedules = new ScheduleTree(system::processOf, Reduction.PARTIAL_ORDER);
  * do {
  *   for (int move = schedules.next(system::enabled);
  *       move != ScheduleTree.END;
@@ -30,34 +31,48 @@ import java.util.function.Supplier;
  * }</pre>
  */
 final class ScheduleTree {
-  /** The result at the end of the current run. */
+  /** Returned in place of a move when the current run is over. */
   static final int END = -1;
 
-  /** A point of the current run, and the next move. */
+  /** Whether equivalent schedules are skipped. */
+  enum Reduction {
+    PARTIAL_ORDER,
+    NONE
+  }
+
+  /** The state of the search before one move of the current run. */
   private static final class Node {
+    /** The moves that are possible here. */
     private final int[] enabled;
 
-    /** The depth at which each move was first enabled; the move before that sent its message. */
-    private final int[] since;
+    /**
+     * For each element of {@link #enabled}, the depth at which it became possible. The move before
+     * that depth sent its message.
+     */
+    private final int[] enabledSince;
 
+    /** The sleep set: moves that need not be tried here, because earlier runs cover them. */
     private final BitSet sleep;
-    private final BitSet wanted = new BitSet();
 
-    /** Depths of the moves that happen before the chosen one. */
-    private final BitSet before = new BitSet();
+    /** The backtrack set: moves that must be tried here, unless they are in the sleep set. */
+    private final BitSet backtrack = new BitSet();
 
+    /** The depths of the moves that causally precede the chosen one. */
+    private final BitSet happensBefore = new BitSet();
+
+    /** The move that the current run takes here. */
     private int chosen = END;
 
-    Node(int[] enabled, int[] since, BitSet sleep) {
+    Node(int[] enabled, int[] enabledSince, BitSet sleep) {
       this.enabled = enabled;
-      this.since = since;
+      this.enabledSince = enabledSince;
       this.sleep = sleep;
     }
 
-    /** Chooses a wanted move that doesn't sleep; false if there is none. */
+    /** Chooses the next move that must be tried here. Returns false if none is left. */
     boolean choose() {
       for (int move : enabled) {
-        if (wanted.get(move) && !sleep.get(move)) {
+        if (backtrack.get(move) && !sleep.get(move)) {
           chosen = move;
           return true;
         }
@@ -78,28 +93,34 @@ final class ScheduleTree {
 
   private final IntUnaryOperator processOf;
   private final boolean reduces;
+
+  /** The nodes of the current run, indexed by depth. */
   private final List<Node> path = new ArrayList<>();
+
+  /** The number of moves that the current run has taken. */
   private int depth;
-  private int knownTo;
+
+  /** The moves before this depth repeat an earlier run, so their races are already known. */
+  private int analyzedDepth;
+
   private boolean blocked;
-  private long traces;
+  private long completedRuns;
 
   /**
    * Begins the first run.
    *
    * @param processOf returns the process of a move; moves at different processes commute
-   * @param reduces false to enumerate all orders, for comparison
    */
-  ScheduleTree(IntUnaryOperator processOf, boolean reduces) {
+  ScheduleTree(IntUnaryOperator processOf, Reduction reduction) {
     this.processOf = processOf;
-    this.reduces = reduces;
+    this.reduces = reduction == Reduction.PARTIAL_ORDER;
   }
 
   /**
    * The next move of the current run, or {@link #END}.
    *
-   * @param enabled all moves that are possible, in any order that is the same after the same moves;
-   *     called only at points that no earlier run has passed
+   * @param enabled supplies the possible moves in a deterministic order. It is called only where
+   *     the run doesn't repeat an earlier one
    */
   int next(Supplier<int[]> enabled) {
     if (depth == path.size()) {
@@ -107,16 +128,16 @@ final class ScheduleTree {
       if (possible.length == 0) {
         return END;
       }
-      Node node = new Node(possible, since(possible), sleepHere());
+      Node node = new Node(possible, enabledSince(possible), inheritedSleepSet());
       path.add(node);
-      want(node);
+      initBacktrackSet(node);
       if (!node.choose()) {
         blocked = true;
         return END;
       }
     }
-    if (reduces && depth >= knownTo) {
-      happens(depth);
+    if (reduces && depth >= analyzedDepth) {
+      detectRace(depth);
     }
     return path.get(depth++).chosen;
   }
@@ -129,13 +150,13 @@ final class ScheduleTree {
   /** Restarts the current run from its beginning. */
   void again() {
     depth = 0;
-    knownTo = path.size();
+    analyzedDepth = path.size();
     blocked = false;
   }
 
   /** Ends the current run and begins the next one; false if there is none. */
   boolean advance() {
-    traces += blocked ? 0 : 1;
+    completedRuns += blocked ? 0 : 1;
     depth = 0;
     blocked = false;
     while (!path.isEmpty()) {
@@ -143,7 +164,7 @@ final class ScheduleTree {
       if (last.chosen != END) {
         last.sleep.set(last.chosen);
         if (last.choose()) {
-          knownTo = path.size() - 1;
+          analyzedDepth = path.size() - 1;
           return true;
         }
       }
@@ -152,89 +173,100 @@ final class ScheduleTree {
     return false;
   }
 
-  /** The number of complete runs, each of a different trace. */
+  /** The number of runs that reached their end without being {@linkplain #isBlocked blocked}. */
   long traces() {
-    return traces;
+    return completedRuns;
   }
 
-  /** Fills the backtrack set: all moves without reduction; else one that doesn't sleep. */
-  private void want(Node node) {
+  /**
+   * With reduction, a node starts with one move to try, and races add more. Without, it tries all.
+   */
+  private void initBacktrackSet(Node node) {
     for (int move : node.enabled) {
-      if (!reduces || (node.wanted.isEmpty() && !node.sleep.get(move))) {
-        node.wanted.set(move);
+      if (!reduces || (node.backtrack.isEmpty() && !node.sleep.get(move))) {
+        node.backtrack.set(move);
       }
     }
   }
 
-  private int[] since(int[] possible) {
-    int[] since = new int[possible.length];
-    for (int i = 0; i < since.length; i++) {
-      int before = depth == 0 ? -1 : path.get(depth - 1).indexOf(possible[i]);
-      since[i] = before < 0 ? depth : path.get(depth - 1).since[before];
+  private int[] enabledSince(int[] possible) {
+    int[] enabledSince = new int[possible.length];
+    for (int i = 0; i < enabledSince.length; i++) {
+      int indexInParent = depth == 0 ? -1 : path.get(depth - 1).indexOf(possible[i]);
+      enabledSince[i] = indexInParent < 0 ? depth : path.get(depth - 1).enabledSince[indexInParent];
     }
-    return since;
+    return enabledSince;
   }
 
   /**
-   * The moves that sleep before the latest move or were tried there, except those that depend on
-   * it.
+   * Returns the sleep set of a new node: that of its parent, without the moves at the process that
+   * has just moved, because its state has changed.
    */
-  private BitSet sleepHere() {
+  private BitSet inheritedSleepSet() {
     BitSet sleep = new BitSet();
     if (reduces && depth > 0) {
-      Node before = path.get(depth - 1);
-      int process = processOf.applyAsInt(before.chosen);
-      sleep.or(before.sleep);
-      before.sleep.stream().filter(m -> processOf.applyAsInt(m) == process).forEach(sleep::clear);
+      Node parent = path.get(depth - 1);
+      int process = processOf.applyAsInt(parent.chosen);
+      sleep.or(parent.sleep);
+      parent.sleep.stream().filter(m -> processOf.applyAsInt(m) == process).forEach(sleep::clear);
     }
     return sleep;
   }
 
-  /** Records the chosen move at this depth: the moves that happen before it, and its races. */
-  private void happens(int now) {
-    Node node = path.get(now);
-    node.before.clear();
-    int cause = node.since[node.indexOf(node.chosen)] - 1;
-    if (cause >= 0) {
-      node.before.or(path.get(cause).before);
-      node.before.set(cause);
+  /**
+   * Computes which moves causally precede the move at this depth. If it races with its
+   * <em>rival</em>, the previous move at the same process, plans a run with the other order.
+   */
+  private void detectRace(int moveDepth) {
+    Node node = path.get(moveDepth);
+    node.happensBefore.clear();
+    int causeDepth = node.enabledSince[node.indexOf(node.chosen)] - 1;
+    if (causeDepth >= 0) {
+      node.happensBefore.or(path.get(causeDepth).happensBefore);
+      node.happensBefore.set(causeDepth);
     }
     int process = processOf.applyAsInt(node.chosen);
-    int rival = now - 1;
-    while (rival >= 0 && processOf.applyAsInt(path.get(rival).chosen) != process) {
-      rival--;
+    int rivalDepth = moveDepth - 1;
+    while (rivalDepth >= 0 && processOf.applyAsInt(path.get(rivalDepth).chosen) != process) {
+      rivalDepth--;
     }
-    if (rival >= 0) {
+    if (rivalDepth >= 0) {
       // Only the latest move at this process can be swapped with this one directly.
-      boolean races = !node.before.get(rival);
-      node.before.or(path.get(rival).before);
-      node.before.set(rival);
+      boolean races = !node.happensBefore.get(rivalDepth);
+      node.happensBefore.or(path.get(rivalDepth).happensBefore);
+      node.happensBefore.set(rivalDepth);
       if (races) {
-        reverse(rival, now);
+        planReversal(rivalDepth, moveDepth);
       }
     }
   }
 
-  /** Before the rival, adds a move that leads to the other order. */
-  private void reverse(int rival, int now) {
-    BitSet without = new BitSet();
-    for (int at = rival + 1; at < now; at++) {
-      if (!path.get(at).before.get(rival)) {
-        without.set(at);
+  /** Makes sure that the rival's node will try a move that leads to the other order of a race. */
+  private void planReversal(int rivalDepth, int moveDepth) {
+    // The depths of the moves that go ahead of the rival: those that don't depend on it, and the
+    // racing move.
+    BitSet movedAhead = new BitSet();
+    for (int i = rivalDepth + 1; i < moveDepth; i++) {
+      if (!path.get(i).happensBefore.get(rivalDepth)) {
+        movedAhead.set(i);
       }
     }
-    without.set(now);
-    BitSet wanted = path.get(rival).wanted;
-    int first = END;
-    for (int at = without.nextSetBit(0); at >= 0; at = without.nextSetBit(at + 1)) {
-      if (!path.get(at).before.intersects(without)) {
-        int move = path.get(at).chosen;
-        if (wanted.get(move)) {
+    movedAhead.set(moveDepth);
+
+    // Any of them that depends on none of the others can go first. Trying one of those is enough.
+    BitSet backtrack = path.get(rivalDepth).backtrack;
+    int firstMove = END;
+    for (int i = movedAhead.nextSetBit(0); i >= 0; i = movedAhead.nextSetBit(i + 1)) {
+      if (!path.get(i).happensBefore.intersects(movedAhead)) {
+        int move = path.get(i).chosen;
+        if (backtrack.get(move)) {
           return;
         }
-        first = first == END ? move : first;
+        if (firstMove == END) {
+          firstMove = move;
+        }
       }
     }
-    wanted.set(first);
+    backtrack.set(firstMove);
   }
 }

@@ -23,56 +23,63 @@ import paxoslab.trace.Trace;
 import paxoslab.wire.Value;
 
 /**
- * Runs randomized schedules of one instance that several peers start: first with network faults,
- * then, after the network has healed, until every peer knows the decision.
+ * Runs a solution's Paxos peers under a random schedule, in which several of them propose in one
+ * instance. The seed determines the {@link Strategy}, the latencies and the faults.
  *
- * <pre>{@code
- * RunResult attempt = new Schedules(solution, pool, new Scope(3, 2, 0)).play(seed);
- * }</pre>
+ * <p>A run has two phases. In the <em>safety phase</em> the network is faulty, and only the
+ * invariants are checked. In the <em>liveness phase</em> the network has healed, and every peer
+ * must learn the decision.
+ *
+ * <p>The trace records each random decision as a {@linkplain Choices choice}, so this class can
+ * also replay a run, and shrink a failing one by replaying it with changed choices.
  */
 public final class Schedules {
-  /** With a proposer's number, the key of the choice of its start time. */
+  /** The prefix of the choice that holds a proposer's start time. Its number follows. */
   static final String START_AT = "start-at/";
 
   private static final int SEQ = 0;
   private static final int MAX_EVENTS = 100_000;
 
-  /** The number of further seeds tried to find a shorter run. */
-  private static final int ALIKE = 150;
+  /** The number of further seeds that {@link #shortest} tries. */
+  private static final int MAX_EXTRA_SEEDS = 150;
 
-  /** The number of their failing runs that are shortened. */
-  private static final int MAX_SHRUNK = 6;
+  /** The number of failing runs among those seeds that it shrinks. */
+  private static final int MAX_EXTRA_SHRINKS = 6;
 
   /** The virtual microseconds that a correct peer may take after the network has healed. */
   private static final long LIVENESS_MICROS = 30_000_000;
 
-  /**
-   * The share of messages and writes after which a peer crashes, and how long it is down at most.
-   */
-  private static final double CRASHES = 0.05;
+  /** The probability that a peer crashes after a message or disk write, in a scope with crashes. */
+  private static final double CRASH_PROBABILITY = 0.05;
 
-  private static final long DOWN_MICROS = 100_000;
+  private static final long MAX_DOWNTIME_MICROS = 100_000;
 
-  /** The share of requests that arrive twice, the second time while the peer may still sync. */
-  private static final double COPIES = 0.1;
+  /** The probability that a request arrives again, so soon that the peer may still be syncing. */
+  private static final double DUPLICATE_PROBABILITY = 0.1;
 
-  private static final long COPY_MICROS = 4_000;
+  private static final long MAX_DUPLICATE_DELAY_MICROS = 4_000;
 
-  /** The share of runs with crashes in which applications are done with the instance. */
-  private static final double FORGETTING = 0.4;
+  /** The probability that the applications call {@code done}, in a scope with crashes. */
+  private static final double FORGET_PROBABILITY = 0.4;
 
   private static final long DONE_WITHIN_MICROS = 2_000_000;
 
-  private static final int STARTS = 6;
-  private static final long AGAIN_MICROS = 700_000;
+  private static final int RETRIES = 6;
+  private static final long RETRY_INTERVAL_MICROS = 700_000;
 
   private static final long NOT_YET = -1;
+
+  /** Whether a run draws its choices from the seed, or reads recorded ones. */
+  private enum Mode {
+    RANDOM,
+    REPLAY
+  }
 
   private final Solution solution;
   private final SolutionPeers peers;
   private final WorkMeter work;
   private final Scope scope;
-  private final Predicate<String> rules;
+  private final Predicate<String> isRuleEnabled;
 
   /** Schedules of this scope, under all rules. */
   public Schedules(Solution solution, CarrierPool pool, Scope scope) {
@@ -80,40 +87,42 @@ public final class Schedules {
   }
 
   /** Schedules of this scope, under the rules that the predicate selects. */
-  public Schedules(Solution solution, CarrierPool pool, Scope scope, Predicate<String> rules) {
+  public Schedules(
+      Solution solution, CarrierPool pool, Scope scope, Predicate<String> isRuleEnabled) {
     this.solution = solution;
     this.peers = new SolutionPeers(solution, pool, scope);
     this.scope = scope;
-    this.rules = rules;
+    this.isRuleEnabled = isRuleEnabled;
     this.work = pool.work();
   }
 
-  /** The same schedules on another carrier pool. */
-  Schedules on(CarrierPool others) {
-    return new Schedules(solution, others, scope, rules);
+  /** Returns a copy that runs its peers on another pool of threads. */
+  Schedules on(CarrierPool otherPool) {
+    return new Schedules(solution, otherPool, scope, isRuleEnabled);
   }
 
   /** Runs the schedule of a seed. */
   public RunResult play(long seed) {
-    return new SingleRun(seed, Choices.seeded(seed), MAX_EVENTS, true).attempt();
+    return new SingleRun(seed, Choices.seeded(seed), MAX_EVENTS, Mode.RANDOM).execute();
   }
 
   /** Runs with these choices; all others take their defaults. */
-  public RunResult replay(long seed, Map<String, Long> choices, int mostEvents) {
-    return new SingleRun(seed, Choices.recorded(choices), mostEvents, false).attempt();
+  public RunResult replay(long seed, Map<String, Long> choices, int maxEvents) {
+    return new SingleRun(seed, Choices.recorded(choices), maxEvents, Mode.REPLAY).execute();
   }
 
   /**
-   * Replays a recorded run of this package.
+   * Replays the trace of a random or exhaustive search.
    *
    * @throws IllegalArgumentException if its header's parameters are not those of a search
    */
   public static Trace replay(Solution solution, CarrierPool pool, Trace recorded) {
-    return replay(solution, pool, recorded, (heard, nextEvent) -> {});
+    return replay(solution, pool, recorded, (stimulus, nextEvent) -> {});
   }
 
   /**
-   * Replays a recorded run, with a listener that gets each stimulus, and the id of the next event.
+   * Replays a trace, and passes each input of a peer to the listener, with the id of the next
+   * event.
    */
   public static Trace replay(
       Solution solution,
@@ -128,37 +137,39 @@ public final class Schedules {
 
   /** Shortens a failing run. */
   public ShrinkResult shrink(RunResult failing) {
-    return Shrinker.shrink(again(failing.trace()), failing, budget());
+    return Shrinker.shrink(experimentFor(failing.trace()), failing, newBudget());
   }
 
-  private Budget budget() {
+  private Budget newBudget() {
     return new Budget(Shrinker.MOST_EVENTS, work::total);
   }
 
-  private Experiment again(Trace run) {
-    return (choices, mostEvents) -> replay(run.header().seed(), choices, mostEvents);
+  private Experiment experimentFor(Trace run) {
+    return (choices, maxEvents) -> replay(run.header().seed(), choices, maxEvents);
   }
 
   /**
    * Finds the shortest run that violates the same rule, by shrinking this run and failing runs of
-   * the following seeds. One run can't always be shrunk far, because a late ballot stays late.
+   * the following seeds. Other seeds help because shrinking can't move a violation to an earlier
+   * ballot.
    */
   public ShrinkResult shortest(RunResult failing) {
     String rule = failing.failure().orElseThrow().rule();
     long seed = failing.trace().header().seed();
     Budget budget = new Budget(2 * Shrinker.MOST_EVENTS, work::total);
-    ShrinkResult best = Shrinker.shrink(again(failing.trace()), failing, budget);
-    List<RunResult> alike = new ArrayList<>();
-    for (int i = 1; i <= ALIKE && !budget.isSpent(); i++) {
+    ShrinkResult best = Shrinker.shrink(experimentFor(failing.trace()), failing, budget);
+    List<RunResult> sameViolation = new ArrayList<>();
+    for (int i = 1; i <= MAX_EXTRA_SEEDS && !budget.isSpent(); i++) {
       RunResult attempt = play(seed + i);
       budget.spend(Shrinker.price(attempt.trace()));
       if (attempt.violates(rule)) {
-        alike.add(attempt);
+        sameViolation.add(attempt);
       }
     }
-    alike.sort(Comparator.comparing(RunResult::trace, ShrinkResult.ORDER));
-    for (RunResult other : alike.subList(0, Math.min(MAX_SHRUNK, alike.size()))) {
-      ShrinkResult shrunk = Shrinker.shrink(again(other.trace()), other, budget);
+    sameViolation.sort(Comparator.comparing(RunResult::trace, ShrinkResult.ORDER));
+    for (RunResult other :
+        sameViolation.subList(0, Math.min(MAX_EXTRA_SHRINKS, sameViolation.size()))) {
+      ShrinkResult shrunk = Shrinker.shrink(experimentFor(other.trace()), other, budget);
       if (ShrinkResult.ORDER.compare(shrunk.trace(), best.trace()) < 0) {
         best = shrunk;
       }
@@ -166,58 +177,68 @@ public final class Schedules {
     return best;
   }
 
-  /** One run. */
   private final class SingleRun {
     private final long seed;
     private final Choices choices;
-    private final boolean drawn;
-    private final CheckingRecorder watcher;
+    private final Mode mode;
+    private final CheckingRecorder recorder;
     private final Strategy strategy;
-    private final @Nullable Pctcp picker;
     private final RunCoverage coverage;
-    private final List<String> steps = new ArrayList<>();
-    private final List<Integer> proposing = new ArrayList<>();
-    private int started;
+
+    /** Picks the order of arrivals; null if latencies determine it, as they do in every replay. */
+    private final @Nullable Pctcp picker;
+
+    /** For each step taken so far, the key of the choice with which the shrinker can omit it. */
+    private final List<String> omissionKeys = new ArrayList<>();
+
+    /** The peers whose call of {@code start} was scheduled. */
+    private final List<Integer> proposers = new ArrayList<>();
+
+    /** How many of the proposers have made that call. */
+    private int startedCount;
 
     /** The virtual microsecond at which the network healed. */
-    private long healed = NOT_YET;
+    private long healedAt = NOT_YET;
 
-    SingleRun(long seed, Choices choices, int mostEvents, boolean drawn) {
+    SingleRun(long seed, Choices choices, int maxEvents, Mode mode) {
       this.seed = seed;
       this.choices = choices;
-      this.drawn = drawn;
-      this.watcher = new CheckingRecorder(peers.header(seed), rules, mostEvents);
-      // A message that a picker holds has no moment at which its sender could crash.
+      this.mode = mode;
+      this.recorder = new CheckingRecorder(peers.header(seed), isRuleEnabled, maxEvents);
+      // A crash right after sending can't be combined with a picker, which holds messages back.
       this.strategy = scope.crashes() ? Strategy.inTime(choices) : Strategy.of(choices);
-      this.picker = drawn && strategy == Strategy.PCTCP ? new Pctcp(seed, watcher::causeOf) : null;
-      this.coverage = watcher.cover(strategy);
+      this.picker =
+          mode == Mode.RANDOM && strategy == Strategy.PCTCP
+              ? new Pctcp(seed, recorder::causeOf)
+              : null;
+      this.coverage = recorder.cover(strategy);
     }
 
-    RunResult attempt() {
-      peers.play(seed, choices, watcher, picker, this::scenario);
-      coverage.abandoned = watcher.isTooLong();
-      return new RunResult(watcher.trace(choices), steps, coverage);
+    RunResult execute() {
+      peers.play(seed, choices, recorder, picker, this::runScenario);
+      coverage.abandoned = recorder.isTooLong();
+      return new RunResult(recorder.trace(choices), omissionKeys, coverage);
     }
 
-    private void scenario(World world) {
+    private void runScenario(World world) {
       Adversary adversary = new Adversary(world, strategy);
-      world.channel(drawn ? strategy.withLateDecisions(choices) : recorded());
+      world.channel(mode == Mode.RANDOM ? strategy.withLateDecisions(choices) : recordedChannel());
       if (scope.ballots() > 0) {
         world.rule(scope.ballotLimit());
       }
       if (scope.crashes()) {
-        world.rule(Rule.crash(CRASHES, DOWN_MICROS));
-        world.rule(Rule.duplicate(COPIES, COPY_MICROS));
-        world.crashAfterWrites(anybody -> true, CRASHES, DOWN_MICROS);
-        startAgain(world);
+        world.rule(Rule.crash(CRASH_PROBABILITY, MAX_DOWNTIME_MICROS));
+        world.rule(Rule.duplicate(DUPLICATE_PROBABILITY, MAX_DUPLICATE_DELAY_MICROS));
+        world.crashAfterWrites(peer -> true, CRASH_PROBABILITY, MAX_DOWNTIME_MICROS);
+        scheduleRetries(world);
       }
       boolean forgets =
-          scope.crashes() && choices.drawn("forgets", u -> u < FORGETTING ? 1 : 0) != 0;
+          scope.crashes() && choices.drawn("forgets", u -> u < FORGET_PROBABILITY ? 1 : 0) != 0;
       if (forgets) {
-        done(world);
+        scheduleDone(world);
       }
       for (int peer = 0; peer < scope.proposers(); peer++) {
-        start(world, peer);
+        scheduleStart(world, peer);
       }
       for (int fault = 0; fault < Adversary.FAULTS; fault++) {
         int number = fault;
@@ -226,140 +247,155 @@ public final class Schedules {
       if (forgets) {
         // No progress check: all peers may be done before the instance is decided.
         world.run(Strategy.SAFETY_MICROS);
-        watcher.end();
+        recorder.end();
         return;
       }
-      PendingVoteMessages voting = new PendingVoteMessages(watcher.events);
-      Runnable heal = () -> heal(world, adversary);
-      world.runUntil(() -> isThrough(world, voting, heal), Strategy.SAFETY_MICROS);
-      if (!watcher.isOver()) {
-        demandProgress(world, heal);
+      runSafetyPhase(world, adversary);
+      if (!recorder.isOver()) {
+        checkLiveness(world, adversary);
       }
     }
 
     /**
-     * True if no node has anything left to do. The network heals on the way there, in the same step
-     * of the world: another step would cost a small schedule a tenth of its time.
+     * Runs until the phase's time is up. If the voting ends earlier, heals the network immediately,
+     * and stops once all peers have decided.
      */
-    private boolean isThrough(World world, PendingVoteMessages voting, Runnable heal) {
-      if (healed == NOT_YET && isSettled(world, voting)) {
-        heal.run();
-      }
-      return healed != NOT_YET && isDecided(world);
+    private void runSafetyPhase(World world, Adversary adversary) {
+      PendingVoteMessages voting = new PendingVoteMessages(recorder.events);
+      // Healing inside the condition saves a second runUntil, which costs a tenth of a short run.
+      world.runUntil(
+          () -> {
+            if (healedAt == NOT_YET && isVotingOver(world, voting)) {
+              heal(world, adversary);
+            }
+            return healedAt != NOT_YET && isDecidedEverywhere(world);
+          },
+          Strategy.SAFETY_MICROS);
     }
 
     /**
      * True if all proposers know the decision, and no vote is in flight. Only the announcement of
      * the decision remains, which a healed network delivers as well.
      */
-    private boolean isSettled(World world, PendingVoteMessages voting) {
-      if (started < proposing.size() || voting.anyInFlight()) {
+    private boolean isVotingOver(World world, PendingVoteMessages voting) {
+      if (startedCount < proposers.size() || voting.anyInFlight()) {
         return false;
       }
-      boolean known =
-          proposing.stream().allMatch(peer -> world.knowledge().fate(peer, SEQ) == Fate.CHOSEN);
-      // Proposers whose later ballots are lost can't do any more.
-      return known || scope.ballots() > 0;
+      boolean proposersKnow =
+          proposers.stream().allMatch(peer -> world.knowledge().fate(peer, SEQ) == Fate.CHOSEN);
+      // With a limit on ballots, later ones are dropped, so a proposer may never get that far.
+      return proposersKnow || scope.ballots() > 0;
     }
 
     private void heal(World world, Adversary adversary) {
-      healed = world.now();
+      healedAt = world.now();
       adversary.stopFaults();
       world.heal();
       world.clearRules();
       // Messages that the picker held keep their recorded latencies until the run ends.
-      world.channel(strategy == Strategy.PCTCP ? recorded() : Channel.reliable());
+      world.channel(strategy == Strategy.PCTCP ? recordedChannel() : Channel.reliable());
       if (picker != null) {
         picker.inOrder();
       }
     }
 
     /** Checks liveness after the safety phase: the instance must now be decided. */
-    private void demandProgress(World world, Runnable heal) {
-      if (healed == NOT_YET) {
-        heal.run();
+    private void checkLiveness(World world, Adversary adversary) {
+      if (healedAt == NOT_YET) {
+        heal(world, adversary);
       }
-      boolean decided = isDecided(world) || world.runUntil(() -> isDecided(world), LIVENESS_MICROS);
-      if (!decided && startsElsewhere(world)) {
-        decided = world.runUntil(() -> isDecided(world), LIVENESS_MICROS);
+      boolean decided =
+          isDecidedEverywhere(world)
+              || world.runUntil(() -> isDecidedEverywhere(world), LIVENESS_MICROS);
+      if (!decided && startAtUndecidedPeers(world)) {
+        decided = world.runUntil(() -> isDecidedEverywhere(world), LIVENESS_MICROS);
       }
-      if (watcher.isOver()) {
+      if (recorder.isOver()) {
         return;
       }
-      if (!decided && !choices.isPartial() && rules.test(Rules.DECIDES_AFTER_HEAL.id())) {
-        watcher.reportViolation(
+      // A partial run omits steps or messages, so even correct peers may not decide in it.
+      if (!decided && !choices.isPartial() && isRuleEnabled.test(Rules.DECIDES_AFTER_HEAL.id())) {
+        recorder.reportViolation(
             Rules.DECIDES_AFTER_HEAL.id(),
             "instance %d is decided at %d of %d peers %d s after the network healed"
                 .formatted(
                     SEQ,
                     world.knowledge().chosenCount(SEQ),
                     scope.peers(),
-                    (world.now() - healed) / 1_000_000));
+                    (world.now() - healedAt) / 1_000_000));
       } else {
-        watcher.end();
+        recorder.end();
       }
     }
 
-    /** A peer that missed the decision need not report it until it starts the instance itself. */
-    private boolean startsElsewhere(World world) {
-      boolean any = false;
-      for (int peer = scope.crashes() ? 0 : scope.proposers(); peer < scope.peers(); peer++) {
-        if (world.knowledge().fate(peer, SEQ) != Fate.CHOSEN && !watcher.isOver()) {
+    /**
+     * Calls {@code start} at the peers that may have no proposal and don't know the decision,
+     * because a peer need not learn it otherwise. Returns true if there was such a peer.
+     */
+    private boolean startAtUndecidedPeers(World world) {
+      boolean startedAny = false;
+      // Proposers have already started, but a crash may have made them forget that.
+      int firstPeer = scope.crashes() ? 0 : scope.proposers();
+      for (int peer = firstPeer; peer < scope.peers(); peer++) {
+        if (world.knowledge().fate(peer, SEQ) != Fate.CHOSEN && !recorder.isOver()) {
           world.start(peer, SEQ, new Value.Text("v" + peer));
-          any = true;
+          startedAny = true;
         }
       }
-      return any;
+      return startedAny;
     }
 
-    private boolean isDecided(World world) {
+    private boolean isDecidedEverywhere(World world) {
       return world.knowledge().chosenCount(SEQ) == scope.peers();
     }
 
-    private void start(World world, int peer) {
-      long at = choices.drawn(START_AT + peer, u -> (long) (u * strategy.startsWithin()));
+    private void scheduleStart(World world, int peer) {
+      long micros = choices.drawn(START_AT + peer, u -> (long) (u * strategy.startsWithin()));
       step(
           "start/" + peer,
           () -> {
-            proposing.add(peer);
+            proposers.add(peer);
             world.at(
-                at,
+                micros,
                 () -> {
-                  started++;
+                  startedCount++;
                   world.start(peer, SEQ, new Value.Text("v" + peer));
                 });
           });
     }
 
     /** Makes each application call done, decided or not, so that all peers forget the instance. */
-    private void done(World world) {
+    private void scheduleDone(World world) {
       for (int peer = 0; peer < scope.peers(); peer++) {
-        int who = peer;
-        long at = choices.drawn("done-at/" + peer, u -> (long) (u * DONE_WITHIN_MICROS));
-        step("done/" + peer, () -> world.at(at, () -> world.done(who, SEQ)));
+        int caller = peer;
+        long micros = choices.drawn("done-at/" + peer, u -> (long) (u * DONE_WITHIN_MICROS));
+        step("done/" + peer, () -> world.at(micros, () -> world.done(caller, SEQ)));
       }
     }
 
     /** Applications retry, because a peer may have lost the proposal in a crash. */
-    private void startAgain(World world) {
-      for (int time = 1; time <= STARTS; time++) {
+    private void scheduleRetries(World world) {
+      for (int retry = 1; retry <= RETRIES; retry++) {
         for (int peer = 0; peer < scope.proposers(); peer++) {
-          int who = peer;
-          world.at(time * AGAIN_MICROS, () -> world.start(who, SEQ, new Value.Text("v" + who)));
+          int caller = peer;
+          world.at(
+              retry * RETRY_INTERVAL_MICROS,
+              () -> world.start(caller, SEQ, new Value.Text("v" + caller)));
         }
       }
     }
 
-    private void step(String what, Runnable action) {
-      String key = what + "/0";
+    /** Runs a step of the scenario, unless this is a replay that omits it. */
+    private void step(String name, Runnable action) {
+      String key = name + "/0";
       if (!choices.omits(key)) {
-        steps.add(Choices.OMIT + '/' + key);
+        omissionKeys.add(Choices.OMIT + '/' + key);
         action.run();
       }
     }
   }
 
-  private static Channel recorded() {
+  private static Channel recordedChannel() {
     return new Channel(Latency.recorded(), List.of());
   }
 }

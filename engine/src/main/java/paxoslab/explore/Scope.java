@@ -9,12 +9,12 @@ import paxoslab.sim.Rule;
 import paxoslab.sim.Verdict;
 
 /**
- * The size of a search.
+ * The size of a search for a schedule that makes Paxos peers violate a rule in one instance.
  *
  * @param peers the number of peers, 1 to 9
  * @param proposers the number of peers that start the instance, each with its own value
- * @param ballots the number of ballots that a proposer may use; messages of later ones are lost. 0:
- *     any number
+ * @param ballots the number of ballots that a proposer may use, or 0 for no limit. The messages of
+ *     later ballots are lost
  * @param crashes true if peers crash, and restart from their disks
  */
 public record Scope(int peers, int proposers, int ballots, boolean crashes) {
@@ -63,7 +63,9 @@ public record Scope(int peers, int proposers, int ballots, boolean crashes) {
     }
   }
 
-  /** In a fixed order: these are part of a trace, and Map.of has another one in each JVM. */
+  /**
+   * Returns the parameters for a trace's header, in a fixed order so that traces are reproducible.
+   */
   Map<String, String> params() {
     Map<String, String> params = new LinkedHashMap<>();
     params.put("peers", String.valueOf(peers));

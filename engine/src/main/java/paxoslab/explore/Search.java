@@ -1,9 +1,11 @@
 package paxoslab.explore;
 
 import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Runs one seed after another until a rule is violated.
@@ -15,7 +17,7 @@ import java.util.function.Supplier;
  */
 public final class Search {
   private final Schedules schedules;
-  private final int atATime;
+  private final int threads;
   private final Coverage coverage = new Coverage();
 
   /** A search that runs one schedule at a time. */
@@ -23,10 +25,12 @@ public final class Search {
     this(schedules, 1);
   }
 
-  /** A search that runs schedules in parallel; the result doesn't depend on their number. */
-  public Search(Schedules schedules, int atATime) {
+  /**
+   * A search that runs schedules in parallel. The result doesn't depend on the number of threads.
+   */
+  public Search(Schedules schedules, int threads) {
     this.schedules = schedules;
-    this.atATime = atATime;
+    this.threads = threads;
   }
 
   /** Runs each seed from the first on, as {@link #run(long, int, BooleanSupplier, Consumer)}. */
@@ -46,19 +50,20 @@ public final class Search {
    */
   public Optional<RunResult> run(
       long firstSeed, int step, BooleanSupplier shouldContinue, Consumer<Coverage> listener) {
-    if (atATime == 1) {
-      long[] seed = {firstSeed - step};
-      return run(() -> schedules.play(seed[0] += step), shouldContinue, listener);
+    if (threads == 1) {
+      PrimitiveIterator.OfLong seeds =
+          LongStream.iterate(firstSeed, seed -> seed + step).iterator();
+      return run(() -> schedules.play(seeds.nextLong()), shouldContinue, listener);
     }
-    try (ParallelRunner players = new ParallelRunner(atATime, schedules, firstSeed, step)) {
-      return run(players::next, shouldContinue, listener);
+    try (ParallelRunner runner = new ParallelRunner(threads, schedules, firstSeed, step)) {
+      return run(runner::next, shouldContinue, listener);
     }
   }
 
   private Optional<RunResult> run(
-      Supplier<RunResult> next, BooleanSupplier shouldContinue, Consumer<Coverage> listener) {
+      Supplier<RunResult> nextRun, BooleanSupplier shouldContinue, Consumer<Coverage> listener) {
     while (shouldContinue.getAsBoolean()) {
-      RunResult attempt = next.get();
+      RunResult attempt = nextRun.get();
       coverage.add(attempt);
       listener.accept(coverage);
       if (attempt.failure().isPresent()) {

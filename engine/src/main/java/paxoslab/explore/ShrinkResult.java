@@ -13,16 +13,18 @@ import paxoslab.trace.TraceEvent;
  * @param complete false if the budget was spent while more might be left out
  */
 public record ShrinkResult(Trace trace, int runs, boolean complete) {
-  private static final long LONGEST_MICROS = 1_000_000_000L;
+  private static final long MAX_COUNTED_VALUE = 1_000_000_000L;
 
-  /** The run that is shorter for a reader comes first. */
+  /**
+   * Orders runs by their steps, events, number of choices and size of choices, the simplest first.
+   */
   static final Comparator<Trace> ORDER =
       Comparator.comparingInt(ShrinkResult::stepsIn)
           .thenComparingInt(Trace::length)
           .thenComparingInt(run -> run.choices().size())
-          .thenComparingLong(ShrinkResult::sum);
+          .thenComparingLong(ShrinkResult::sumOfChoices);
 
-  /** Deliveries of requests and of replies, and calls of the application. */
+  /** The number of delivered requests and replies, plus the number of calls by the application. */
   public int steps() {
     return stepsIn(trace);
   }
@@ -39,10 +41,10 @@ public record ShrinkResult(Trace trace, int runs, boolean complete) {
     return steps;
   }
 
-  private static long sum(Trace run) {
+  private static long sumOfChoices(Trace run) {
     return run.choices().stream()
         .mapToLong(Choice::value)
-        .map(value -> Math.min(LONGEST_MICROS, Math.abs(value)))
+        .map(value -> Math.min(MAX_COUNTED_VALUE, Math.abs(value)))
         .sum();
   }
 }

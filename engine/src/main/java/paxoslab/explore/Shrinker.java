@@ -21,12 +21,18 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /**
- * Shrinks a failing run to a shorter one that violates the same rule. It resets random choices,
- * omits the scenario's steps, silences peers and drops messages. As in delta debugging (Zeller and
- * Hildebrandt 2002), it tries ever smaller chunks until nothing more can be removed.
+ * Shrinks a failing run to a shorter one that violates the same rule.
  *
- * <p>A swarm's run has thousands of choices, and the budget allows only a few runs of that length.
- * So the shrinker first removes whole <em>parts</em>: fault cycles, faults, clients and operations.
+ * <p>A run is determined by its {@link Choices}, a map from keys to numbers. Deleting a random
+ * choice resets it to its default, which removes a fault or delay. Adding a special key omits a
+ * step of the test, drops a message or silences a peer. The shrinker replays the run with such
+ * changes, and keeps each result that is shorter and still fails. As in delta debugging (Zeller and
+ * Hildebrandt 2002), it changes ever smaller chunks of keys, until nothing helps or its budget is
+ * spent.
+ *
+ * <p>A run of a randomized test has thousands of choices, and the budget allows only a few replays
+ * of that length. So the shrinker first removes whole <em>parts</em>, which the test marks: fault
+ * cycles, faults, clients and operations.
  */
 public final class Shrinker {
   /** The default budget in events, which takes about three seconds. */
@@ -41,19 +47,17 @@ public final class Shrinker {
   /** The cost of starting a run, in events. */
   private static final int COST_OF_A_RUN = 100;
 
-  /** The most chunks into which one kind of part is split while random choices are redrawn. */
+  /** The finest split that {@link #removeLargeChunks} tries while it redraws the random choices. */
   private static final int MAX_CHUNKS_REDRAWN = 4;
 
-  /** The most chunks in the next phase, which keeps the recorded choices. */
+  /** The finest split that it tries afterwards, with the recorded choices. */
   private static final int MAX_CHUNKS = 16;
 
-  /**
-   * Hard rules that depend on the test's expectations, and so don't apply once a step is omitted.
-   */
+  /** Rules that depend on the test's expectations, and so don't apply once a step is omitted. */
   private static final Set<String> EXPECTATION_RULES =
       Set.of(Rules.LESSON.id(), HostRules.TASK_LEAK.id(), HostRules.DETERMINISTIC.id());
 
-  /** The beginning of the key of a step or a random choice that is a fault of nodes or links. */
+  /** Matches the start of the key of any step or random choice that makes a node or link fail. */
   private static final Pattern FAULT_KEY =
       Pattern.compile("(" + Choices.OMIT + "/)?(crash|kill|partition|cut|deaf|pause|slow-syncs)");
 
@@ -63,31 +67,36 @@ public final class Shrinker {
     /**
      * Runs the scenario with these choices; all others take their defaults.
      *
-     * @param mostEvents a run that has more is abandoned, without a failure
+     * @param maxEvents a longer run is abandoned, and doesn't count as a failure
      */
-    RunResult play(Map<String, Long> choices, int mostEvents);
+    RunResult play(Map<String, Long> choices, int maxEvents);
 
     /** As {@link #play}, but a scenario with a seed draws its random choices from it again. */
-    default RunResult redraw(Map<String, Long> choices, int mostEvents) {
-      return play(choices, mostEvents);
+    default RunResult redraw(Map<String, Long> choices, int maxEvents) {
+      return play(choices, maxEvents);
     }
   }
 
   /** Returns a run's choices, changed to remove the choices, steps or parts with these keys. */
   private interface Removal {
-    Map<String, Long> of(RunResult run, Collection<String> keys);
+    Map<String, Long> apply(RunResult run, Collection<String> keys);
   }
 
   private final Experiment experiment;
-  private final Finding finding;
+
+  /** The original run's violation, which every candidate must reproduce. */
+  private final Finding violation;
+
+  /** The shortest failing run so far. */
   private RunResult best;
+
   private final Budget budget;
   private int runs;
 
-  private Shrinker(Experiment experiment, RunResult failing, Finding finding, Budget budget) {
+  private Shrinker(Experiment experiment, RunResult failing, Finding violation, Budget budget) {
     this.budget = budget;
     this.experiment = experiment;
-    this.finding = finding;
+    this.violation = violation;
     this.best = failing;
   }
 
@@ -102,17 +111,19 @@ public final class Shrinker {
 
   /** As {@link #shrink(Experiment, RunResult)}, within a budget. */
   public static ShrinkResult shrink(Experiment experiment, RunResult failing, Budget budget) {
-    Finding finding =
+    Finding violation =
         failing.failure().orElseThrow(() -> new IllegalArgumentException("this run passed"));
-    Shrinker shrinker = new Shrinker(experiment, failing, finding, budget);
+    Shrinker shrinker = new Shrinker(experiment, failing, violation, budget);
 
-    if (!failing.parts().isEmpty()) {
+    boolean isRandomizedTest = !failing.parts().isEmpty();
+    if (isRandomizedTest) {
       shrinker.removeLargeChunks();
     }
-    shrinker.toFixedPoint();
+    shrinker.shrinkUntilStable();
     boolean complete = !budget.isSpent();
-    // Paxos's events are so cheap that the budget above is enough for its faults.
-    if (!failing.parts().isEmpty() && !failing.trace().header().lab().isEmpty()) {
+    // Paxos runs are so cheap that the first budget is enough to remove their needless faults.
+    boolean isPaxos = failing.trace().header().lab().isEmpty();
+    if (isRandomizedTest && !isPaxos) {
       shrinker.removeFaults(budget.renewed(), failing.trace().length());
     }
     return new ShrinkResult(shrinker.best.trace(), shrinker.runs, complete);
@@ -134,30 +145,31 @@ public final class Shrinker {
   }
 
   /** True if the violation still proves a bug in a run that omits steps or messages. */
-  public static boolean leavesOutSteps(Finding finding) {
-    return finding.severity() == Severity.HARD && !EXPECTATION_RULES.contains(finding.rule());
+  public static boolean leavesOutSteps(Finding violation) {
+    return violation.severity() == Severity.HARD && !EXPECTATION_RULES.contains(violation.rule());
   }
 
   /** Tries every kind of change in large chunks before any kind in small ones. */
   private void removeLargeChunks() {
     // Choices are keyed by a message's number on its link. Removing an early part shifts those
     // numbers, so the recorded choices would no longer hit the later faults' messages: redraw them.
-    for (int chunks = 1; chunks <= MAX_CHUNKS_REDRAWN; chunks *= 2) {
-      removeParts(chunks, experiment::redraw);
+    for (int chunkCount = 1; chunkCount <= MAX_CHUNKS_REDRAWN; chunkCount *= 2) {
+      removeParts(chunkCount, experiment::redraw);
     }
-    for (int chunks = 1; chunks <= MAX_CHUNKS; chunks *= 2) {
-      removeChunks(Shrinker::randomChoices, chunks, Shrinker::without, experiment);
-      removeParts(chunks, experiment);
+    for (int chunkCount = 1; chunkCount <= MAX_CHUNKS; chunkCount *= 2) {
+      removeInChunks(Shrinker::randomChoices, chunkCount, Shrinker::withReset, experiment);
+      removeParts(chunkCount, experiment);
     }
   }
 
-  private void removeParts(int chunks, Experiment how) {
+  private void removeParts(int chunkCount, Experiment runner) {
     for (int kind = 0; kind < best.parts().size(); kind++) {
-      int current = kind;
-      removeChunks(run -> earlierParts(run, current), chunks, Shrinker::with, how);
+      int kindIndex = kind;
+      removeInChunks(
+          run -> earlierParts(run, kindIndex), chunkCount, Shrinker::withOmitted, runner);
     }
-    if (leavesOutSteps(finding)) {
-      removeChunks(run -> allButLast(run.steps()), chunks, Shrinker::with, how);
+    if (leavesOutSteps(violation)) {
+      removeInChunks(run -> allButLast(run.steps()), chunkCount, Shrinker::withOmitted, runner);
     }
   }
 
@@ -170,46 +182,51 @@ public final class Shrinker {
     return keys.subList(0, Math.max(0, keys.size() - 1));
   }
 
-  private void removeChunks(
-      Function<RunResult, List<String>> parts, int chunks, Removal removal, Experiment how) {
-    int size = parts.apply(best).size();
-    // With fewer parts, the previous round has already tried each one alone.
-    if (size > chunks / 2) {
-      leaveOut(parts, (size + chunks - 1) / chunks, removal, how);
+  /** Splits the best run's removable keys into this many chunks, and tries to remove each. */
+  private void removeInChunks(
+      Function<RunResult, List<String>> removableKeys,
+      int chunkCount,
+      Removal removal,
+      Experiment runner) {
+    int size = removableKeys.apply(best).size();
+    // With fewer keys, the previous round has already tried each one alone.
+    if (size > chunkCount / 2) {
+      removeChunksOfSize(removableKeys, (size + chunkCount - 1) / chunkCount, removal, runner);
     }
   }
 
-  private void toFixedPoint() {
+  private void shrinkUntilStable() {
     Trace before;
     do {
       before = best.trace();
       resetChoices();
-      if (leavesOutSteps(finding)) {
-        leaveOutSteps();
+      if (leavesOutSteps(violation)) {
+        omitSteps();
         silencePeers();
-        loseMessages();
+        dropMessages();
       }
       lowerValues();
     } while (ShrinkResult.ORDER.compare(best.trace(), before) < 0 && !budget.isSpent());
   }
 
   /**
-   * Tries the run without each crash, partition and pause, the latest first, because a reader takes
-   * those that remain for part of the bug. The other phases may have ended before they reached
-   * single faults, and they keep a fault if the run is slightly longer without it.
+   * Tries the run without each crash, partition and pause, the latest first, because a reader
+   * assumes that the remaining faults are needed for the bug. The earlier phases may have run out
+   * of budget before they reached single faults. Unlike them, this phase accepts a run that is up
+   * to a quarter longer.
    */
-  private void removeFaults(Budget own, int originalLength) {
-    List<String> keys = new ArrayList<>(leavesOutSteps(finding) ? best.steps() : List.of());
+  private void removeFaults(Budget faultBudget, int originalLength) {
+    List<String> keys = new ArrayList<>(leavesOutSteps(violation) ? best.steps() : List.of());
     keys.addAll(randomChoices(best));
     keys.removeIf(key -> !FAULT_KEY.matcher(key).lookingAt());
-    int longest = Math.min(originalLength - 1, best.trace().length() * 5 / 4);
-    for (int i = keys.size() - 1; i >= 0 && !own.isSpent(); i--) {
+    int maxEvents = Math.min(originalLength - 1, best.trace().length() * 5 / 4);
+    for (int i = keys.size() - 1; i >= 0 && !faultBudget.isSpent(); i--) {
       List<String> key = List.of(keys.get(i));
       Map<String, Long> choices =
-          Choices.isRandom(keys.get(i)) ? without(best, key) : with(best, key);
-      RunResult attempt = experiment.play(choices, longest);
+          Choices.isRandom(keys.get(i)) ? withReset(best, key) : withOmitted(best, key);
+      RunResult attempt = experiment.play(choices, maxEvents);
       runs++;
-      own.spend(COST_OF_A_RUN + price(attempt.trace()));
+      faultBudget.spend(COST_OF_A_RUN + price(attempt.trace()));
       if (failsTheSameWay(attempt)) {
         best = attempt;
       }
@@ -218,24 +235,27 @@ public final class Shrinker {
 
   /** Resets faults, delays and all other choices of the network to their defaults. */
   private void resetChoices() {
-    leaveOut(Shrinker::randomChoices, Shrinker::without);
+    removeInShrinkingChunks(Shrinker::randomChoices, Shrinker::withReset);
   }
 
   private static List<String> randomChoices(RunResult run) {
     return run.trace().choices().stream().map(Choice::key).filter(Choices::isRandom).toList();
   }
 
-  private void leaveOutSteps() {
-    leaveOut(RunResult::steps, Shrinker::with);
+  private void omitSteps() {
+    removeInShrinkingChunks(RunResult::steps, Shrinker::withOmitted);
   }
 
-  private void loseMessages() {
-    leaveOut(
+  private void dropMessages() {
+    removeInShrinkingChunks(
         attempt -> Losses.of(attempt.trace().events()).stream().map(Losses.Loss::key).toList(),
-        Shrinker::with);
+        Shrinker::withOmitted);
   }
 
-  /** Drops each peer's messages from the earliest time at which the rule is still violated. */
+  /**
+   * For each peer, finds by binary search the earliest time from which all its messages can be
+   * dropped.
+   */
   private void silencePeers() {
     int peers = best.trace().header().peers();
     for (int peer = 0; peer < peers && !budget.isSpent(); peer++) {
@@ -244,7 +264,7 @@ public final class Shrinker {
       long high = lastTime() + 1;
       while (low < high && !budget.isSpent()) {
         long middle = low + (high - low) / 2;
-        if (tried(with(best, key, middle))) {
+        if (tryCandidate(withValue(best, key, middle))) {
           high = middle;
         } else {
           low = middle + 1;
@@ -253,15 +273,17 @@ public final class Shrinker {
     }
   }
 
-  /** Shorter delays are easier to read; the order of events is what matters. */
+  /**
+   * Halves each choice's value while the run still fails, because short delays are easier to read.
+   */
   private void lowerValues() {
-    List<Choice> left = best.trace().choices();
-    if (left.size() > MAX_CHOICES_TO_LOWER) {
+    List<Choice> choices = best.trace().choices();
+    if (choices.size() > MAX_CHOICES_TO_LOWER) {
       return;
     }
-    for (Choice choice : left) {
+    for (Choice choice : choices) {
       long value = choice.value();
-      while (Math.abs(value) > 1 && tried(with(best, choice.key(), value / 2))) {
+      while (Math.abs(value) > 1 && tryCandidate(withValue(best, choice.key(), value / 2))) {
         value /= 2;
       }
     }
@@ -272,69 +294,78 @@ public final class Shrinker {
     return events.isEmpty() ? 0 : events.get(events.size() - 1).t();
   }
 
-  private void leaveOut(Function<RunResult, List<String>> parts, Removal removal) {
-    int size = parts.apply(best).size();
-    for (int chunk = size; chunk >= 1; chunk = chunk == 1 ? 0 : (chunk + 1) / 2) {
-      leaveOut(parts, chunk, removal, experiment);
+  /** Tries to remove all keys at once, then each half, and so on down to single keys. */
+  private void removeInShrinkingChunks(
+      Function<RunResult, List<String>> removableKeys, Removal removal) {
+    int size = removableKeys.apply(best).size();
+    for (int chunkSize = size;
+        chunkSize >= 1;
+        chunkSize = chunkSize == 1 ? 0 : (chunkSize + 1) / 2) {
+      removeChunksOfSize(removableKeys, chunkSize, removal, experiment);
     }
   }
 
-  /**
-   * Tries to remove each chunk, from the last to the first, because late parts are needed least.
-   */
-  private void leaveOut(
-      Function<RunResult, List<String>> parts, int chunk, Removal removal, Experiment how) {
-    List<String> left = parts.apply(best);
-    int end = left.size();
+  /** Tries to remove each chunk, from the last to the first, because late keys are needed least. */
+  private void removeChunksOfSize(
+      Function<RunResult, List<String>> removableKeys,
+      int chunkSize,
+      Removal removal,
+      Experiment runner) {
+    List<String> keys = removableKeys.apply(best);
+    int end = keys.size();
     while (end > 0 && !budget.isSpent()) {
-      int begin = Math.max(0, end - chunk);
-      if (tried(removal.of(best, left.subList(begin, end)), how)) {
-        left = parts.apply(best);
-        end = Math.min(begin, left.size());
+      int begin = Math.max(0, end - chunkSize);
+      if (tryCandidate(removal.apply(best, keys.subList(begin, end)), runner)) {
+        keys = removableKeys.apply(best);
+        end = Math.min(begin, keys.size());
       } else {
         end = begin;
       }
     }
   }
 
-  private static Map<String, Long> without(RunResult run, Collection<String> keys) {
+  /** Returns the run's choices without these random choices, which then take their defaults. */
+  private static Map<String, Long> withReset(RunResult run, Collection<String> keys) {
     Map<String, Long> choices = run.trace().choiceValues();
     choices.keySet().removeAll(Set.copyOf(keys));
     return choices;
   }
 
-  private static Map<String, Long> with(RunResult run, Collection<String> keys) {
+  /** Returns the run's choices plus these keys, each of which omits a step, part or message. */
+  private static Map<String, Long> withOmitted(RunResult run, Collection<String> keys) {
     Map<String, Long> choices = run.trace().choiceValues();
     keys.forEach(key -> choices.put(key, 1L));
     return choices;
   }
 
-  private static Map<String, Long> with(RunResult run, String key, long value) {
+  private static Map<String, Long> withValue(RunResult run, String key, long value) {
     Map<String, Long> choices = run.trace().choiceValues();
     choices.put(key, value);
     return choices;
   }
 
-  /** True if the run violates the same rule; a timeout must also have the same cause. */
+  /** True if the run violates the same rule. A missed limit must also have the same cause. */
   private boolean failsTheSameWay(RunResult attempt) {
-    return attempt.violates(finding.rule())
-        && (finding.severity() != Severity.BOUND
-            || attempt
-                .failure()
-                .filter(late -> Objects.equals(late.cause(), finding.cause()))
-                .isPresent());
+    if (!attempt.violates(violation.rule())) {
+      return false;
+    }
+    return violation.severity() != Severity.BOUND
+        || Objects.equals(attempt.failure().orElseThrow().cause(), violation.cause());
   }
 
-  private boolean tried(Map<String, Long> choices) {
-    return tried(choices, experiment);
+  private boolean tryCandidate(Map<String, Long> choices) {
+    return tryCandidate(choices, experiment);
   }
 
-  /** Runs with these choices; keeps the run if it violates the same rule and is smaller. */
-  private boolean tried(Map<String, Long> choices, Experiment how) {
+  /**
+   * Runs with these choices. If the run fails the same way and is shorter, keeps it and returns
+   * true.
+   */
+  private boolean tryCandidate(Map<String, Long> choices, Experiment runner) {
     if (budget.isSpent()) {
       return false;
     }
-    RunResult attempt = how.play(choices, best.trace().length() + 1);
+    RunResult attempt = runner.play(choices, best.trace().length() + 1);
     runs++;
     budget.spend(COST_OF_A_RUN + choices.size() + price(attempt.trace()));
     boolean better =

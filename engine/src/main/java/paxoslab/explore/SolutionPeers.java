@@ -29,8 +29,8 @@ final class SolutionPeers {
   private final Map<String, String> params;
   private final List<String> names;
   private final List<Header.Node> nodes;
-  private final NodeList cast;
-  private ObjIntConsumer<RecordedStimulus> listener = (heard, nextEvent) -> {};
+  private final NodeList nodeList;
+  private ObjIntConsumer<RecordedStimulus> listener = (stimulus, nextEvent) -> {};
 
   SolutionPeers(Solution solution, CarrierPool pool, Scope scope) {
     this(solution, pool, Scope.SCENARIO, "Explored schedules", scope.peers(), scope.params());
@@ -47,21 +47,21 @@ final class SolutionPeers {
       CarrierPool pool,
       String scenario,
       String title,
-      int count,
+      int peerCount,
       Map<String, String> params) {
     this.solution = solution;
     this.pool = pool;
     this.scenario = scenario;
     this.title = title;
     this.params = params;
-    this.names = IntStream.range(0, count).mapToObj(i -> "p" + i).toList();
+    this.names = IntStream.range(0, peerCount).mapToObj(i -> "p" + i).toList();
     this.nodes = names.stream().map(name -> new Header.Node(name, Header.Node.PEER)).toList();
-    this.cast = NodeList.peers(names);
+    this.nodeList = NodeList.peers(names);
   }
 
   /** From now on the listener gets each stimulus, with the id of the next event at that moment. */
-  void listen(ObjIntConsumer<RecordedStimulus> to) {
-    listener = to;
+  void listen(ObjIntConsumer<RecordedStimulus> newListener) {
+    listener = newListener;
   }
 
   Header header(long seed) {
@@ -80,25 +80,25 @@ final class SolutionPeers {
   void play(
       long seed,
       Choices choices,
-      CheckingRecorder watcher,
+      CheckingRecorder recorder,
       @Nullable Picker picker,
       Consumer<World> scenario) {
     Stage stage = new Stage(pool);
     List<RestartableHost> hosts = new ArrayList<>();
     for (int peer = 0; peer < names.size(); peer++) {
-      hosts.add(new RestartableHost(stage, solution, cast, peer, PeerSeeds.of(seed, peer)));
+      hosts.add(new RestartableHost(stage, solution, nodeList, peer, PeerSeeds.of(seed, peer)));
     }
-    try (World world = new World(stage, hosts, hosts.size(), choices, watcher, picker)) {
-      watcher.watch(world);
-      world.listen(heard -> listener.accept(heard, world.nextEvent()));
-      // Scheduled, not called directly: events within one step take no thread switch.
+    try (World world = new World(stage, hosts, hosts.size(), choices, recorder, picker)) {
+      recorder.watch(world);
+      world.listen(stimulus -> listener.accept(stimulus, world.nextEvent()));
+      // Scheduling this call, instead of making it directly, saves a thread switch.
       world.at(0, world::begin);
       scenario.accept(world);
       if (world.fault() != null) {
-        watcher.reportViolation(world.fault());
+        recorder.reportViolation(world.fault());
       }
     } catch (StuckTaskException e) {
-      watcher.reportViolation(e, hosts.indexOf(e.host()));
+      recorder.reportViolation(e, hosts.indexOf(e.host()));
     } finally {
       hosts.forEach(RestartableHost::release);
     }

@@ -9,7 +9,7 @@ import paxoslab.sim.Latency;
 
 /**
  * The scheduling strategies of a search. Each seed picks one, because no strategy is fastest for
- * all bugs. The shares, times and delays are those that found the seeded bugs of {@code lab bench}
+ * all bugs. The weights, times and delays are those that found the seeded bugs of {@code lab bench}
  * in the fewest runs.
  *
  * <p>A strategy decides only message latencies, so a run can be replayed and shrunk from those
@@ -27,47 +27,52 @@ enum Strategy {
   /** See {@link Pctcp}. */
   PCTCP("priorities (PCTCP)", 3);
 
-  /** Long enough for a duel of some ballots, although many calls time out. */
+  /**
+   * The length of a run's faulty phase. Several ballots can compete in it, even if many calls time
+   * out.
+   */
   static final long SAFETY_MICROS = 5_000_000;
 
   /** The average time until the announcement of a decision arrives, in virtual microseconds. */
   private static final long DECISION_DELAY_MICROS = 4 * SAFETY_MICROS;
 
   private static final List<Strategy> ALL = List.of(values());
-  private static final int SHARES = ALL.stream().mapToInt(s -> s.share).sum();
+  private static final int TOTAL_WEIGHT = ALL.stream().mapToInt(s -> s.weight).sum();
 
   /** The key of the choice of a strategy. */
   static final String KEY = "strategy";
 
   private static final long MILLI = 1_000;
 
-  final String words;
+  final String description;
 
   /** The number of seeds out of ten that use it. */
-  private final int share;
+  private final int weight;
 
-  Strategy(String words, int share) {
-    this.words = words;
-    this.share = share;
+  Strategy(String description, int weight) {
+    this.description = description;
+    this.weight = weight;
   }
 
   /** The strategy of a seed, or of a recorded run; the first one if its number is unknown. */
   static Strategy of(Choices choices) {
-    long number = choices.drawn(KEY, Strategy::ofTen);
+    long number = choices.drawn(KEY, Strategy::pickByWeight);
     return number >= 0 && number < ALL.size() ? ALL.get((int) number) : FEW_DELAYS;
   }
 
-  /** As {@link #of}, but limited to the strategies that deliver messages in time order. */
+  /**
+   * As {@link #of}, but never {@link #PCTCP}, which picks messages instead of drawing latencies.
+   */
   static Strategy inTime(Choices choices) {
     Strategy strategy = of(choices);
     return strategy == PCTCP ? RANDOM_WALK : strategy;
   }
 
-  private static long ofTen(double u) {
-    double left = u * SHARES;
+  private static long pickByWeight(double u) {
+    double remaining = u * TOTAL_WEIGHT;
     int strategy = 0;
-    while (left >= ALL.get(strategy).share) {
-      left -= ALL.get(strategy).share;
+    while (remaining >= ALL.get(strategy).weight) {
+      remaining -= ALL.get(strategy).weight;
       strategy++;
     }
     return strategy;
@@ -93,9 +98,9 @@ enum Strategy {
   }
 
   /**
-   * The same, but most announcements of a decision arrive after the safety phase. A peer that
-   * doesn't know the decision keeps proposing, and so must learn the value from the promises. Bugs
-   * in later ballots then appear after half as many runs.
+   * As {@link #channel}, but most announcements of a decision arrive after the faulty phase. A peer
+   * that doesn't know the decision keeps proposing, and so must learn the value from the promises.
+   * Bugs in later ballots then appear after half as many runs.
    */
   Channel withLateDecisions(Choices choices) {
     Latency usual = latency(choices);
@@ -104,12 +109,12 @@ enum Strategy {
     }
     Latency late = Latency.exponential(DECISION_DELAY_MICROS);
     return new Channel(
-        (m, c) -> (isDecision(m.reply(), m.request()) ? late : usual).micros(m, c), List.of());
+        (m, c) -> (!m.reply() && isDecision(m.request()) ? late : usual).micros(m, c), List.of());
   }
 
-  /** True for a message that announces a decision. */
-  static boolean isDecision(boolean reply, Request<?> request) {
-    return !reply && request instanceof ChooseArgs;
+  /** True for a request that announces a decision. */
+  static boolean isDecision(Request<?> request) {
+    return request instanceof ChooseArgs;
   }
 
   private Latency latency(Choices choices) {

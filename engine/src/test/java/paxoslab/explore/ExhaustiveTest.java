@@ -21,7 +21,7 @@ import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
-/** Every schedule of peers that run real code. */
+/** Tests the exhaustive search on real peers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ExhaustiveTest {
@@ -40,7 +40,8 @@ class ExhaustiveTest {
 
   @ParameterizedTest
   @CsvSource({"2, 1, 1", "2, 2, 1", "3, 1, 1"})
-  void asManyTracesAsEnumerationFinds(int peers, int proposers, int ballots) {
+  void reducedSearchFindsAsManyDistinctSchedulesAsFullEnumeration(
+      int peers, int proposers, int ballots) {
     Scope scope = new Scope(peers, proposers, ballots);
     Set<Map<Integer, List<Integer>>> distinct = new HashSet<>();
     play(new Exhaustive(good, pool, scope, distinct::add));
@@ -50,7 +51,7 @@ class ExhaustiveTest {
   }
 
   @Test
-  void aBudgetEndsItAndItSaysSo() {
+  void searchThatRunsOutOfBudgetIsIncomplete() {
     Exhaustive some = new Exhaustive(good, pool, new Scope(3, 2, 1));
     assertThat(some.run(() -> some.traces() < 50, traces -> {})).isEmpty();
     assertThat(some.isComplete()).isFalse();
@@ -58,7 +59,7 @@ class ExhaustiveTest {
   }
 
   @Test
-  void aFaultIsFoundShrunkAndPlayedAgain() {
+  void bugIsFoundShrunkAndReplayed() {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
     Exhaustive all = new Exhaustive(flawed, pool, new Scope(3, 2, 1));
     RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
@@ -70,7 +71,7 @@ class ExhaustiveTest {
   }
 
   @Test
-  void whatWasPickedHappensAgainInTheOrderOfTime() {
+  void failingScheduleReplaysWithTheSameEventsAndViolations() {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
     Exhaustive all = new Exhaustive(flawed, pool, new Scope(3, 2, 1));
     RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
@@ -81,7 +82,7 @@ class ExhaustiveTest {
   }
 
   @Test
-  void aScopeWithoutEndIsRefused() {
+  void scopeWithoutABallotLimitIsRejected() {
     assertThatThrownBy(() -> new Exhaustive(good, pool, new Scope(3, 2, 0)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("ballots");

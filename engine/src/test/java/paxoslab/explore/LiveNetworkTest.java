@@ -18,7 +18,7 @@ class LiveNetworkTest {
   }
 
   @Test
-  void aNodeSwitchesSidesAndTheLastOneHealsThePartition() {
+  void movingTheLastNodeOffASideHealsThePartition() {
     LiveNetwork split = WHOLE.split(List.of(0, 5), 7);
     assertThat(keys(split, split.switching(3))).containsExactly("partition/0,3,5|1,2,4,6");
     assertThat(keys(split, split.switching(0).switching(5))).containsExactly("heal");

@@ -20,7 +20,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** Runs whose every step is a choice. */
+/** Tests interactive runs, whose steps are stored as choices. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LiveRunTest {
   private final CarrierPool pool = new CarrierPool();
@@ -38,7 +38,7 @@ class LiveRunTest {
   }
 
   @Test
-  void nothingArrivesUnlessSomebodySaysSo() {
+  void noMessageArrivesUnlessTheUserDeliversIt() {
     Trace run = LiveRun.begin(good, pool, 3);
     run = with(run, LiveRun.next(run, LiveStep.start(0, 0, "x")));
     assertThat(run.events()).anyMatch(e -> e instanceof TraceEvent.Send s && s.to() == 1);
@@ -67,7 +67,7 @@ class LiveRunTest {
   }
 
   @Test
-  void aStepsKeyTellsTheStep() {
+  void stepIsParsedBackFromItsKey() {
     for (LiveStep step :
         List.of(
             LiveStep.start(2, 17, "a/b/\"c\" \n"),
@@ -81,7 +81,7 @@ class LiveRunTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"live/0/begin/1", "live/x/kill/1", "live/0", "live/0/kill/3", "live/0/done/1/x"})
-  void aKeyThatIsNoStepIsNamed(String key) {
+  void malformedKeyIsQuotedInTheError(String key) {
     Trace run = LiveRun.begin(good, pool, 3);
     assertThatThrownBy(() -> with(run, new Choice(key, 1)))
         .isInstanceOf(IllegalArgumentException.class)
@@ -89,7 +89,7 @@ class LiveRunTest {
   }
 
   @Test
-  void aRunWithAStepThatHasNoNumberGetsNoNextStep() {
+  void addingAStepFailsIfAnEarlierOneHasNoNumber() {
     Trace run = LiveRun.begin(good, pool, 3);
     Trace odd = new Trace(run.header(), List.of(new Choice("live/", 1)), List.of(), List.of());
     assertThatThrownBy(() -> LiveRun.next(odd, LiveStep.kill(0)))
@@ -98,7 +98,7 @@ class LiveRunTest {
   }
 
   @Test
-  void aTraceOfAnotherNumberOfPeersIsRefused() {
+  void traceWithAWrongNumberOfPeersIsRejected() {
     Trace run = LiveRun.begin(good, pool, 3);
     Header h = run.header();
     Header header =

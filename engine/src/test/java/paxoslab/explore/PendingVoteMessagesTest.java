@@ -12,7 +12,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.trace.TraceEvent;
 
-/** When nothing can arrive any more that changes who promised or accepted what. */
+/** Tests when a prepare, an accept or a reply to one counts as still in flight. */
 class PendingVoteMessagesTest {
   private final List<TraceEvent> events = new ArrayList<>();
   private final PendingVoteMessages voting = new PendingVoteMessages(events);
@@ -27,7 +27,7 @@ class PendingVoteMessagesTest {
   }
 
   @Test
-  void aPrepareIsUnderWayUntilItsAnswerIsThere() {
+  void prepareIsInFlightUntilItsReplyArrives() {
     assertThat(voting.anyInFlight()).isFalse();
     int sent = send(0, new PrepareArgs(0, 3));
     assertThat(voting.anyInFlight()).isTrue();
@@ -49,7 +49,7 @@ class PendingVoteMessagesTest {
   }
 
   @Test
-  void whoseRequestIsLostStillWaits() {
+  void lostRequestIsPendingWhileItsCallerWaits() {
     int sent = send(0, new AcceptArgs(0, 3, "v"));
     add(new TraceEvent.Drop(events.size(), 0, sent, TraceEvent.Why.LOSS));
     assertThat(voting.anyInFlight()).isTrue();
@@ -58,7 +58,7 @@ class PendingVoteMessagesTest {
   }
 
   @Test
-  void newsOfADecisionIsNoVote() {
+  void announcementOfADecisionDoesNotCount() {
     send(0, new ChooseArgs(0, "v"));
     assertThat(voting.anyInFlight()).isFalse();
   }

@@ -10,14 +10,14 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Trace;
 
-/** The choices of an explored run are all that it takes to play it again. */
+/** An explored run replays from its recorded choices alone. */
 @Tag("slow")
 class ReplayedSchedulesTest {
   private static final Path ROOT = Path.of(System.getProperty("lab.root", "."));
   private static final int SEEDS = 150;
 
   @Test
-  void recordedSchedulesAreTheSameEventByEvent() {
+  void replayedScheduleHasTheSameEvents() {
     Path peer = ROOT.resolve("tests/src/test/peers/callbacks");
     Solution solution = SolutionFinder.find(peer.toString(), ROOT);
     try (CarrierPool pool = new CarrierPool()) {

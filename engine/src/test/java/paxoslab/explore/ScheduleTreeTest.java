@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import paxoslab.explore.ScheduleTree.Reduction;
 
 /** All schedules of a small system, counted twice: with reduction, and one by one. */
 class ScheduleTreeTest {
@@ -63,11 +64,11 @@ class ScheduleTreeTest {
     }
   }
 
-  private static ScheduleTree all(int candidates, int voters, boolean reduces) {
-    return new ScheduleTree(new Election(candidates, voters)::processOf, reduces);
+  private static ScheduleTree all(int candidates, int voters, Reduction reduction) {
+    return new ScheduleTree(new Election(candidates, voters)::processOf, reduction);
   }
 
-  /** Plays one schedule, to its end or to the first vote; returns what each process sees. */
+  /** Runs one schedule, to its end or to the first vote; returns what each process sees. */
   private static Map<Integer, List<Integer>> play(
       ScheduleTree schedules, Election election, boolean toFirstVote) {
     Map<Integer, List<Integer>> seen = new TreeMap<>();
@@ -100,18 +101,18 @@ class ScheduleTreeTest {
 
   @ParameterizedTest
   @CsvSource({"1, 1", "1, 2", "1, 3", "2, 1", "2, 2", "3, 1"})
-  void eachTraceThatEnumerationFindsIsPlayedOnce(int candidates, int voters) {
-    ScheduleTree reduced = all(candidates, voters, true);
+  void reductionRunsEachDistinctScheduleExactlyOnce(int candidates, int voters) {
+    ScheduleTree reduced = all(candidates, voters, Reduction.PARTIAL_ORDER);
     Set<Map<Integer, List<Integer>>> found = traces(reduced, candidates, voters, false);
     assertThat(found)
-        .isEqualTo(traces(all(candidates, voters, false), candidates, voters, false))
+        .isEqualTo(traces(all(candidates, voters, Reduction.NONE), candidates, voters, false))
         .hasSize((int) reduced.traces());
   }
 
   @Test
-  void aRunThatStopsEarlyMakesTheCountsDiffer() {
+  void reductionMissesSchedulesIfRunsStopEarly() {
     // A run that ends with the first vote leaves out arrivals that others commute with.
-    assertThat(traces(all(2, 2, true), 2, 2, true).size())
-        .isLessThan(traces(all(2, 2, false), 2, 2, true).size());
+    assertThat(traces(all(2, 2, Reduction.PARTIAL_ORDER), 2, 2, true).size())
+        .isLessThan(traces(all(2, 2, Reduction.NONE), 2, 2, true).size());
   }
 }

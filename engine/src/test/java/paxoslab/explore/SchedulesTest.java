@@ -53,18 +53,18 @@ class SchedulesTest {
     for (long seed = 1; seed <= 20; seed++) {
       coverage.add(schedules.play(seed));
     }
-    assertThat(coverage.strategies()).containsEntry(Strategy.PCTCP.words, 0);
+    assertThat(coverage.strategies()).containsEntry(Strategy.PCTCP.description, 0);
   }
 
   @Test
-  void newsOfADecisionComesSoLateThatNearlyEveryRunAdoptsAValue() {
+  void decisionsAreAnnouncedSoLateThatNearlyEveryRunAdoptsAValue() {
     Search search = new Search(new Schedules(good, pool, DUEL));
     search.run(1, () -> search.coverage().runs() < 200, c -> {});
     assertThat(search.coverage().sometimes().get(RequiredCoverage.ADOPTED)).isGreaterThan(180);
   }
 
   @Test
-  void eachStrategysRunIsPlayedAgainFromItsChoicesAlone() {
+  void runOfEachStrategyReplaysFromItsChoicesAlone() {
     Schedules schedules = new Schedules(good, pool, DUEL);
     for (long seed = 1; seed <= 60; seed++) {
       RunResult first = schedules.play(seed);
@@ -108,7 +108,7 @@ class SchedulesTest {
   }
 
   @Test
-  void aFaultOfTheCodeIsAFindingToo() {
+  void exceptionInAPeerIsReportedAsAViolation() {
     Solution flawed =
         GoodPeer.but("slot.np = args.n();", "slot.np = args.n() / (args.n() > 3 ? 0 : 1);");
     Search search = new Search(new Schedules(flawed, pool, DUEL));
@@ -117,21 +117,21 @@ class SchedulesTest {
   }
 
   @Test
-  void onlyTheBallotsOfTheScopeTravel() {
+  void ballotsBeyondTheScopeAreNotDelivered() {
     Schedules schedules = new Schedules(good, pool, new Scope(3, 2, 1));
     RunResult attempt = schedules.play(3);
     assertThat(attempt.failure()).as("later ballots travel once the network heals").isEmpty();
   }
 
   @Test
-  void theParametersStandInTheTraceInAnOrderThatNoJvmChanges() {
+  void traceListsTheParametersInAFixedOrder() {
     assertThat(new Scope(5, 2, 1).params().keySet())
         .containsExactly("peers", "proposers", "ballots");
     assertThat(Scope.of(new Scope(5, 2, 1).params())).isEqualTo(new Scope(5, 2, 1));
   }
 
   @Test
-  void scopesThatCantBePlayedAreRefused() {
+  void invalidScopesAreRejected() {
     assertThatThrownBy(() -> new Scope(3, 4, 0)).hasMessageContaining("proposers must be 1 to 3");
     assertThatThrownBy(() -> new Scope(10, 1, 0)).hasMessageContaining("not 10");
     assertThatThrownBy(() -> Scope.of(Map.of("peers", "x"))).hasMessageContaining("\"x\"");

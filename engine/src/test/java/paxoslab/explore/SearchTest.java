@@ -13,7 +13,7 @@ import paxoslab.host.GoodPeer;
 import paxoslab.solution.Solution;
 import paxoslab.trace.TraceHash;
 
-/** A search finds and counts the same, however many schedules it plays at a time. */
+/** A search's result and coverage don't depend on the number of threads. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class SearchTest {
@@ -31,7 +31,7 @@ class SearchTest {
   }
 
   @Test
-  void coverageIsThatOfAsManyRunsOneAfterTheOther() {
+  void parallelSearchHasTheSameCoverageAsASequentialOne() {
     Search one = search(GoodPeer.solution(), 1);
     Search three = search(GoodPeer.solution(), 3);
     for (Search search : List.of(one, three)) {
@@ -41,7 +41,7 @@ class SearchTest {
   }
 
   @Test
-  void theFirstSeedThatFailsIsFoundThoughLaterOnesWerePlayed() {
+  void parallelSearchReturnsTheFirstFailingSeed() {
     Solution rare = GoodPeer.but("slot.np = slot.na = args.n();", "slot.na = args.n();");
     List<String> found = new ArrayList<>();
     for (int atATime : List.of(1, 3)) {
@@ -53,7 +53,7 @@ class SearchTest {
   }
 
   @Test
-  void playersEndWithTheirCarriersThoughRunsWereAhead() {
+  void closingTheRunnerEndsItsCarriersDespitePendingRuns() {
     ParallelRunner players =
         new ParallelRunner(3, new Schedules(GoodPeer.solution(), pool, DUEL), 1, 1);
     players.next();

@@ -20,7 +20,9 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
-/** On scenarios of notes alone, each of which a choice calls forth or leaves out. */
+/**
+ * Tests the shrinker on fake scenarios, in which each choice or step just adds a note to the trace.
+ */
 class ShrinkerTest {
   private static final Header HEADER =
       new Header("T", "t", 1, Map.of(), List.of(new Header.Node("p0", "peer")), null, null, 1);
@@ -119,7 +121,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void wholeCyclesGoBeforeSingleChoicesUseUpTheBudget() {
+  void wholeCyclesAreRemovedBeforeSingleChoicesUseUpTheBudget() {
     for (String rule : List.of("promise-kept", "rpc-budget")) {
       Experiment cycles = new Cycles(rule);
       Trace shrunk = Shrinker.shrink(cycles, cycles.redraw(Map.of(), 0), new Budget(3_000)).trace();
@@ -130,7 +132,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void onlyWhatTheRuleNeedsIsLeft() {
+  void onlyTheChoicesAndStepsThatTheViolationNeedsRemain() {
     List<String> needed = List.of("a3", "s4", "a17", "s29");
     Experiment experiment = scenario(happens -> happens.containsAll(needed) ? "promise-kept" : "");
     ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
@@ -195,7 +197,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void aBoundMustKeepItsCauseButAnInvariantNeedNot() {
+  void missedLimitMustKeepItsCauseButAViolatedInvariantNeedNot() {
     assertThat(causeAfterShrinking("rpc-budget")).isEqualTo("original");
     assertThat(causeAfterShrinking("promise-kept")).isEqualTo("other");
   }
@@ -212,7 +214,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void longValuesAddToThePriceOfARun() {
+  void longValuesAddToTheCostOfAReplay() {
     assertThat(priceOfProposing("v")).isEqualTo(1);
     assertThat(priceOfProposing("v".repeat(12_800))).isEqualTo(101);
   }
@@ -224,7 +226,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void aRunThatBreaksAnotherRuleIsNoShorterRun() {
+  void shorterRunThatViolatesAnotherRuleIsDiscarded() {
     Experiment experiment =
         scenario(happens -> happens.contains("s7") ? "promise-kept" : "promise-rises");
     ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
@@ -247,14 +249,14 @@ class ShrinkerTest {
   }
 
   @Test
-  void aBoundIsNotMadeToBreakByLeavingOutSteps() {
+  void noStepIsOmittedFromARunThatMissedALimit() {
     Experiment experiment = scenario(happens -> "rpc-budget");
     ShrinkResult shrunk = Shrinker.shrink(experiment, everything(experiment));
     assertThat(told(shrunk)).as("no fault is left, every step is").hasSize(30).contains("s0");
   }
 
   @Test
-  void aBoundKeepsItsStepsInARunThatHasPartsToo() {
+  void noStepIsOmittedFromARandomizedRunThatMissedALimit() {
     Experiment plain = scenario(happens -> "rpc-budget");
     Experiment withParts =
         (choices, most) -> {
@@ -266,7 +268,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void theBudgetEndsItAndIsSaid() {
+  void resultIsIncompleteIfTheBudgetRunsOut() {
     List<TraceEvent> many = new ArrayList<>();
     for (int i = 0; i < 400_000; i++) {
       many.add(new TraceEvent.Note(i, i, "x"));
@@ -285,7 +287,7 @@ class ShrinkerTest {
   }
 
   @Test
-  void aRunThatPassedIsRefused() {
+  void passingRunIsRejected() {
     Experiment experiment = scenario(happens -> "");
     RunResult passed = everything(experiment);
     assertThatThrownBy(() -> Shrinker.shrink(experiment, passed))
