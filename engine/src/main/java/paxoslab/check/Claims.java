@@ -15,14 +15,15 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /**
- * Checks that all calls of {@code env.claim} for one subject give the same value. Only the first
- * conflict is reported.
+ * Checks that nodes agree. A student's code calls {@code env.claim} to state the value of a
+ * subject, such as the command in a log slot, and all claims about one subject must give the same
+ * value. Only the first conflict is reported.
  */
 final class Claims {
-  private static final int LONGEST_TEXT = 120;
+  private static final int MAX_TEXT_LENGTH = 120;
 
   /** The characters to show before the first difference of two long values. */
-  private static final int CONTEXT = 30;
+  private static final int CONTEXT_LENGTH = 30;
 
   private final Header header;
   private final Consumer<Finding> sink;
@@ -40,67 +41,69 @@ final class Claims {
     }
     Value value = claim.value();
     if (value == null) {
-      report(claim, node(claim) + " " + claim.text() + ".", List.of(claim));
+      report(claim, nodeName(claim) + " " + claim.text() + ".", List.of(claim));
       return;
     }
     Log first = firstBySubject.putIfAbsent(claim.name(), claim);
-    Value old = first == null ? null : first.value();
-    if (first != null && old != null && !old.equals(value)) {
+    Value firstValue = first == null ? null : first.value();
+    if (first != null && firstValue != null && !firstValue.equals(value)) {
       report(
           claim,
-          conflict(claim, Brief.plain(value), first, Brief.plain(old)),
+          describeConflict(claim, Brief.plain(value), first, Brief.plain(firstValue)),
           List.of(first, claim));
     }
   }
 
-  private String conflict(Log claim, String value, Log first, String old) {
+  private String describeConflict(Log claim, String value, Log first, String firstValue) {
     // Long values are shown from just before their first difference.
-    int same = Arrays.mismatch(value.toCharArray(), old.toCharArray());
-    int from = same < LONGEST_TEXT - CONTEXT ? 0 : same - CONTEXT;
+    int firstDifference = Arrays.mismatch(value.toCharArray(), firstValue.toCharArray());
+    int from =
+        firstDifference < MAX_TEXT_LENGTH - CONTEXT_LENGTH ? 0 : firstDifference - CONTEXT_LENGTH;
     return "%s claims that %s is %s, but %s claimed that it is %s.%s"
         .formatted(
-            node(claim),
+            nodeName(claim),
             subject(claim),
-            shown(value, from),
-            node(first),
-            shown(old, from),
-            same < 0 ? " The two values differ in type." : "");
+            excerpt(value, from),
+            nodeName(first),
+            excerpt(firstValue, from),
+            firstDifference < 0 ? " The two values differ in type." : "");
   }
 
-  private static String shown(String value, int from) {
-    return Brief.fit(from == 0 ? value : "…" + Brief.whole(value.substring(from)), LONGEST_TEXT);
+  private static String excerpt(String value, int from) {
+    return Brief.fit(from == 0 ? value : "…" + Brief.whole(value.substring(from)), MAX_TEXT_LENGTH);
   }
 
   private static String subject(Log claim) {
-    return Brief.fit(Brief.escaped(String.valueOf(claim.name())), LONGEST_TEXT);
+    return Brief.fit(Brief.escaped(String.valueOf(claim.name())), MAX_TEXT_LENGTH);
   }
 
   /** The evidence has each claim and the event that led to it, usually a message's arrival. */
-  private void report(Log claim, String text, List<Log> proof) {
+  private void report(Log claim, String text, List<Log> claims) {
     reported = true;
     List<Integer> evidence =
-        proof.stream()
-            .flatMap(one -> Stream.of(one.cause(), one.id()))
+        claims.stream()
+            .flatMap(logged -> Stream.of(logged.cause(), logged.id()))
             .filter(id -> id != TraceEvent.NONE)
             .distinct()
             .sorted()
             .toList();
     List<Finding.Step> steps =
-        proof.stream()
+        claims.stream()
             .map(
-                one ->
+                logged ->
                     new Finding.Step(
-                        one.id(), Brief.fit(node(one) + " " + one.text(), LONGEST_TEXT)))
+                        logged.id(),
+                        Brief.fit(nodeName(logged) + " " + logged.text(), MAX_TEXT_LENGTH)))
             .toList();
     sink.accept(
         Finding.of(LabRules.CLAIMS_AGREE, text)
             .at(claim.id(), claim.peer())
             .saying(text, steps)
             .shownBy(evidence, claim.at())
-            .marking(proof.stream().map(Log::id).toList()));
+            .marking(claims.stream().map(Log::id).toList()));
   }
 
-  private String node(Log claim) {
+  private String nodeName(Log claim) {
     return header.nodes().get(claim.peer()).name();
   }
 }

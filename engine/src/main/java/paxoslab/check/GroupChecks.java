@@ -27,8 +27,10 @@ import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.TraceEvent.Timer;
 
 /**
- * Checks the invariants of Paxos for one of a run's groups. The checks see the group's peers as the
- * only peers, and all other nodes as non-voters.
+ * Checks the invariants of Paxos for one replica group, in a run that has other nodes too. {@link
+ * PaxosChecks} expects the peers to be nodes 0 to n - 1. So this class renumbers the nodes of each
+ * event with <em>local</em> indices, in which the group's members come first, and translates
+ * violations back.
  */
 final class GroupChecks {
   /**
@@ -40,44 +42,43 @@ final class GroupChecks {
   private final BallotBook book;
   private final PaxosChecks checks;
 
-  /** All nodes in the order in which these checks count them: first those of the group. */
-  private final List<Integer> order;
+  private final List<Integer> runIndexByLocal;
+  private final int[] localIndexByRun;
 
-  /** By node: its index in that order. */
-  private final int[] places;
-
-  GroupChecks(Header run, Header.Group group, Consumer<Finding> findings) {
+  GroupChecks(Header runHeader, Header.Group group, Consumer<Finding> findings) {
     this.size = group.nodes().size();
-    this.places = new int[run.nodes().size()];
-    Set<Integer> all = new LinkedHashSet<>(group.nodes());
-    IntStream.range(0, places.length).forEach(all::add);
-    this.order = List.copyOf(all);
+    this.localIndexByRun = new int[runHeader.nodes().size()];
+    Set<Integer> membersFirst = new LinkedHashSet<>(group.nodes());
+    IntStream.range(0, localIndexByRun.length).forEach(membersFirst::add);
+    this.runIndexByLocal = List.copyOf(membersFirst);
     List<Header.Node> nodes = new ArrayList<>();
-    for (int node : order) {
-      Header.Node here = run.nodes().get(node);
-      places[node] = nodes.size();
-      nodes.add(nodes.size() < size ? here : new Header.Node(here.name(), OUTSIDER));
+    for (int node : runIndexByLocal) {
+      Header.Node runNode = runHeader.nodes().get(node);
+      localIndexByRun[node] = nodes.size();
+      nodes.add(nodes.size() < size ? runNode : new Header.Node(runNode.name(), OUTSIDER));
     }
     Header header =
         new Header(
-            run.scenario(),
-            run.title(),
-            run.seed(),
+            runHeader.scenario(),
+            runHeader.title(),
+            runHeader.seed(),
             Map.of(),
             nodes,
-            run.solution(),
-            run.solutionSha256(),
-            run.rpcTimeoutMicros());
+            runHeader.solution(),
+            runHeader.solutionSha256(),
+            runHeader.rpcTimeoutMicros());
     this.book = new BallotBook(header);
-    CrashExplainer lives = new CrashExplainer(header, book.events, book.run);
-    this.checks = new PaxosChecks(book, found -> findings.accept(inRun(lives.explained(found))));
+    CrashExplainer crashExplainer = new CrashExplainer(header, book.events, book.run);
+    this.checks =
+        new PaxosChecks(
+            book, finding -> findings.accept(toRunNumbering(crashExplainer.explained(finding))));
   }
 
   void on(TraceEvent event) {
-    TraceEvent seen = inGroup(event);
-    if (seen != null) {
-      book.see(seen);
-      checks.on(seen);
+    TraceEvent localEvent = toLocalNumbering(event);
+    if (localEvent != null) {
+      book.see(localEvent);
+      checks.on(localEvent);
     }
   }
 
@@ -89,41 +90,59 @@ final class GroupChecks {
     checks.end();
   }
 
-  private Finding inRun(Finding finding) {
-    return finding.peer() < 0 ? finding : finding.at(finding.at(), order.get(finding.peer()));
+  private Finding toRunNumbering(Finding finding) {
+    return finding.peer() < 0
+        ? finding
+        : finding.at(finding.at(), runIndexByLocal.get(finding.peer()));
   }
 
-  private int place(int node) {
-    return places[node];
+  private int localIndex(int node) {
+    return localIndexByRun[node];
   }
 
-  private boolean isInside(int node) {
-    return places[node] < size;
+  private boolean isMember(int node) {
+    return localIndexByRun[node] < size;
   }
 
-  private boolean concerns(int from, int to) {
-    return isInside(from) || isInside(to);
+  private boolean involvesMember(int from, int to) {
+    return isMember(from) || isMember(to);
   }
 
-  /** The event with the group's own numbers; null if it happens elsewhere. */
-  private @Nullable TraceEvent inGroup(TraceEvent event) {
-    if (event instanceof Send e && concerns(e.from(), e.to())) {
+  /** Returns the event with local indices, or null if the group's checks don't need it. */
+  private @Nullable TraceEvent toLocalNumbering(TraceEvent event) {
+    if (event instanceof Send e && involvesMember(e.from(), e.to())) {
       return new Send(
-          e.id(), e.t(), e.rpc(), place(e.from()), place(e.to()), e.msg(), e.cause(), e.at());
-    } else if (event instanceof Reply e && concerns(e.from(), e.to())) {
+          e.id(),
+          e.t(),
+          e.rpc(),
+          localIndex(e.from()),
+          localIndex(e.to()),
+          e.msg(),
+          e.cause(),
+          e.at());
+    } else if (event instanceof Reply e && involvesMember(e.from(), e.to())) {
       return new Reply(
-          e.id(), e.t(), e.rpc(), place(e.from()), place(e.to()), e.msg(), e.cause(), e.at());
-    } else if (event instanceof Deliver e && concerns(e.from(), e.to())) {
-      return new Deliver(e.id(), e.t(), e.rpc(), place(e.from()), place(e.to()), e.send());
-    } else if (event instanceof DeliverReply e && concerns(e.from(), e.to())) {
-      return new DeliverReply(e.id(), e.t(), e.rpc(), place(e.from()), place(e.to()), e.send());
+          e.id(),
+          e.t(),
+          e.rpc(),
+          localIndex(e.from()),
+          localIndex(e.to()),
+          e.msg(),
+          e.cause(),
+          e.at());
+    } else if (event instanceof Deliver e && involvesMember(e.from(), e.to())) {
+      return new Deliver(
+          e.id(), e.t(), e.rpc(), localIndex(e.from()), localIndex(e.to()), e.send());
+    } else if (event instanceof DeliverReply e && involvesMember(e.from(), e.to())) {
+      return new DeliverReply(
+          e.id(), e.t(), e.rpc(), localIndex(e.from()), localIndex(e.to()), e.send());
     } else if (event.peer() == TraceEvent.NONE) {
       return event;
     }
-    return isInside(event.peer()) ? ofPeer(event, place(event.peer())) : null;
+    return isMember(event.peer()) ? withPeer(event, localIndex(event.peer())) : null;
   }
 
-  private static @Nullable TraceEvent ofPeer(TraceEvent event, int peer) {
+  private static @Nullable TraceEvent withPeer(TraceEvent event, int peer) {
     if (event instanceof Call e) {
       return new Call(e.id(), e.t(), peer, e.op(), e.seq(), e.value(), e.key(), e.cause(), e.at());
     } else if (event instanceof Result e) {

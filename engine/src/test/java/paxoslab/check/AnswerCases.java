@@ -9,7 +9,10 @@ import java.util.stream.Stream;
 import paxoslab.api.SeqArgs;
 import paxoslab.rules.Rules;
 
-/** Runs about what peers answer to their applications, and what they say too often. */
+/**
+ * Example runs for the rules about a peer's results to its application, and about needless
+ * messages.
+ */
 final class AnswerCases {
   private AnswerCases() {}
 

@@ -12,7 +12,9 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
-/** Each rule over a trace: a run that breaks it, one that nearly does, one that looks strange. */
+/**
+ * Checks each rule with a run that violates it, one that nearly does, and an unusual but legal one.
+ */
 class EveryRuleTest {
   static Stream<RuleCase> cases() {
     return Stream.concat(VoteCases.all(), AnswerCases.all());
@@ -28,13 +30,13 @@ class EveryRuleTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("broken")
-  void runThatBreaksTheRuleGivesOneFinding(RuleCase c) {
+  void runThatViolatesTheRuleIsReportedOnce(RuleCase c) {
     assertThat(c.run().broken()).containsOnlyOnce(c.rule().id());
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("legal")
-  void runThatKeepsTheRuleGivesNoneAndNothingGrave(RuleCase c) {
+  void legalRunGivesAtMostWarningsOfOtherRules(RuleCase c) {
     List<Finding> findings = c.run().findings();
     assertThat(findings)
         .noneMatch(f -> f.rule().equals(c.rule().id()))

@@ -78,7 +78,7 @@ class RecordedOrderTest {
   }
 
   @Test
-  void answersOfAnotherLabAreJudgedByTheSameOrder() {
+  void resultsInOtherLabsAreAlsoCheckedInEventOrder() {
     call(C0, "write", "hello");
     done(C0, "write", null);
     call(C1, "read", null);
@@ -94,7 +94,7 @@ class RecordedOrderTest {
   }
 
   @Test
-  void aWrongResultIsToldAsLaterOnlyIfItIsThatOfAnotherOperation() {
+  void wrongResultIsDescribedAsLaterOnlyIfItBelongsToAnotherOperation() {
     call(C0, "write", "hello");
     done(C0, "write", null);
     call(C1, "read", null);
@@ -110,7 +110,7 @@ class RecordedOrderTest {
   }
 
   @Test
-  void operationThatWasNeverSentComesBeforeAPossibleRepeat() {
+  void unsentOperationIsReportedInsteadOfAPossibleRepeat() {
     call(C0, "write", "old");
     int sent = events.size();
     LabRequest write = new LabRequest(new Value.Struct("Write", List.of()));
@@ -127,7 +127,7 @@ class RecordedOrderTest {
   }
 
   @Test
-  void resultThatNobodyWroteIsShownWithTheWriteThatGivesTheRightOne() {
+  void unwrittenResultIsShownWithTheWriteOfTheCorrectValue() {
     served(C0, "write", "old", null);
     int write = events.size();
     served(C0, "write", "new", null);
@@ -186,7 +186,7 @@ class RecordedOrderTest {
   }
 
   @Test
-  void lateCopyThatTheServerTurnedAwayIsNoDuplicate() {
+  void rejectedLateDuplicateIsNotReportedAsExecutedTwice() {
     served(C0, "write", "old", null);
     served(C1, "write", "new", null);
     int copy = events.size();
@@ -200,7 +200,7 @@ class RecordedOrderTest {
   }
 
   @Test
-  void valueThatNobodyWroteIsNoNamedAnomaly() {
+  void readOfAnUnwrittenValueIsNotClassifiedAsAnAnomaly() {
     served(C0, "write", "old", null);
     served(C1, "read", null, "other");
 

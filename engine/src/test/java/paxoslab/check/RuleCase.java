@@ -4,15 +4,15 @@ import java.util.function.Consumer;
 import paxoslab.rules.RuleEntry;
 
 /**
- * A run that belongs to a rule. It is played with three peers, of which p0 started instance 0 with
- * "a" and p2 with "b".
+ * An example run for a rule. It has three peers, of which p0 started instance 0 with "a" and p2
+ * with "b".
  *
  * @param fact what is special in it
  * @param steps what happens
  */
 record RuleCase(RuleEntry rule, Kind kind, String fact, Consumer<TraceBuilder> steps) {
 
-  /** How a run stands to its rule. */
+  /** Whether the run violates its rule. */
   enum Kind {
     /** Breaks it. */
     BROKEN,

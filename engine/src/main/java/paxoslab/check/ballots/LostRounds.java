@@ -7,56 +7,61 @@ import java.util.function.IntPredicate;
 import paxoslab.trace.TraceEvent;
 
 /**
- * Detects a livelocked proposer: acceptors that know the instance have rejected too many of its
- * rounds.
+ * Detects a livelock, in which acceptors have rejected too many rounds of one proposer in one
+ * instance. Rejections in a forgotten instance don't count.
  *
  * <p>Proposers with randomized, growing backoff soon leave one of them time for a whole round.
  * Without backoff they keep competing, and fill a run with messages.
  */
 public final class LostRounds {
   /**
-   * Rejected rounds of one proposer, in an unchanged network, that count as a livelock. Correct
-   * peers of fifteen styles reach at most 22, and 36 with pauses of only 5 ms.
+   * The number of one proposer's rejected rounds, since the last partition or heal, that counts as
+   * a livelock. Fifteen different correct solutions reached at most 22, or 36 with a backoff of
+   * only 5 ms.
    */
   public static final int ENDLESS = 100;
 
   /** The weight of a rejection without a visible reason, which no correct acceptor sends. */
-  private static final int GROUNDLESS = 10;
+  private static final int GROUNDLESS_WEIGHT = 10;
 
-  private static final class Loser {
-    private int ballot = -1;
-    private int weight;
-    private int rounds;
+  private static final class Tally {
+    private int lastBallot = -1;
+    private int lastWeight;
+    private int weightedRounds;
   }
 
   /** The rejected rounds, by instance and proposer. */
-  private final Map<List<Integer>, Loser> losers = new HashMap<>();
+  private final Map<List<Integer>, Tally> tallies = new HashMap<>();
 
   /**
    * Whether this event brings a proposer's rejected rounds to the limit.
    *
-   * @param book has seen the event, and the rules have checked it
-   * @param able the peers that reach a majority now; others can't win
+   * @param book must have seen the event, and the invariants must have checked it
+   * @param reachesMajority selects the peers that can reach a majority now; others can't win a
+   *     round
    */
-  public boolean areEndless(TraceEvent event, BallotBook book, IntPredicate able) {
+  public boolean areEndless(TraceEvent event, BallotBook book, IntPredicate reachesMajority) {
     if (event instanceof TraceEvent.Partition || event instanceof TraceEvent.Heal) {
-      losers.clear();
+      tallies.clear();
     }
-    Handling answer = event instanceof TraceEvent.DeliverReply ? book.handling() : null;
-    if (answer == null || !answer.isRefusal() || answer.forgotten() || isDuplicate(answer)) {
+    Handling handling = event instanceof TraceEvent.DeliverReply ? book.handling() : null;
+    if (handling == null
+        || !handling.isRefusal()
+        || handling.forgotten()
+        || isDuplicate(handling)) {
       return false;
     }
-    int proposer = answer.send.from();
-    Loser loser = losers.computeIfAbsent(List.of(answer.seq(), proposer), key -> new Loser());
-    if (!able.test(proposer)) {
+    int proposer = handling.send.from();
+    Tally tally = tallies.computeIfAbsent(List.of(handling.seq(), proposer), key -> new Tally());
+    if (!reachesMajority.test(proposer)) {
       return false;
     }
     // Several acceptors may reject a round. It counts once, with the highest weight.
-    int known = answer.ballot() == loser.ballot ? loser.weight : 0;
-    loser.ballot = answer.ballot();
-    loser.weight = Math.max(known, answer.groundless ? GROUNDLESS : 1);
-    loser.rounds += loser.weight - known;
-    return loser.rounds >= ENDLESS;
+    int alreadyCounted = handling.ballot() == tally.lastBallot ? tally.lastWeight : 0;
+    tally.lastBallot = handling.ballot();
+    tally.lastWeight = Math.max(alreadyCounted, handling.groundless ? GROUNDLESS_WEIGHT : 1);
+    tally.weightedRounds += tally.lastWeight - alreadyCounted;
+    return tally.weightedRounds >= ENDLESS;
   }
 
   /**

@@ -24,14 +24,16 @@ public final class Majorities {
   private final BallotBook book;
   private final List<Integer> group;
   private final List<Reached> reached = new ArrayList<>();
-  private final Set<Round> promised = new HashSet<>();
-  private final Set<List<Object>> chosen = new HashSet<>();
+  private final Set<Round> roundsWithPromiseMajority = new HashSet<>();
+
+  /** The pairs of an instance and a value that have reached a majority. */
+  private final Set<List<Object>> chosenValues = new HashSet<>();
 
   /**
-   * A majority.
+   * A majority of promises or acceptances.
    *
    * @param event the id of the event that completes it
-   * @param members ascending
+   * @param members the acceptors, in ascending order
    * @param value the value that it chooses; null for a majority of promises
    */
   public record Reached(
@@ -57,40 +59,40 @@ public final class Majorities {
     Handling handling = book.handling();
     Round round = book.round();
     if (round != null && round.firstAccept == event.id()) {
-      beganPhase2(event, round);
+      onFirstAccept(event, round);
     } else if (event instanceof TraceEvent.Send send && send.msg() instanceof ChooseArgs choose) {
-      decided(event, choose.seq(), choose.v());
+      onDecision(event, choose.seq(), choose.v());
     } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
-      decided(event, result.seq(), result.value());
+      onDecision(event, result.seq(), result.value());
     } else if (handling != null && handling.instance != null) {
-      handled(event, handling);
+      onHandling(event, handling);
     }
   }
 
-  private void handled(TraceEvent event, Handling handling) {
+  private void onHandling(TraceEvent event, Handling handling) {
     if (event instanceof TraceEvent.DeliverReply) {
       Round round = handling.known().round(handling.send.from(), handling.ballot());
       if (round != null) {
-        promised(event, round, round.promisers());
+        checkPromiseMajority(event, round, round.promisers());
       }
     } else if (event instanceof TraceEvent.Reply reply && handling.isYes()) {
       if (handling.send.msg() instanceof AcceptArgs args && args.v() instanceof Value value) {
         accepted(event.id(), reply.from(), args.seq(), args.n(), value);
       } else if (reply.msg() instanceof PrepareReply promise) {
-        ownVote(event, handling.known().round(reply.from(), promise.na()), promise.va());
+        countOwnVote(event, handling.known().round(reply.from(), promise.na()), promise.va());
       }
     }
   }
 
-  private void beganPhase2(TraceEvent event, Round round) {
+  private void onFirstAccept(TraceEvent event, Round round) {
     if (round.ownPromise.isUnknown() && !round.prepares.isEmpty()) {
       Set<Integer> promisers = new HashSet<>(round.promisers());
       promisers.add(round.proposer);
-      promised(event, round, promisers);
+      checkPromiseMajority(event, round, promisers);
     }
   }
 
-  private void decided(TraceEvent event, int seq, @Nullable Object value) {
+  private void onDecision(TraceEvent event, int seq, @Nullable Object value) {
     InstanceRecord instance = book.instance(seq);
     List<Round> rounds = instance == null ? List.of() : instance.rounds(event.peer());
     // The latest round first, because the proposer's own acceptor may have rejected an earlier one.
@@ -98,14 +100,18 @@ public final class Majorities {
       Round round = rounds.get(i);
       if (isMajority(round.accepted.acceptors().size() + 1)
           && !round.instance.acceptor(round.proposer).passedOver(round.ballot)) {
-        ownVote(event, round, value);
+        countOwnVote(event, round, value);
       }
     }
   }
 
-  private void ownVote(TraceEvent event, @Nullable Round round, @Nullable Object claimed) {
+  /**
+   * Counts a proposer's unseen vote in its own round, if the event shows it with that round's
+   * value.
+   */
+  private void countOwnVote(TraceEvent event, @Nullable Round round, @Nullable Object claimed) {
     if (round != null
-        && promised.contains(round)
+        && roundsWithPromiseMajority.contains(round)
         && round.ownAccept.isUnknown()
         && claimed instanceof Value value
         && value.equals(round.value())) {
@@ -113,8 +119,8 @@ public final class Majorities {
     }
   }
 
-  private void promised(TraceEvent event, Round round, Set<Integer> promisers) {
-    if (isMajority(promisers.size()) && promised.add(round)) {
+  private void checkPromiseMajority(TraceEvent event, Round round, Set<Integer> promisers) {
+    if (isMajority(promisers.size()) && roundsWithPromiseMajority.add(round)) {
       reached.add(
           new Reached(event.id(), sorted(promisers), round.instance.seq, round.ballot, null));
     }
@@ -128,7 +134,7 @@ public final class Majorities {
     }
     instance.ballot(ballot).accepted(acceptor, value, event);
     Set<Integer> voters = instance.ballot(ballot).votes(value).keySet();
-    if (isMajority(voters.size()) && chosen.add(List.of(seq, value))) {
+    if (isMajority(voters.size()) && chosenValues.add(List.of(seq, value))) {
       reached.add(new Reached(event, sorted(voters), seq, ballot, value));
     }
   }

@@ -16,45 +16,60 @@ import org.jspecify.annotations.Nullable;
  */
 public record MiscountedVote(Round round, boolean toAccept, int acceptor, int got) {
   /**
-   * The latest stray vote, if enough acceptors have sent one to complete the proposer's majority.
+   * Looks for stray votes, which answer another request of the same proposer. Returns the latest
+   * one if they would complete the proposer's majority, and otherwise null.
    *
-   * @param counting the round whose votes count, for its accept or for its prepare
-   * @param rightful the acceptors whose votes do count
-   * @param since the event after which a stray vote may have been counted
-   * @param shows the event by which the proposer shows that it has counted a majority
+   * @param countedRound the round in which the proposer acted without a majority
+   * @param countsAccepts true if it was counting acceptances, false for promises
+   * @param validVoters the acceptors whose votes do count
+   * @param afterEvent the event after which a stray vote may have been counted
+   * @param beforeEvent the event at which the proposer acted as if it had a majority
    */
   public static @Nullable MiscountedVote explains(
-      Round counting, boolean accepts, Set<Integer> rightful, int since, int shows, int majority) {
-    Map<Integer, MiscountedVote> strays = new HashMap<>();
-    for (Round round : counting.instance.rounds(counting.proposer)) {
+      Round countedRound,
+      boolean countsAccepts,
+      Set<Integer> validVoters,
+      int afterEvent,
+      int beforeEvent,
+      int majority) {
+    Map<Integer, MiscountedVote> strayVotes = new HashMap<>();
+    for (Round round : countedRound.instance.rounds(countedRound.proposer)) {
       for (boolean toAccept : new boolean[] {false, true}) {
-        if (round == counting && toAccept == accepts) {
+        if (round == countedRound && toAccept == countsAccepts) {
           continue;
         }
-        ReceivedVotes heard = toAccept ? round.accepted : round.promised;
-        heard.forEach(
-            (acceptor, got) -> {
-              if (since < got && got < shows && !rightful.contains(acceptor)) {
-                strays.merge(
+        ReceivedVotes received = toAccept ? round.accepted : round.promised;
+        received.forEach(
+            (acceptor, arrivalId) -> {
+              if (afterEvent < arrivalId
+                  && arrivalId < beforeEvent
+                  && !validVoters.contains(acceptor)) {
+                strayVotes.merge(
                     acceptor,
-                    new MiscountedVote(round, toAccept, acceptor, got),
-                    (one, other) -> one.got > other.got ? one : other);
+                    new MiscountedVote(round, toAccept, acceptor, arrivalId),
+                    (first, second) -> first.got > second.got ? first : second);
               }
             });
       }
     }
-    return rightful.size() + strays.size() < majority
+    return validVoters.size() + strayVotes.size() < majority
         ? null
-        : strays.values().stream().max(Comparator.comparingInt(MiscountedVote::got)).orElse(null);
+        : strayVotes.values().stream()
+            .max(Comparator.comparingInt(MiscountedVote::got))
+            .orElse(null);
   }
 
   /** A sentence to append to the violation's text. */
-  public String text(BallotBook book, Round counting, boolean accepts) {
+  public String text(BallotBook book, Round countedRound, boolean countsAccepts) {
     return "%s's ok at event %d was the reply to %s, not to %s"
-        .formatted(book.name(acceptor), got, request(round, toAccept), request(counting, accepts));
+        .formatted(
+            book.name(acceptor),
+            got,
+            describeRequest(round, toAccept),
+            describeRequest(countedRound, countsAccepts));
   }
 
-  private static String request(Round round, boolean accept) {
+  private static String describeRequest(Round round, boolean accept) {
     return (accept ? "accept " : "prepare ") + round.ballot;
   }
 }

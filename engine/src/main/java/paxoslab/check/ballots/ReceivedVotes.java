@@ -13,32 +13,32 @@ import org.jspecify.annotations.Nullable;
  * replies to each retry, but has only one vote.
  */
 public final class ReceivedVotes {
-  private record Yes(int reply, int got) {}
+  private record Vote(int replyId, int deliveryId) {}
 
   /** Two ok replies from the same acceptor. */
-  public record Twice(int acceptor, Yes first, Yes second) {
+  public record Twice(int acceptor, Vote first, Vote second) {
     /** A sentence to append to the violation's text. */
     public String text(IntFunction<String> name) {
       return "%s had replied ok more than once (events %d and %d)"
-          .formatted(name.apply(acceptor), first.reply, second.reply);
+          .formatted(name.apply(acceptor), first.replyId, second.replyId);
     }
 
     /** The events that delivered the two replies. */
     public List<Integer> evidence() {
-      return List.of(first.got, second.got);
+      return List.of(first.deliveryId, second.deliveryId);
     }
   }
 
-  private final Map<Integer, Yes> votes = new LinkedHashMap<>(4);
-  private @Nullable Twice twice;
-  private int heard;
+  private final Map<Integer, Vote> votes = new LinkedHashMap<>(4);
+  private @Nullable Twice firstRepeat;
+  private int replyCount;
 
-  void add(Handling answer, int got) {
-    heard++;
-    Yes yes = new Yes(answer.reply().id(), got);
-    Yes before = votes.putIfAbsent(answer.peer(), yes);
-    if (before != null && twice == null) {
-      twice = new Twice(answer.peer(), before, yes);
+  void add(Handling handling, int deliveryId) {
+    replyCount++;
+    Vote vote = new Vote(handling.reply().id(), deliveryId);
+    Vote earlier = votes.putIfAbsent(handling.peer(), vote);
+    if (earlier != null && firstRepeat == null) {
+      firstRepeat = new Twice(handling.peer(), earlier, vote);
     }
   }
 
@@ -48,16 +48,16 @@ public final class ReceivedVotes {
 
   /** The ids of the DeliverReplies that brought each acceptor's first reply. */
   public List<Integer> events() {
-    return votes.values().stream().map(Yes::got).toList();
+    return votes.values().stream().map(Vote::deliveryId).toList();
   }
 
   /** Passes each acceptor, with the id of the DeliverReply that brought its first reply. */
   void forEach(BiConsumer<Integer, Integer> action) {
-    votes.forEach((acceptor, yes) -> action.accept(acceptor, yes.got));
+    votes.forEach((acceptor, vote) -> action.accept(acceptor, vote.deliveryId));
   }
 
   /** A repeated vote, if the replies make a majority but the acceptors don't; otherwise null. */
   public @Nullable Twice countedTwice(int majority) {
-    return votes.size() < majority && heard >= majority ? twice : null;
+    return votes.size() < majority && replyCount >= majority ? firstRepeat : null;
   }
 }

@@ -20,28 +20,29 @@ public final class RoundFloodDetector {
 
   private static final long SECOND_MICROS = 1_000_000;
 
-  private static final class Pace {
+  private static final class RoundCount {
     private int ballot = -1;
     private long second = -1;
     private int rounds;
   }
 
   /** The rounds in the current second, by instance and proposer. */
-  private final Map<List<Integer>, Pace> paces = new HashMap<>();
+  private final Map<List<Integer>, RoundCount> counts = new HashMap<>();
 
   /** True if this event begins one round too many. */
   public boolean multiplyAt(TraceEvent event) {
     if (!(event instanceof Send send) || !(send.msg() instanceof PrepareArgs prepare)) {
       return false;
     }
-    Pace pace = paces.computeIfAbsent(List.of(prepare.seq(), send.from()), key -> new Pace());
-    if (prepare.n() <= pace.ballot) {
+    RoundCount count =
+        counts.computeIfAbsent(List.of(prepare.seq(), send.from()), key -> new RoundCount());
+    if (prepare.n() <= count.ballot) {
       return false;
     }
-    pace.ballot = prepare.n();
+    count.ballot = prepare.n();
     long second = send.t() / SECOND_MICROS;
-    pace.rounds = second == pace.second ? pace.rounds + 1 : 1;
-    pace.second = second;
-    return pace.rounds > MOST_IN_A_SECOND;
+    count.rounds = second == count.second ? count.rounds + 1 : 1;
+    count.second = second;
+    return count.rounds > MOST_IN_A_SECOND;
   }
 }

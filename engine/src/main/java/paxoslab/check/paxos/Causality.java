@@ -37,8 +37,8 @@ import paxoslab.wire.Value;
  *   <li><b>Taint.</b> A peer outputs (in an accept, a choose, a promise, or as chosen) only values
  *       that have reached it: by its own start, a request or a reply.
  *   <li><b>Quorum causality.</b> When a peer announces or reports a decision, a majority has taken
- *       part in the instance in its causal past: whoever started it, sent or got one of its
- *       requests, and whose messages led to this peer.
+ *       part in the instance in its causal past. A peer takes part by starting the instance, or by
+ *       sending or receiving one of its requests.
  * </ul>
  *
  * <p>Both hold for every correct peer however it is written, because it can't learn of a vote in
@@ -51,19 +51,21 @@ public final class Causality extends Monitor {
   /**
    * The shortest string that counts as a secret. Shorter ones, such as "none", may mean no value.
    */
-  private static final int LEAST_SECRET = 5;
+  private static final int MIN_SECRET_LENGTH = 5;
 
-  private final Map<Integer, Past> instances = new HashMap<>();
+  private final Map<Integer, CausalPast> instances = new HashMap<>();
 
   /** By the event that sent a message: the mask of peers in its sender's causal past. */
-  private final Map<Integer, Long> sent = new HashMap<>();
+  private final Map<Integer, Long> pastByMessage = new HashMap<>();
 
   /** For one instance and each peer: its causal past, and the values that have reached it. */
-  private static final class Past {
+  private static final class CausalPast {
+    /** For each peer, a bit mask of the participants in its causal past. */
     final long[] tookPart;
+
     final List<Set<Value>> values;
 
-    Past(int nodes) {
+    CausalPast(int nodes) {
       tookPart = new long[nodes];
       values = Stream.<Set<Value>>generate(HashSet::new).limit(nodes).toList();
     }
@@ -71,11 +73,11 @@ public final class Causality extends Monitor {
     /** Whether some peer has this value, and another would not produce it by chance. */
     boolean isSecret(@Nullable Value value) {
       return value instanceof Value.Text text
-          && text.text().length() >= LEAST_SECRET
+          && text.text().length() >= MIN_SECRET_LENGTH
           && values.stream().anyMatch(known -> known.contains(value));
     }
 
-    void reaches(int peer, long past, @Nullable Value value) {
+    void learn(int peer, long past, @Nullable Value value) {
       tookPart[peer] |= past | 1L << peer;
       if (value != null) {
         values.get(peer).add(value);
@@ -99,14 +101,14 @@ public final class Causality extends Monitor {
   public void on(TraceEvent event) {
     Handling handling = book.handling();
     if (event instanceof Call call && call.op().equals("start")) {
-      past(call.seq()).reaches(call.peer(), 0, call.value());
+      pastOf(call.seq()).learn(call.peer(), 0, call.value());
     } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
       checkOutput(result.seq(), result, "reports CHOSEN", result.value());
-      decides(result.seq(), result);
+      checkQuorum(result.seq(), result);
     } else if (event instanceof Send send && isOfAnInstance(send.msg())) {
-      sent(send);
+      onSend(send);
     } else if (handling != null && isOfAnInstance(handling.send.msg())) {
-      handled(event, handling, past(handling.seq()));
+      onHandling(event, handling, pastOf(handling.seq()));
     }
   }
 
@@ -114,54 +116,55 @@ public final class Causality extends Monitor {
     return !(msg instanceof SeqArgs) && !Messages.isOfStore(msg);
   }
 
-  private Past past(int seq) {
-    return instances.computeIfAbsent(seq, s -> new Past(book.nodes()));
+  private CausalPast pastOf(int seq) {
+    return instances.computeIfAbsent(seq, s -> new CausalPast(book.nodes()));
   }
 
-  private void sent(Send send) {
+  private void onSend(Send send) {
     int seq = Messages.seq(send.msg());
-    Past past = past(seq);
-    past.reaches(send.from(), 0, null);
-    sent.put(send.id(), past.tookPart[send.from()]);
+    CausalPast past = pastOf(seq);
+    past.learn(send.from(), 0, null);
+    pastByMessage.put(send.id(), past.tookPart[send.from()]);
     boolean choose = send.msg() instanceof ChooseArgs;
-    checkOutput(seq, send, choose ? "sends choose" : "sends accept", value(send.msg()));
+    checkOutput(seq, send, choose ? "sends choose" : "sends accept", valueIn(send.msg()));
     if (choose) {
-      decides(seq, send);
+      checkQuorum(seq, send);
     }
   }
 
   /** The value that a request brings, or null. */
-  private static @Nullable Value value(Request<?> msg) {
+  private static @Nullable Value valueIn(Request<?> msg) {
     if (msg instanceof AcceptArgs accept) {
       return (Value) accept.v();
     }
     return msg instanceof ChooseArgs choose ? (Value) choose.v() : null;
   }
 
-  private void handled(TraceEvent event, Handling handling, Past past) {
+  private void onHandling(TraceEvent event, Handling handling, CausalPast past) {
     if (event instanceof Deliver deliver) {
-      long known = sent.getOrDefault(deliver.send(), 0L);
-      past.reaches(deliver.to(), known, value(handling.send.msg()));
+      long senderPast = pastByMessage.getOrDefault(deliver.send(), 0L);
+      past.learn(deliver.to(), senderPast, valueIn(handling.send.msg()));
       return;
     }
     Value value = handling.reply().msg() instanceof PrepareReply p ? (Value) p.va() : null;
     if (event instanceof Reply reply) {
-      sent.put(reply.id(), past.tookPart[reply.from()]);
+      pastByMessage.put(reply.id(), past.tookPart[reply.from()]);
       if (handling.isYes() || past.isSecret(value)) {
         checkOutput(handling.seq(), reply, "replies to prepare with", value);
       }
     } else {
-      // A rejection may carry any placeholder there, which doesn't count as a value.
-      boolean news = value != null && past.values.get(handling.peer()).contains(value);
-      long known = sent.getOrDefault(event.send(), 0L);
-      past.reaches(event.peer(), known, news ? value : null);
+      // A rejection may carry a placeholder as its value, so count only values that its sender
+      // knew.
+      boolean isRealValue = value != null && past.values.get(handling.peer()).contains(value);
+      long senderPast = pastByMessage.getOrDefault(event.send(), 0L);
+      past.learn(event.peer(), senderPast, isRealValue ? value : null);
     }
   }
 
-  private void checkOutput(int seq, TraceEvent event, String how, @Nullable Value value) {
+  private void checkOutput(int seq, TraceEvent event, String action, @Nullable Value value) {
     if (value != null && !hasReached(event.peer(), seq, value)) {
       String text = "%s %s %s for instance %d, but it never received that value";
-      report(seq, event, text.formatted(name(event.peer()), how, Brief.of(value), seq));
+      report(seq, event, text.formatted(name(event.peer()), action, Brief.of(value), seq));
     }
   }
 
@@ -169,16 +172,16 @@ public final class Causality extends Monitor {
    * A value from another instance counts too: that bug mixes up instances, but shares no memory.
    */
   private boolean hasReached(int peer, int seq, Value value) {
-    return past(seq).values.get(peer).contains(value)
+    return pastOf(seq).values.get(peer).contains(value)
         || instances.values().stream().anyMatch(past -> past.values.get(peer).contains(value));
   }
 
-  private void decides(int seq, TraceEvent event) {
-    int known = Long.bitCount(past(seq).tookPart[event.peer()]);
-    if (known < book.majority()) {
+  private void checkQuorum(int seq, TraceEvent event) {
+    int participants = Long.bitCount(pastOf(seq).tookPart[event.peer()]);
+    if (participants < book.majority()) {
       String text =
           "%s treats instance %d as decided, but has information about it from only %d of %d peers; a majority is %d"
-              .formatted(name(event.peer()), seq, known, book.peers(), book.majority());
+              .formatted(name(event.peer()), seq, participants, book.peers(), book.majority());
       report(seq, event, text);
     }
   }

@@ -30,72 +30,80 @@ import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.wire.Value;
 
 /**
- * Checks the invariants of Paxos for one group of peers.
+ * Checks the invariants of Paxos for one group of peers, by passing each event of a run to the
+ * {@link Monitor}s that need it. Each monitor checks one rule. They share a {@link BallotBook},
+ * which reconstructs the promises, votes and rounds of each instance from the events.
  *
- * <p>Each check is called by name for the events that it needs, in the order of {@link Rules#ALL},
- * because a run has many events and most checks care about few.
+ * <p>The monitors are called individually, in the order of {@link Rules#ALL}, because a run has
+ * many events and most monitors need few of them. A monitor's methods are named for what the peer
+ * did, such as {@code promised}.
+ *
+ * <p>Besides prepares and accepts, peers send a {@link ChooseArgs} to announce a decision, and a
+ * {@link SeqArgs} to announce which instances their application is done with. An instance that all
+ * peers have forgotten has no record in the book, so most checks skip it.
  */
 public final class PaxosChecks {
   private final List<RuleEntry> rules = new ArrayList<>();
   private final BallotBook book;
 
-  private final BallotFresh fresh;
-  private final BallotUnique unique;
-  private final OneValuePerBallot oneValue;
-  private final PromiseRises rises;
-  private final PromiseHonest honest;
-  private final PromiseKept kept;
-  private final RefusesFreshBallot refuses;
-  private final QuorumBeforeAccept quorum;
-  private final ValueAdopted adopted;
-  private final ValueProposed proposed;
+  private final BallotFresh ballotFresh;
+  private final BallotUnique ballotUnique;
+  private final OneValuePerBallot oneValuePerBallot;
+  private final PromiseRises promiseRises;
+  private final PromiseHonest promiseHonest;
+  private final PromiseKept promiseKept;
+  private final RefusesFreshBallot refusesFreshBallot;
+  private final QuorumBeforeAccept quorumBeforeAccept;
+  private final ValueAdopted valueAdopted;
+  private final ValueProposed valueProposed;
   private final OneChoice oneChoice;
-  private final ChooseEarned earned;
-  private final ChooseBelieved believed;
+  private final ChooseEarned chooseEarned;
+  private final ChooseBelieved chooseBelieved;
   private final Agreement agreement;
   private final Stable stable;
-  private final QuietWhenDone quiet;
-  private final ResendsDecidedForever resends;
-  private final RoundsAfterDecision lateRounds;
+  private final QuietWhenDone quietWhenDone;
+  private final ResendsDecidedForever resendsDecided;
+  private final RoundsAfterDecision roundsAfterDecision;
   private final MinBound minBound;
   private final MinMonotone minMonotone;
   private final DoneHonest doneHonest;
   private final MaxLaw maxLaw;
-  private final ForgottenStays stays;
+  private final ForgottenStays forgottenStays;
   private final SendsForgotten sendsForgotten;
 
   /**
-   * Checks for one run.
+   * Creates the checks for one run.
    *
    * @param book sees each event before these checks do
-   * @param sink gets each violation when it shows, at most one per rule and instance
+   * @param sink receives each violation as soon as it is detected, at most one per rule and
+   *     instance
    */
   public PaxosChecks(BallotBook book, Consumer<Finding> sink) {
     this.book = book;
     Monitor.Run shared = new Monitor.Run(book, sink, rules);
-    fresh = new BallotFresh(shared);
-    unique = new BallotUnique(shared);
-    oneValue = new OneValuePerBallot(shared);
-    rises = new PromiseRises(shared);
-    honest = new PromiseHonest(shared);
-    kept = new PromiseKept(shared);
-    refuses = new RefusesFreshBallot(shared);
-    quorum = new QuorumBeforeAccept(shared);
-    adopted = new ValueAdopted(shared);
-    proposed = new ValueProposed(shared);
+    ballotFresh = new BallotFresh(shared);
+    ballotUnique = new BallotUnique(shared);
+    oneValuePerBallot = new OneValuePerBallot(shared);
+    promiseRises = new PromiseRises(shared);
+    promiseHonest = new PromiseHonest(shared);
+    promiseKept = new PromiseKept(shared);
+    refusesFreshBallot = new RefusesFreshBallot(shared);
+    quorumBeforeAccept = new QuorumBeforeAccept(shared);
+    valueAdopted = new ValueAdopted(shared);
+    valueProposed = new ValueProposed(shared);
     oneChoice = new OneChoice(shared);
-    earned = new ChooseEarned(shared);
-    believed = new ChooseBelieved(shared);
+    chooseEarned = new ChooseEarned(shared);
+    chooseBelieved = new ChooseBelieved(shared);
     agreement = new Agreement(shared);
     stable = new Stable(shared);
-    quiet = new QuietWhenDone(shared);
-    resends = new ResendsDecidedForever(shared);
-    lateRounds = new RoundsAfterDecision(shared);
+    quietWhenDone = new QuietWhenDone(shared);
+    resendsDecided = new ResendsDecidedForever(shared);
+    roundsAfterDecision = new RoundsAfterDecision(shared);
     minBound = new MinBound(shared);
     minMonotone = new MinMonotone(shared);
     doneHonest = new DoneHonest(shared);
     maxLaw = new MaxLaw(shared);
-    stays = new ForgottenStays(shared);
+    forgottenStays = new ForgottenStays(shared);
     sendsForgotten = new SendsForgotten(shared);
   }
 
@@ -103,159 +111,165 @@ public final class PaxosChecks {
     return List.copyOf(rules);
   }
 
+  /** Checks the run's next event. */
   public void on(TraceEvent event) {
+    // For a delivery or reply, the handling holds the request and the acceptor's prior state.
     Handling handling = book.handling();
     if (event instanceof Send send) {
-      sent(send, book.round());
+      onSend(send, book.round());
     } else if (event instanceof Deliver deliver) {
-      before(deliver.to());
+      checkPreviousTurn(deliver.to());
       if (handling != null) {
-        delivered(deliver, handling);
+        onDeliver(deliver, handling);
       }
     } else if (event instanceof Reply && handling != null) {
-      replied(handling);
-    } else if (event instanceof DeliverReply got && handling != null) {
-      received(got, handling);
+      onReply(handling);
+    } else if (event instanceof DeliverReply delivery && handling != null) {
+      onDeliverReply(delivery, handling);
     } else if (event instanceof Call call) {
-      called(call);
+      onCall(call);
     } else if (event instanceof Result result) {
-      answered(result);
+      onResult(result);
     } else if (event instanceof Timer timer) {
-      before(timer.peer());
+      checkPreviousTurn(timer.peer());
     } else if (event instanceof Timeout timeout) {
-      before(timeout.peer());
-      quiet.disturb(timeout);
+      checkPreviousTurn(timeout.peer());
+      quietWhenDone.disturb(timeout);
     } else {
       if (event instanceof Restart restart && !restart.memory()) {
+        // The peer has lost its memory.
         minMonotone.restarted(restart.peer());
         maxLaw.restarted(restart.peer());
-        stays.restarted(restart.peer());
+        forgottenStays.restarted(restart.peer());
       }
-      quiet.happened(event);
+      quietWhenDone.happened(event);
     }
   }
 
   /**
-   * Called before a peer's next stimulus, when the results of its previous {@linkplain
-   * paxoslab.host.Host turn} are complete.
+   * Runs the checks that need all results of a peer's previous <em>turn</em>, which is its reaction
+   * to one message, timer or call. A turn is known to be complete when the next one begins.
    */
-  private void before(int peer) {
-    believed.before(peer);
+  private void checkPreviousTurn(int peer) {
+    chooseBelieved.before(peer);
     maxLaw.before(peer);
-    stays.before(peer);
+    forgottenStays.before(peer);
   }
 
-  private void sent(Send send, @Nullable Round round) {
+  private void onSend(Send send, @Nullable Round round) {
     if (send.msg() instanceof PrepareArgs) {
       if (round != null) {
-        fresh.prepares(send, round);
-        unique.sent(send, round);
+        ballotFresh.prepares(send, round);
+        ballotUnique.sent(send, round);
       }
-      quiet.sent(send);
+      quietWhenDone.sent(send);
       if (round != null) {
-        lateRounds.prepares(send, round);
+        roundsAfterDecision.prepares(send, round);
       }
-      stays.sent(send, "prepare");
+      forgottenStays.sent(send, "prepare");
     } else if (send.msg() instanceof AcceptArgs accept) {
       if (round != null) {
-        accepts(send, accept, round);
+        onAcceptSent(send, accept, round);
       }
-      quiet.sent(send);
-      stays.sent(send, "accept");
+      quietWhenDone.sent(send);
+      forgottenStays.sent(send, "accept");
       sendsForgotten.sent(send, "accept");
     } else if (send.msg() instanceof ChooseArgs choose) {
       InstanceRecord instance = book.instance(choose.seq());
       if (instance != null && choose.v() instanceof Value value) {
-        earned.decided(send, "sends choose", value, instance);
+        chooseEarned.decided(send, "sends choose", value, instance);
       }
-      quiet.sent(send);
+      quietWhenDone.sent(send);
       if (instance != null) {
-        resends.chooses(send, choose);
+        resendsDecided.chooses(send, choose);
       }
-      stays.sent(send, "choose");
+      forgottenStays.sent(send, "choose");
       sendsForgotten.sent(send, "choose");
-    } else if (send.msg() instanceof SeqArgs news) {
-      quiet.sent(send);
-      doneHonest.sent(send, news);
+    } else if (send.msg() instanceof SeqArgs doneMessage) {
+      quietWhenDone.sent(send);
+      doneHonest.sent(send, doneMessage);
     }
   }
 
-  private void accepts(Send send, AcceptArgs accept, Round round) {
-    unique.sent(send, round);
-    oneValue.accepts(send, accept, round.instance);
+  private void onAcceptSent(Send send, AcceptArgs accept, Round round) {
+    ballotUnique.sent(send, round);
+    oneValuePerBallot.accepts(send, accept, round.instance);
     if (round.firstAccept == send.id()) {
-      quorum.firstAccept(send, round);
-      adopted.firstAccept(send, accept, round);
+      quorumBeforeAccept.firstAccept(send, round);
+      valueAdopted.firstAccept(send, accept, round);
     }
-    proposed.accepts(send, accept, round.instance);
+    valueProposed.accepts(send, accept, round.instance);
   }
 
-  private void delivered(Deliver deliver, Handling handling) {
+  private void onDeliver(Deliver deliver, Handling handling) {
     stable.told(deliver);
-    quiet.delivered(handling.send, deliver);
+    quietWhenDone.delivered(handling.send, deliver);
     if (!(handling.send.msg() instanceof SeqArgs)) {
       maxLaw.knows(deliver.to(), handling.seq(), deliver.id());
     }
   }
 
-  private void replied(Handling handling) {
+  private void onReply(Handling handling) {
     if (handling.send.msg() instanceof SeqArgs) {
       return;
     }
     if (handling.forgotten()) {
       // Checked first, because a vote in a forgotten instance causes the other violations.
-      stays.replied(handling);
+      forgottenStays.replied(handling);
     }
+    // A peer may repeat its earlier reply to a duplicate request, whatever it has promised since.
     if (handling.instance != null && !handling.repeatsAnswer) {
       if (handling.isRefusal()) {
-        refuses.refused(handling);
+        refusesFreshBallot.refused(handling);
       } else if (handling.reply().msg() instanceof PrepareReply promise) {
-        rises.promised(handling);
-        honest.promised(handling, promise);
-        earned.promised(handling);
+        promiseRises.promised(handling);
+        promiseHonest.promised(handling, promise);
+        chooseEarned.promised(handling);
       } else if (handling.send.msg() instanceof AcceptArgs accept) {
-        kept.accepted(handling);
+        promiseKept.accepted(handling);
         oneChoice.accepted(handling, accept);
       }
     }
     if (!handling.forgotten()) {
       if (handling.send.msg() instanceof ChooseArgs) {
-        believed.handled(handling);
+        chooseBelieved.handled(handling);
       }
       maxLaw.owes(handling.peer(), handling.seq(), handling.reply().id());
     }
   }
 
-  private void received(DeliverReply got, Handling answer) {
-    before(got.to());
-    if (answer.isRefusal()) {
-      fresh.refused(answer, got);
+  private void onDeliverReply(DeliverReply delivery, Handling handling) {
+    checkPreviousTurn(delivery.to());
+    if (handling.isRefusal()) {
+      ballotFresh.refused(handling, delivery);
     }
-    stable.told(got);
-    quiet.received(answer, got);
+    stable.told(delivery);
+    quietWhenDone.received(handling, delivery);
   }
 
-  private void called(Call call) {
-    quiet.disturb(call);
+  /** Handles an application's call of {@code start} or {@code done}. */
+  private void onCall(Call call) {
+    quietWhenDone.disturb(call);
     if (call.isStores()) {
-      return;
+      return; // This is a client's call of the key-value store, not a call of Paxos.
     }
+    // A call with a cause happens within a turn, whose results are still to come.
     if (call.cause() == TraceEvent.NONE) {
-      before(call.peer()); // Otherwise the call is part of a turn whose results are still to come.
+      checkPreviousTurn(call.peer());
     }
     stable.told(call);
     if (call.op().equals("done")) {
       doneHonest.called(call);
     } else {
       maxLaw.started(call);
-      stays.started(call);
+      forgottenStays.started(call);
     }
   }
 
-  private void answered(Result result) {
-    quiet.disturb(result);
+  private void onResult(Result result) {
+    quietWhenDone.disturb(result);
     switch (result.op()) {
-      case "status" -> status(result, book.instance(result.seq()));
+      case "status" -> onStatus(result, book.instance(result.seq()));
       case "min" -> {
         minBound.answered(result);
         minMonotone.answered(result);
@@ -265,17 +279,17 @@ public final class PaxosChecks {
     }
   }
 
-  private void status(Result status, @Nullable InstanceRecord instance) {
+  private void onStatus(Result status, @Nullable InstanceRecord instance) {
     boolean chosen = status.fate() == Fate.CHOSEN;
     if (chosen && instance != null) {
-      proposed.chosen(status, instance);
+      valueProposed.chosen(status, instance);
       Value value = status.value();
-      // A peer that reports another decision than it received is left to ChooseBelieved.
+      // If the peer reports a different decision than it received, ChooseBelieved reports that.
       if (value != null && ChooseBelieved.contradicted(book, status) == null) {
-        earned.decided(status, "reports CHOSEN", value, instance);
+        chooseEarned.decided(status, "reports CHOSEN", value, instance);
       }
     }
-    believed.answered(status);
+    chooseBelieved.answered(status);
     if (instance != null) {
       if (chosen) {
         agreement.chosen(status, instance);
@@ -283,20 +297,20 @@ public final class PaxosChecks {
       stable.answered(status, instance);
     }
     maxLaw.asked(status);
-    stays.answered(status);
+    forgottenStays.answered(status);
   }
 
   /** Reports peers that still ignore a decision when all turns are complete. */
   public void settled() {
     for (int peer = 0; peer < book.peers(); peer++) {
-      believed.before(peer);
+      chooseBelieved.before(peer);
     }
   }
 
   /** Reports violations that only a missing event shows. Call it once, after the last event. */
   public void end() {
     for (int peer = 0; peer < book.peers(); peer++) {
-      stays.before(peer);
+      forgottenStays.before(peer);
     }
   }
 }

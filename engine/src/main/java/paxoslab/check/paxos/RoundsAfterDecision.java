@@ -6,7 +6,10 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 
-/** A proposer stops once its peer knows the decision, even if none of its own rounds has won. */
+/**
+ * Checks that a proposer stops once its peer knows the decision, even if none of its own rounds has
+ * won.
+ */
 final class RoundsAfterDecision extends Monitor {
   /** A proposer may have been about to begin a round when the decision arrived. */
   private static final int MAX_ROUNDS = 2;
@@ -22,7 +25,9 @@ final class RoundsAfterDecision extends Monitor {
       return;
     }
     long rounds =
-        instance.rounds(round.proposer).stream().filter(own -> own.began > decision.id()).count();
+        instance.rounds(round.proposer).stream()
+            .filter(other -> other.began > decision.id())
+            .count();
     if (rounds > MAX_ROUNDS) {
       String text =
           "%s has begun %d rounds for instance %d since it reported that instance as CHOSEN."

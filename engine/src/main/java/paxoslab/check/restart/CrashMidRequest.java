@@ -55,16 +55,19 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
     if (restart == null || Messages.isOfStore(request.msg())) {
       return Optional.empty();
     }
-    Set<Integer> over = new HashSet<>();
+    // The cause of a reply is its request's arrival, and the cause of a loss is the lost write.
+    Set<Integer> answeredOrLost = new HashSet<>();
     for (TraceEvent event : events) {
       if (event instanceof Reply || (event instanceof Disk disk && disk.op() == DiskOp.LOST)) {
-        over.add(event.cause());
+        answeredOrLost.add(event.cause());
       }
     }
     return RunIndex.all(events, Disk.class)
         .filter(
             disk -> disk.peer() == peer && disk.id() < restart.id() && disk.op() == DiskOp.WRITE)
-        .filter(write -> !over.contains(write.cause()) && !over.contains(write.id()))
+        .filter(
+            write ->
+                !answeredOrLost.contains(write.cause()) && !answeredOrLost.contains(write.id()))
         .filter(
             write ->
                 requestOf(write)
@@ -90,7 +93,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
                 ballot < 0 ? "" : " " + ballot,
                 write.name(),
                 Brief.parts(write.value()));
-    int crash =
+    int crashId =
         RunIndex.all(events, Kill.class)
             .filter(kill -> kill.peer() == write.peer() && kill.id() > write.id())
             .mapToInt(Kill::id)
@@ -103,8 +106,8 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
             new Step(
                 write.id(),
                 "%s wrote %s = %s".formatted(peerName, write.name(), Brief.parts(write.value()))),
-            new Step(crash, peerName + " crashed before it had replied"));
-    return CrashExplainer.with(
-        halfWritten, text, steps, write.at(), request.id(), write.id(), crash);
+            new Step(crashId, peerName + " crashed before it had replied"));
+    return CrashWording.extend(
+        halfWritten, text, steps, write.at(), request.id(), write.id(), crashId);
   }
 }

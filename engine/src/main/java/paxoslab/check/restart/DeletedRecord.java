@@ -14,8 +14,9 @@ import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.wire.Value;
 
 /**
- * Explains the violation of a lab's invariant by a deletion. Since its last restart, the node has
- * deleted its only record with the value that the violation is about, so no crash took that value.
+ * Explains the violation of a lab's invariant by a deletion. It applies if, since its last restart,
+ * the node has deleted the only disk record that held the value in question. Then the node itself
+ * lost the value, and no crash is to blame.
  */
 record DeletedRecord(Header header, List<TraceEvent> events, DiskHistory disks) {
   /** The violation with that deletion and its line; empty if there was none. */
@@ -25,12 +26,12 @@ record DeletedRecord(Header header, List<TraceEvent> events, DiskHistory disks) 
         || finding.facts().values().isEmpty()) {
       return Optional.empty();
     }
-    return deletion(finding.peer(), finding.facts().values().get(0))
+    return findDeletion(finding.peer(), finding.facts().values().get(0))
         .filter(deletion -> finding.evidence().stream().anyMatch(id -> id < deletion.id()))
-        .map(deletion -> with(finding, deletion));
+        .map(deletion -> withDeletion(finding, deletion));
   }
 
-  private Optional<Disk> deletion(int node, String subject) {
+  private Optional<Disk> findDeletion(int node, String subject) {
     Map<String, Value> records = new HashMap<>();
     Disk deletion = null;
     for (TraceEvent event : events) {
@@ -40,16 +41,17 @@ record DeletedRecord(Header header, List<TraceEvent> events, DiskHistory disks) 
         if (change.op() == DiskOp.WRITE) {
           records.put(change.name(), change.value());
         } else if (change.op() == DiskOp.DELETE) {
-          Value gone = records.remove(change.name());
-          deletion = gone != null && gone.contains(new Value.Text(subject)) ? change : deletion;
+          Value deleted = records.remove(change.name());
+          deletion =
+              deleted != null && deleted.contains(new Value.Text(subject)) ? change : deletion;
         }
       }
     }
-    boolean keptElsewhere = records.values().stream().anyMatch(one -> mentions(one, subject));
+    boolean keptElsewhere = records.values().stream().anyMatch(record -> mentions(record, subject));
     return keptElsewhere ? Optional.empty() : Optional.ofNullable(deletion);
   }
 
-  /** A snapshot that replaces the record has the value only as part of a longer string. */
+  /** Also matches substrings, because a snapshot may hold the value as part of a longer string. */
   private static boolean mentions(@Nullable Value value, String subject) {
     if (value instanceof Value.Struct struct) {
       return struct.fields().stream().anyMatch(field -> mentions(field.value(), subject));
@@ -59,9 +61,9 @@ record DeletedRecord(Header header, List<TraceEvent> events, DiskHistory disks) 
     return value instanceof Value.Text text && text.text().contains(subject);
   }
 
-  private Finding with(Finding finding, Disk deletion) {
+  private Finding withDeletion(Finding finding, Disk deletion) {
     String node = header.nodes().get(deletion.peer()).name();
-    return CrashExplainer.with(
+    return CrashWording.extend(
         finding,
         "%s had deleted the record %s from its disk".formatted(node, deletion.name()),
         List.of(new Finding.Step(deletion.id(), node + " deleted " + deletion.name(), "deletes")),

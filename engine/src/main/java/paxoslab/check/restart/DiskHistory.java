@@ -16,7 +16,10 @@ import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Send;
 
-/** Tracks the disk writes and restarts of a run's nodes, and which writes a crash undid. */
+/**
+ * Tracks the disk writes and restarts of a run's nodes, and which writes a crash undid. A node's
+ * task is identified by the id of the event that began it.
+ */
 final class DiskHistory {
   private final List<TraceEvent> events;
   private final RunIndex index;
@@ -27,18 +30,17 @@ final class DiskHistory {
   private final List<Disk> writes = new ArrayList<>();
   private final List<Restart> restarts = new ArrayList<>();
 
-  /** The number of events that were read. */
-  private int read;
+  private int eventsRead;
 
-  DiskHistory(List<TraceEvent> run, RunIndex index) {
-    this.events = run;
+  DiskHistory(List<TraceEvent> events, RunIndex index) {
+    this.events = events;
     this.index = index;
   }
 
   /** Catches up with the events that were added to the run. */
   void read() {
-    for (; read < events.size(); read++) {
-      TraceEvent event = events.get(read);
+    for (; eventsRead < events.size(); eventsRead++) {
+      TraceEvent event = events.get(eventsRead);
       if (event instanceof Restart restart && !restart.memory()) {
         restarts.add(restart);
       } else if (event instanceof Disk disk && disk.op() == DiskOp.LOST) {
@@ -65,6 +67,7 @@ final class DiskHistory {
         .orElse(first);
   }
 
+  /** Returns the event id of the crash that this restart follows, or {@code NONE}. */
   int crashBefore(Restart restart) {
     return events.stream()
         .filter(event -> event instanceof Kill kill && kill.peer() == restart.peer())
@@ -75,64 +78,73 @@ final class DiskHistory {
   }
 
   /** The writes and deletions of a peer between an event and its restart. */
-  List<Disk> writes(int peer, int after, Restart restart) {
+  List<Disk> writes(int peer, int afterEvent, Restart restart) {
     return writes.stream()
-        .filter(write -> write.peer() == peer && write.id() > after && write.id() < restart.id())
+        .filter(
+            write -> write.peer() == peer && write.id() > afterEvent && write.id() < restart.id())
         .toList();
   }
 
   /**
-   * The writes of the task that sent a message, because those of concurrent tasks explain nothing.
-   * If that task had written nothing by then, all writes since the event that caused the message.
+   * Returns the writes of the task that sent a message, because those of concurrent tasks are
+   * unrelated. If that task wrote nothing before the message, returns {@code writesSinceCause}
+   * instead.
    */
-  List<Disk> byTheTaskOf(TraceEvent message, List<Disk> since, List<Disk> all) {
+  List<Disk> byTheTaskOf(TraceEvent message, List<Disk> writesSinceCause, List<Disk> allWrites) {
     int task = task(message.cause());
-    List<Disk> own = all.stream().filter(write -> task(write.cause()) == task).toList();
-    return own.stream().anyMatch(write -> write.id() < message.id()) ? own : since;
+    List<Disk> taskWrites =
+        allWrites.stream().filter(write -> task(write.cause()) == task).toList();
+    return taskWrites.stream().anyMatch(write -> write.id() < message.id())
+        ? taskWrites
+        : writesSinceCause;
   }
 
   /**
-   * True if replies led to a request from an earlier {@linkplain paxoslab.host.Host turn} whose
-   * writes survived. Such a request needs no separate write, so the lack of one explains nothing.
+   * True if the message follows from the replies to earlier requests, and the tasks that sent those
+   * made writes that all survived. An example is an accept after a prepare whose ballot was saved.
+   * Such a message needs no write of its own.
    */
-  boolean continuesSavedWork(TraceEvent message, List<Disk> all) {
+  boolean continuesSavedWork(TraceEvent message, List<Disk> allWrites) {
     Set<Integer> tasks = new HashSet<>();
-    for (int task = task(message.cause());
-        index.event(task).orElse(null) instanceof DeliverReply got; ) {
-      task = task(index.request(got).map(Send::cause).orElse(TraceEvent.NONE));
+    int task = task(message.cause());
+    while (index.event(task).orElse(null) instanceof DeliverReply delivery) {
+      task = task(index.request(delivery).map(Send::cause).orElse(TraceEvent.NONE));
       tasks.add(task);
     }
-    List<Disk> earlier = all.stream().filter(disk -> tasks.contains(task(disk.cause()))).toList();
+    List<Disk> earlier =
+        allWrites.stream().filter(disk -> tasks.contains(task(disk.cause()))).toList();
     return !earlier.isEmpty() && earlier.stream().noneMatch(disk -> isLost(disk));
   }
 
   /** The event that began a task, traced back through the syncs that the task waited for. */
   int task(int cause) {
-    int begin = cause;
-    while (index.event(begin).orElse(null) instanceof Disk disk && disk.cause() < begin) {
-      begin = disk.cause();
+    int eventId = cause;
+    while (index.event(eventId).orElse(null) instanceof Disk disk && disk.cause() < eventId) {
+      eventId = disk.cause();
     }
-    return begin;
+    return eventId;
   }
 
   /** The permanent deletion of a record that the peer wrote before it sent the message. */
-  Optional<Disk> deletion(TraceEvent message, List<Disk> since) {
-    return since.stream()
+  Optional<Disk> deletion(TraceEvent message, List<Disk> changes) {
+    return changes.stream()
         .filter(disk -> disk.op() == DiskOp.DELETE && !isLost(disk))
         .filter(disk -> disk.id() > message.id())
         .filter(
             disk ->
-                since.stream()
-                    .anyMatch(w -> w.id() < message.id() && Objects.equals(disk.name(), w.name())))
-        .filter(disk -> !isUndone(disk, since))
+                changes.stream()
+                    .anyMatch(
+                        write ->
+                            write.id() < message.id() && Objects.equals(disk.name(), write.name())))
+        .filter(disk -> !isUndone(disk, changes))
         .findFirst();
   }
 
   /** Whether a surviving write recreated the record after this deletion. */
-  private boolean isUndone(Disk deletion, List<Disk> all) {
-    return all.stream()
+  private boolean isUndone(Disk deletion, List<Disk> allWrites) {
+    return allWrites.stream()
         .filter(write -> write.id() > deletion.id() && write.op() == DiskOp.WRITE)
-        .anyMatch(w -> Objects.equals(w.name(), deletion.name()) && !isLost(w));
+        .anyMatch(write -> Objects.equals(write.name(), deletion.name()) && !isLost(write));
   }
 
   boolean hasRestarts() {

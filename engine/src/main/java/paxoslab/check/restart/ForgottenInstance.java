@@ -17,7 +17,8 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
 /**
- * An instance that a peer forgot before a restart.
+ * A Paxos instance that a peer forgot before a restart. A peer has forgotten every instance below
+ * its {@code min()}, so {@code min()} must not fall when it restarts.
  *
  * @param minBefore the first result of min() that exceeds {@code seq}
  * @param restart the next restart
@@ -48,8 +49,8 @@ record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable R
             .filter(min -> min.id() > restart.id())
             .findFirst()
             .filter(min -> min.number() <= seq);
-    // SeqArgs carries a done() value, which should raise min(). So report it only if min() fell
-    // after the restart.
+    // A SeqArgs announces a call of done(), so forgetting its instance is expected. That is worth
+    // reporting only if min() fell after the restart.
     return minAfter.isEmpty() && request.msg() instanceof SeqArgs
         ? Optional.empty()
         : Optional.of(new ForgottenInstance(seq, minBefore, restart, minAfter.orElse(null)));
@@ -61,33 +62,33 @@ record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable R
    */
   Optional<Disk> savedBy(DiskHistory disks) {
     int task = disks.task(minBefore.cause());
-    List<Disk> own =
+    List<Disk> taskWrites =
         disks.writes(minBefore.peer(), task, restart).stream()
             .filter(write -> disks.task(write.cause()) == task)
             .toList();
     if (minAfter == null
-        || own.stream().anyMatch(disks::isLost)
+        || taskWrites.stream().anyMatch(disks::isLost)
         || disks.deletion(minBefore, disks.writes(minBefore.peer(), task, restart)).isPresent()) {
       return Optional.empty();
     }
-    return own.stream()
+    return taskWrites.stream()
         .filter(write -> write.op() == DiskOp.WRITE && write.id() < minBefore.id())
         .reduce((earlier, later) -> later);
   }
 
   /** Adds to a violation the peer's min() before and after the restart, as far as it is known. */
   Finding addTo(Finding finding, String peerName) {
-    String forgot =
+    String forgotText =
         "%s had forgotten instance %d: its min() was %d"
             .formatted(peerName, seq, minBefore.number());
-    String text = forgot + " before a restart";
-    List<Step> steps = new ArrayList<>(List.of(new Step(minBefore.id(), forgot, "forgets")));
+    String text = forgotText + " before a restart";
+    List<Step> steps = new ArrayList<>(List.of(new Step(minBefore.id(), forgotText, "forgets")));
     if (minAfter != null) {
       text += ", and %d after it".formatted(minAfter.number());
       steps.add(
           new Step(minAfter.id(), "%s's min() was %d".formatted(peerName, minAfter.number())));
     }
-    Integer[] proof = steps.stream().map(Step::event).toArray(Integer[]::new);
-    return CrashExplainer.with(finding, text, steps, null, proof);
+    Integer[] evidenceIds = steps.stream().map(Step::event).toArray(Integer[]::new);
+    return CrashWording.extend(finding, text, steps, finding.where(), evidenceIds);
   }
 }

@@ -17,41 +17,42 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.wire.LabReply;
 
 /**
- * Finds the crash to show with a wrong result or a stall that no invariant explains. Most crashes
- * are harmless, so it must have undone a write that the node had acknowledged, or half of an
- * update. That proves no bug, so the violation keeps its line and its cause.
+ * Finds a crash that may explain a wrong result or a stall for which no cause is known. Most
+ * crashes are harmless, so it considers only those that undid a write that the node had
+ * acknowledged, or half of an update. Even such a crash doesn't prove a bug, so the violation gains
+ * a sentence but keeps its source line and cause.
  */
 public final class UndoneWrite {
   private final Header header;
-  private final List<TraceEvent> run;
+  private final List<TraceEvent> events;
   private final RunIndex index;
   private final DiskHistory disks;
 
   private record Clue(String sentence, List<TraceEvent> evidence) {}
 
-  private UndoneWrite(Header header, List<TraceEvent> run) {
+  private UndoneWrite(Header header, List<TraceEvent> events) {
     this.header = header;
-    this.run = run;
-    this.index = new RunIndex(run);
-    this.disks = new DiskHistory(run, index);
+    this.events = events;
+    this.index = new RunIndex(events);
+    this.disks = new DiskHistory(events, index);
     disks.read();
   }
 
   /** Adds the latest such crash of a finished run to its violation, if there is one. */
-  public static Finding addedTo(Finding finding, Header header, List<TraceEvent> run) {
+  public static Finding addedTo(Finding finding, Header header, List<TraceEvent> events) {
+    boolean isUnexplained =
+        finding.kind() == Finding.Kind.PROGRESS
+            ? !CrashExplainer.explain(finding)
+            : isUnexplainedResult(finding);
     boolean isSymptom =
-        finding.law() == null
-            && finding.severity() != Severity.ADVICE
-            && (finding.kind() == Finding.Kind.PROGRESS
-                ? !CrashExplainer.explain(finding)
-                : isUnexplainedResult(finding));
-    // Below a replica group, the disk belongs to another lab's code.
+        finding.law() == null && finding.severity() != Severity.ADVICE && isUnexplained;
+    // In a replica group, the disk is written by the consensus code of another lab.
     if (!isSymptom || !header.groups().isEmpty()) {
       return finding;
     }
-    return new UndoneWrite(header, run)
-        .clue(finding)
-        .map(clue -> with(finding, clue))
+    return new UndoneWrite(header, events)
+        .findClue(finding)
+        .map(clue -> withClue(finding, clue))
         .orElse(finding);
   }
 
@@ -60,28 +61,29 @@ public final class UndoneWrite {
         && (finding.kind() == Finding.Kind.WRONG_ANSWER || finding.kind() == Finding.Kind.REPEATED);
   }
 
-  private Optional<Clue> clue(Finding finding) {
+  private Optional<Clue> findClue(Finding finding) {
     List<Disk> latestFirst = new ArrayList<>();
-    for (TraceEvent event : run) {
+    for (TraceEvent event : events) {
       if (event instanceof Disk write && write.op() == DiskOp.WRITE && disks.isLost(write)) {
         latestFirst.add(0, write);
       }
     }
     Optional<Clue> clue =
-        latestFirst.stream().flatMap(one -> acknowledged(one).stream()).findFirst();
-    // Correct code has torn updates too, and shrinking can't remove their crashes from a stall.
+        latestFirst.stream().flatMap(write -> acknowledgedWriteClue(write).stream()).findFirst();
+    // Don't show a torn update with a stall. Correct code has torn updates too, and shrinking can't
+    // remove irrelevant crashes from a stalled run.
     return clue.isPresent() || finding.kind() == Finding.Kind.PROGRESS
         ? clue
-        : latestFirst.stream().flatMap(one -> torn(one).stream()).findFirst();
+        : latestFirst.stream().flatMap(write -> tornUpdateClue(write).stream()).findFirst();
   }
 
-  /** The handler that made this lost write had replied ok after it, and its caller got that. */
-  private Optional<Clue> acknowledged(Disk lost) {
+  /** Applies if the handler that made this lost write then replied ok, and the reply arrived. */
+  private Optional<Clue> acknowledgedWriteClue(Disk lost) {
     Reply reply = index.answer(disks.task(lost.cause())).orElse(null);
     if (reply == null
         || reply.id() < lost.id()
         || !hasArrived(reply)
-        || !(reply.msg() instanceof LabReply answer && answer.isOk())) {
+        || !(reply.msg() instanceof LabReply labReply && labReply.isOk())) {
       return Optional.empty();
     }
     Kill crash = crashAfter(lost);
@@ -91,8 +93,10 @@ public final class UndoneWrite {
     return Optional.of(new Clue(sentence, List.of(lost, reply, crash)));
   }
 
-  /** The step that made this lost write had just written another record, which survived. */
-  private Optional<Clue> torn(Disk lost) {
+  /**
+   * Applies if the node had just written another record in the same step, and that one survived.
+   */
+  private Optional<Clue> tornUpdateClue(Disk lost) {
     Disk kept =
         index
             .before(lost.id(), Disk.class)
@@ -119,7 +123,7 @@ public final class UndoneWrite {
   }
 
   private Kill crashAfter(Disk lost) {
-    return RunIndex.all(run, Kill.class)
+    return RunIndex.all(events, Kill.class)
         .filter(crash -> crash.peer() == lost.peer() && crash.id() > lost.id())
         .findFirst()
         .orElseThrow();
@@ -129,7 +133,7 @@ public final class UndoneWrite {
     return header.nodes().get(event.peer()).name();
   }
 
-  private static Finding with(Finding finding, Clue clue) {
+  private static Finding withClue(Finding finding, Clue clue) {
     List<Integer> evidence =
         Stream.concat(finding.evidence().stream(), clue.evidence().stream().map(TraceEvent::id))
             .sorted()

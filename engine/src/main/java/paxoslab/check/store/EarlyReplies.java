@@ -26,7 +26,7 @@ import paxoslab.trace.TraceEvent.Send;
  * an earlier instance was undecided. Only a later read exposes this, and that read isn't the bug.
  */
 final class EarlyReplies {
-  private static final int EARLIER_INSTANCES = 100;
+  private static final int MAX_EARLIER_INSTANCES = 100;
 
   private record Vote(int seq, int ballot) {}
 
@@ -37,7 +37,7 @@ final class EarlyReplies {
   private final Map<Vote, Set<Integer>> votes = new HashMap<>();
 
   /** By instance: the virtual time at which a majority had accepted a value. */
-  private final Map<Integer, Long> decided = new HashMap<>();
+  private final Map<Integer, Long> decisionTimes = new HashMap<>();
 
   private final ServerLog log;
 
@@ -51,17 +51,17 @@ final class EarlyReplies {
     if (event instanceof Reply reply && reply.msg() instanceof AcceptReply vote) {
       Send send = run.request(reply).orElse(null);
       if (vote.ok() && send != null && send.msg() instanceof AcceptArgs accept) {
-        Set<Integer> yes =
+        Set<Integer> voters =
             votes.computeIfAbsent(new Vote(accept.seq(), accept.n()), v -> new HashSet<>());
         // A proposer may have asked itself by calling its own handler.
-        yes.addAll(List.of(reply.from(), send.from()));
-        if (yes.size() > header.peers() / 2) {
-          decided.putIfAbsent(accept.seq(), reply.t());
+        voters.addAll(List.of(reply.from(), send.from()));
+        if (voters.size() > header.peers() / 2) {
+          decisionTimes.putIfAbsent(accept.seq(), reply.t());
         }
       }
     } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
       // A server that is alone, or calls its own handlers, needs no message for a majority.
-      decided.putIfAbsent(result.seq(), result.t());
+      decisionTimes.putIfAbsent(result.seq(), result.t());
     }
   }
 
@@ -72,7 +72,7 @@ final class EarlyReplies {
   Optional<Finding> done(Finding finding, Result read) {
     return log.dones().stream()
         .filter(call -> call.seq() >= 0) // There are no instances below 0.
-        .filter(call -> call.id() < read.id() && isOpen(call.seq(), call.t()))
+        .filter(call -> call.id() < read.id() && isUndecided(call.seq(), call.t()))
         .findFirst()
         .map(
             call ->
@@ -96,27 +96,23 @@ final class EarlyReplies {
    * @param chosen the first decision on it, or null if there is none yet
    */
   Optional<Finding> explain(
-      Finding finding,
-      String write,
-      Reply answer,
-      List<Object> operation,
-      @Nullable Result chosen) {
-    String name = name(answer.from());
-    Call start = log.start(answer, operation);
+      Finding finding, String write, Reply reply, List<Object> operation, @Nullable Result chosen) {
+    String name = name(reply.from());
+    Call start = log.start(reply, operation);
     if (chosen == null && start == null) {
       return Optional.empty(); // The server's record of the write can't be recognized.
     }
     int seq = chosen != null ? chosen.seq() : Objects.requireNonNull(start).seq();
-    if (isOpen(seq, answer.t())) {
+    if (isUndecided(seq, reply.t())) {
       String text = "%s replied DONE to %s before instance %d was decided";
       text = text.formatted(name, write, seq);
-      return WrongReadExplainer.withReason(finding, answer, text, Cause.ANSWERED_EARLY);
+      return WrongReadExplainer.withReason(finding, reply, text, Cause.ANSWERED_EARLY);
     }
-    for (int before = Math.max(0, seq - EARLIER_INSTANCES); before < seq; before++) {
-      if (isOpen(before, answer.t())) {
+    for (int before = Math.max(0, seq - MAX_EARLIER_INSTANCES); before < seq; before++) {
+      if (isUndecided(before, reply.t())) {
         String text = "%s replied DONE to %s in instance %d, while instance %d was still undecided";
         text = text.formatted(name, write, seq, before);
-        return WrongReadExplainer.withReason(finding, answer, text, Cause.ANSWERED_EARLY);
+        return WrongReadExplainer.withReason(finding, reply, text, Cause.ANSWERED_EARLY);
       }
     }
     return Optional.empty();
@@ -126,8 +122,8 @@ final class EarlyReplies {
     return header.nodes().get(server).name();
   }
 
-  private boolean isOpen(int seq, long time) {
-    Long since = decided.get(seq);
-    return since == null || since > time;
+  private boolean isUndecided(int seq, long time) {
+    Long decisionTime = decisionTimes.get(seq);
+    return decisionTime == null || decisionTime > time;
   }
 }

@@ -32,20 +32,20 @@ public final class OperationMatcher {
   private final List<Set<Object>> records = new ArrayList<>();
 
   /** The tokens of strings such as {@code append c0 3 k (0.3)}, which servers parse again. */
-  private final List<Set<String>> lines = new ArrayList<>();
+  private final List<Set<String>> tokenizedStrings = new ArrayList<>();
 
   /** Indexes a value once, for many queries. */
   public OperationMatcher(@Nullable Value value) {
     if (value != null) {
-      read(value);
+      index(value);
     }
   }
 
-  private void read(Value value) {
+  private void index(Value value) {
     if (value instanceof Value.Text text) {
-      Set<String> words = new HashSet<>(List.of(SEPARATORS.split(text.text())));
-      if (words.size() > 1) {
-        lines.add(words);
+      Set<String> tokens = new HashSet<>(List.of(SEPARATORS.split(text.text())));
+      if (tokens.size() > 1) {
+        tokenizedStrings.add(tokens);
       }
       return;
     }
@@ -55,11 +55,11 @@ public final class OperationMatcher {
     } else if (value instanceof Value.Struct struct) {
       fields = struct.fields().stream().map(Value.Field::value).toList();
     }
-    records.add(fields.stream().flatMap(OperationMatcher::plain).collect(toSet()));
-    fields.forEach(this::read);
+    records.add(fields.stream().flatMap(OperationMatcher::stringOrNumber).collect(toSet()));
+    fields.forEach(this::index);
   }
 
-  private static Stream<Object> plain(Value value) {
+  private static Stream<Object> stringOrNumber(Value value) {
     if (value instanceof Value.Text text) {
       return Stream.of(text.text());
     }
@@ -70,8 +70,8 @@ public final class OperationMatcher {
 
   /** Whether a value mentions a put, and no append. */
   public static boolean isPut(Value value) {
-    String all = value.toString();
-    return PUT.matcher(all).find() && !APPEND.matcher(all).find();
+    String text = value.toString();
+    return PUT.matcher(text).find() && !APPEND.matcher(text).find();
   }
 
   /** The fields that identify a request: its opId, its client and its key. */
@@ -98,17 +98,17 @@ public final class OperationMatcher {
   /** The position of an operation in a value that holds several; -1 if none has these parts. */
   public int place(Collection<?> parts) {
     int record = firstWith(parts, records);
-    if (record >= 0 || lines.isEmpty()) {
+    if (record >= 0 || tokenizedStrings.isEmpty()) {
       return record;
     }
-    int line = firstWith(parts.stream().map(String::valueOf).toList(), lines);
+    int line = firstWith(parts.stream().map(String::valueOf).toList(), tokenizedStrings);
     return line < 0 ? line : records.size() + line;
   }
 
   private static int firstWith(Collection<?> parts, List<? extends Collection<?>> candidates) {
-    for (int place = 0; place < candidates.size(); place++) {
-      if (candidates.get(place).containsAll(parts)) {
-        return place;
+    for (int position = 0; position < candidates.size(); position++) {
+      if (candidates.get(position).containsAll(parts)) {
+        return position;
       }
     }
     return -1;

@@ -25,7 +25,10 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
-/** Tracks the proposals, decisions and calls of done of a store's servers. */
+/**
+ * Tracks how a store's servers use their Paxos peers: their calls of {@code start} and {@code
+ * done}, and the decisions. A query that takes a reply is about the server that sent it.
+ */
 final class ServerLog {
   private final List<Call> starts = new ArrayList<>();
   private final List<Call> dones = new ArrayList<>();
@@ -36,10 +39,10 @@ final class ServerLog {
   private final List<Result> mins = new ArrayList<>();
 
   /** By server and instance: the first event from which its peer could know the decision. */
-  private final Map<List<Integer>, Integer> heard = new HashMap<>();
+  private final Map<List<Integer>, Integer> firstChanceToLearn = new HashMap<>();
 
   /** The operations in each value that servers proposed or agreed on. */
-  private final Map<Value, OperationMatcher> mentions = new IdentityHashMap<>();
+  private final Map<Value, OperationMatcher> matchers = new IdentityHashMap<>();
 
   private final RunIndex run;
 
@@ -51,15 +54,16 @@ final class ServerLog {
     if (event instanceof Call call && !call.isStores()) {
       (call.op().equals("start") ? starts : dones).add(call);
       if (call.op().equals("start")) {
-        hears(call.peer(), call.seq(), call);
+        recordChanceToLearn(call.peer(), call.seq(), call);
       }
     } else if (event instanceof Send send
         && (send.msg() instanceof PrepareArgs || send.msg() instanceof AcceptArgs)) {
-      hears(send.from(), Messages.seq(send.msg()), send);
+      recordChanceToLearn(send.from(), Messages.seq(send.msg()), send);
     } else if (event instanceof Deliver delivery) {
       run.request(delivery)
           .filter(send -> send.msg() instanceof ChooseArgs)
-          .ifPresent(send -> hears(delivery.to(), Messages.seq(send.msg()), delivery));
+          .ifPresent(
+              send -> recordChanceToLearn(delivery.to(), Messages.seq(send.msg()), delivery));
     } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
       chosen.putIfAbsent(result.seq(), result);
     } else if (event instanceof Result min && min.op().equals("min")) {
@@ -67,23 +71,28 @@ final class ServerLog {
     }
   }
 
-  private void hears(int server, int seq, TraceEvent event) {
-    heard.putIfAbsent(List.of(server, seq), event.id());
+  private void recordChanceToLearn(int server, int seq, TraceEvent event) {
+    firstChanceToLearn.putIfAbsent(List.of(server, seq), event.id());
   }
 
   /**
-   * The call of done for an instance that the server's peer had neither proposed in nor learned,
-   * and had forgotten when the server replied; or null.
+   * Returns the call of {@code done} by which the server gave up an instance before it could have
+   * learned the decision. Returns null if there is none, or if its peer had not yet forgotten the
+   * instance at the time of the reply.
    */
-  @Nullable Call doneUnheard(Reply answer, int seq) {
-    int since = heard.getOrDefault(List.of(answer.from(), seq), Integer.MAX_VALUE);
-    return mins.stream()
-            .filter(min -> min.peer() == answer.from() && min.id() < answer.id())
-            .noneMatch(min -> min.number() > seq)
-        ? null
-        : before(answer, dones, done -> done.seq() >= seq && done.id() < since)
-            .findFirst()
-            .orElse(null);
+  @Nullable Call doneUnheard(Reply reply, int seq) {
+    int learnableFrom =
+        firstChanceToLearn.getOrDefault(List.of(reply.from(), seq), Integer.MAX_VALUE);
+    boolean hadForgotten =
+        mins.stream()
+            .filter(min -> min.peer() == reply.from() && min.id() < reply.id())
+            .anyMatch(min -> min.number() > seq);
+    if (!hadForgotten) {
+      return null;
+    }
+    return callsBefore(reply, dones, done -> done.seq() >= seq && done.id() < learnableFrom)
+        .findFirst()
+        .orElse(null);
   }
 
   /** The first report of each decision, in the order of the instances. */
@@ -93,8 +102,8 @@ final class ServerLog {
 
   /** The decision of an instance, or null if none was known at that time. */
   @Nullable Result decision(int seq, long time) {
-    Result known = chosen.get(seq);
-    return known != null && known.t() <= time ? known : null;
+    Result decision = chosen.get(seq);
+    return decision != null && decision.t() <= time ? decision : null;
   }
 
   /** The servers' calls of done. */
@@ -102,51 +111,51 @@ final class ServerLog {
     return Collections.unmodifiableList(dones);
   }
 
-  /** True if a proposal or a decision is an operation with these parts. */
-  boolean isOf(@Nullable Value value, List<Object> operation) {
-    return value != null && mentions.computeIfAbsent(value, OperationMatcher::new).have(operation);
+  /** True if a proposed or chosen value contains the operation with these identifying fields. */
+  boolean isOf(@Nullable Value value, List<Object> idFields) {
+    return value != null && matchers.computeIfAbsent(value, OperationMatcher::new).have(idFields);
   }
 
   /** The last call of start by which a server proposed an operation before it replied, or null. */
-  @Nullable Call start(Reply answer, List<Object> operation) {
-    return before(answer, starts, start -> isOf(start.value(), operation))
+  @Nullable Call start(Reply reply, List<Object> idFields) {
+    return callsBefore(reply, starts, start -> isOf(start.value(), idFields))
         .reduce((earlier, later) -> later)
         .orElse(null);
   }
 
   /** The first call of start for an instance with an operation, or null. */
-  @Nullable Call start(int seq, List<Object> operation) {
+  @Nullable Call start(int seq, List<Object> idFields) {
     return starts.stream()
-        .filter(start -> start.seq() == seq && isOf(start.value(), operation))
-        .findFirst()
-        .orElse(null);
-  }
-
-  /** The call by which a server was done with an instance before a request came, or null. */
-  @Nullable Call done(Reply answer, int seq) {
-    return before(answer, dones, done -> done.seq() >= seq && done.id() < answer.cause())
+        .filter(start -> start.seq() == seq && isOf(start.value(), idFields))
         .findFirst()
         .orElse(null);
   }
 
   /**
-   * The last call of done in the {@linkplain paxoslab.host.Host turn} in which a server replied, or
+   * The server's first call of done that covers an instance and precedes the request's arrival, or
    * null.
    */
-  @Nullable Call doneWith(Reply answer) {
-    return before(answer, dones, done -> done.t() == answer.t())
+  @Nullable Call done(Reply reply, int seq) {
+    return callsBefore(reply, dones, done -> done.seq() >= seq && done.id() < reply.cause())
+        .findFirst()
+        .orElse(null);
+  }
+
+  /** The server's last call of done before the reply and at the same virtual time, or null. */
+  @Nullable Call doneWith(Reply reply) {
+    return callsBefore(reply, dones, done -> done.t() == reply.t())
         .reduce((earlier, later) -> later)
         .orElse(null);
   }
 
-  private static Stream<Call> before(Reply answer, List<Call> calls, Predicate<Call> which) {
+  private static Stream<Call> callsBefore(Reply reply, List<Call> calls, Predicate<Call> filter) {
     return calls.stream()
-        .filter(call -> call.peer() == answer.from() && call.id() < answer.id())
-        .filter(which);
+        .filter(call -> call.peer() == reply.from() && call.id() < reply.id())
+        .filter(filter);
   }
 
-  /** Whether a server replied in the turn in which the request arrived. */
-  boolean isImmediate(Reply answer) {
-    return run.event(answer.cause()).filter(request -> request.t() == answer.t()).isPresent();
+  /** Whether no virtual time passed between a request's arrival and this reply. */
+  boolean isImmediate(Reply reply) {
+    return run.event(reply.cause()).filter(request -> request.t() == reply.t()).isPresent();
   }
 }

@@ -2,7 +2,6 @@ package paxoslab.check.store;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,30 +33,35 @@ import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
 /**
- * Checks the results that a store's clients received. All checks but one run at the end, because a
- * later operation may justify an earlier read.
+ * Checks the results that clients receive from the key-value store on Paxos (part B), whose
+ * operations are get, put and append.
+ *
+ * <p>During the run, it checks that a client completes an operation only after some server has
+ * replied DONE. Linearizability is checked at the end, because a later event may justify an earlier
+ * read. The superclass searches for a linearization. If a get's result fits none, it calls the
+ * overrides below to find the cause: either a write took effect twice, or a server made one of the
+ * mistakes that {@link WrongReadExplainer} and {@link EarlyReplies} recognize.
  */
 public final class StoreChecks extends AnswerChecks {
   private final int servers;
   private final Consumer<Finding> sink;
-  private final List<ClientOperation> complete = new ArrayList<>();
+  private final List<ClientOperation> completed = new ArrayList<>();
 
-  /** All operations by key; filled at the end of the run. */
-  private final Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
-
-  private final Map<ClientOperation, List<Result>> instances = new HashMap<>();
+  /** Filled at the end of the run. */
+  private final StoreOperationIndex index;
 
   private final ServerLog log;
-  private final EarlyReplies early;
-  private final WrongReadExplainer causes;
+  private final EarlyReplies earlyReplies;
+  private final WrongReadExplainer explainer;
 
+  /** Only the first operation that completes without a DONE is reported. */
   private boolean reportedUnanswered;
 
   /**
-   * Checks for one run.
+   * Creates the checks for one run.
    *
-   * @param run has each event before these checks see it
-   * @param meter gets the number of configurations that each search has examined
+   * @param run must contain each event before it is passed to {@link #on}
+   * @param meter receives the number of states that each linearizability search has examined
    */
   public StoreChecks(Header header, RunIndex run, Consumer<Finding> sink, LongConsumer meter) {
     super(
@@ -69,8 +73,9 @@ public final class StoreChecks extends AnswerChecks {
         SearchLimits.DEFAULT.metered(meter));
     this.servers = header.peers();
     this.log = new ServerLog(run);
-    this.early = new EarlyReplies(header, run, log);
-    this.causes = new WrongReadExplainer(this, log);
+    this.earlyReplies = new EarlyReplies(header, run, log);
+    this.index = new StoreOperationIndex(log);
+    this.explainer = new WrongReadExplainer(this, index, log);
     this.sink = sink;
   }
 
@@ -81,114 +86,116 @@ public final class StoreChecks extends AnswerChecks {
 
   public void on(TraceEvent event) {
     log.on(event);
-    early.on(event);
-    ClientOperation done = add(event);
-    if (done != null) {
-      complete.add(done);
-      if (!reportedUnanswered && done.received().stream().noneMatch(StoreChecks::isDone)) {
+    earlyReplies.on(event);
+    ClientOperation finished = add(event);
+    if (finished != null) {
+      completed.add(finished);
+      if (!reportedUnanswered && finished.received().stream().noneMatch(StoreChecks::isDoneReply)) {
         reportedUnanswered = true;
-        sink.accept(unanswered(done));
+        sink.accept(unansweredViolation(finished));
       }
     }
   }
 
-  /** Prepares the questions about a run's log, without checking its results. */
+  /**
+   * Reads a finished run without reporting violations, so that {@link #entriesOf} can be called.
+   */
   public static StoreChecks after(Header header, List<TraceEvent> run) {
     StoreChecks store = new StoreChecks(header, new RunIndex(run), finding -> {}, work -> {});
     run.forEach(store::on);
-    store.groupByKey();
+    store.indexOperations();
     return store;
   }
 
-  /** An instance that chose an operation; {@code again} if a lower one did too. */
+  /** An instance that chose an operation. The flag is true if a lower instance chose it too. */
   public record LogEntry(int seq, String operation, boolean again, Value value) {}
 
-  /** Where the operations that begin or end at these events were chosen, by instance. */
+  /** Returns the log entries of the operations that begin or end at these events, in log order. */
   public List<LogEntry> entriesOf(List<TraceEvent> events) {
     List<LogEntry> entries = new ArrayList<>();
-    for (ClientOperation one : operations()) {
-      if (events.contains(one.call()) || (one.isComplete() && events.contains(one.result()))) {
-        List<Result> all = instancesOf(one);
-        all.forEach(
-            at ->
-                entries.add(
-                    new LogEntry(
-                        at.seq(),
-                        numbered(one),
-                        at.seq() > all.get(0).seq(),
-                        Objects.requireNonNull(at.value()))));
+    for (ClientOperation operation : operations()) {
+      if (events.contains(operation.call())
+          || (operation.isComplete() && events.contains(operation.result()))) {
+        List<Result> decisions = index.decisionsOf(operation);
+        for (Result decision : decisions) {
+          boolean chosenBefore = decision.seq() > decisions.get(0).seq();
+          Value value = Objects.requireNonNull(decision.value());
+          entries.add(new LogEntry(decision.seq(), numbered(operation), chosenBefore, value));
+        }
       }
     }
     entries.sort(Comparator.comparingInt(LogEntry::seq));
     return entries;
   }
 
-  private void groupByKey() {
-    List<ClientOperation> all = new ArrayList<>(complete);
-    operations().stream().filter(one -> !one.isComplete()).forEach(all::add);
-    all.forEach(one -> byKey.computeIfAbsent(key(one), key -> new ArrayList<>()).add(one));
+  private void indexOperations() {
+    completed.forEach(index::add);
+    operations().stream().filter(operation -> !operation.isComplete()).forEach(index::add);
   }
 
+  /** Checks that the results are linearizable. Call it after the last event. */
   public void end() {
-    groupByKey();
-    // A string may also appear twice in a correct result: "a", "b" and "ab" make "abab".
-    checkResults().map(wrong -> twice().orElse(wrong)).ifPresent(sink);
+    indexOperations();
+    // Look for a repeated append only if a result is wrong, because a string may also appear twice
+    // in a correct one: "a", "b" and "ab" make "abab".
+    checkResults().map(wrong -> findRepeatedAppend().orElse(wrong)).ifPresent(sink);
   }
 
+  /** Converts an operation for the linearizability check, as it stood at the given event. */
   @Override
-  protected Operation operation(ClientOperation one, int event) {
-    boolean open = !one.isCompleteBy(event);
+  protected Operation operation(ClientOperation operation, int event) {
+    boolean isPending = !operation.isCompleteBy(event);
     return KeyValueStore.operation(
-            one.call().peer() - servers,
-            op(one),
-            key(one),
-            isRead(one) && open ? null : text(one),
-            one.call().t(),
-            open ? Operation.PENDING : one.result().t())
-        .between(one.call(), open ? null : one.result());
+            operation.call().peer() - servers,
+            kindOf(operation),
+            key(operation),
+            isRead(operation) && isPending ? null : text(operation),
+            operation.call().t(),
+            isPending ? Operation.PENDING : operation.result().t())
+        .between(operation.call(), isPending ? null : operation.result());
   }
 
-  private static Op op(ClientOperation one) {
-    if (isRead(one)) {
+  private static Op kindOf(ClientOperation operation) {
+    if (isRead(operation)) {
       return Op.GET;
     }
-    return isAppend(one) ? Op.APPEND : Op.PUT;
+    return isAppend(operation) ? Op.APPEND : Op.PUT;
   }
 
-  public static boolean isRead(ClientOperation one) {
-    return one.call().op().equals("get");
+  public static boolean isRead(ClientOperation operation) {
+    return operation.call().op().equals("get");
   }
 
-  public static boolean isAppend(ClientOperation one) {
-    return one.call().op().equals("append");
+  public static boolean isAppend(ClientOperation operation) {
+    return operation.call().op().equals("append");
   }
 
-  public static String key(ClientOperation one) {
-    return String.valueOf(one.call().key());
+  public static String key(ClientOperation operation) {
+    return String.valueOf(operation.call().key());
   }
 
   /** The string that was written or read; "" if there was none. */
-  public static String text(ClientOperation one) {
-    boolean read = isRead(one) && one.isComplete();
-    Value value = read ? one.result().value() : one.call().value();
+  public static String text(ClientOperation operation) {
+    boolean read = isRead(operation) && operation.isComplete();
+    Value value = read ? operation.result().value() : operation.call().value();
     return value instanceof Value.Text text ? text.text() : "";
   }
 
   /** The violation for a client that returned without a DONE from any server. */
-  private Finding unanswered(ClientOperation operation) {
+  private Finding unansweredViolation(ClientOperation operation) {
     List<Send> sends = operation.sends();
     List<Reply> replies = operation.received();
-    String instead;
+    String actual;
     if (sends.isEmpty()) {
-      instead = "it had sent no request";
+      actual = "it had sent no request";
     } else if (replies.isEmpty()) {
-      instead = "no reply had arrived";
+      actual = "no reply had arrived";
     } else {
-      instead = name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
+      actual = name(replies.get(replies.size() - 1).from()) + " had replied RETRY";
     }
     String text =
         "%s completed although its client had received no DONE: %s."
-            .formatted(describe(operation), instead);
+            .formatted(describe(operation), actual);
     List<TraceEvent> evidence = new ArrayList<>(sends);
     evidence.addAll(replies);
     evidence.add(operation.call());
@@ -197,7 +204,7 @@ public final class StoreChecks extends AnswerChecks {
         .because(sends.isEmpty() ? Cause.NOBODY_ASKED.id() : null);
   }
 
-  private static boolean isDone(Reply reply) {
+  private static boolean isDoneReply(Reply reply) {
     return Messages.result(reply.msg()) == KvResult.DONE;
   }
 
@@ -207,13 +214,15 @@ public final class StoreChecks extends AnswerChecks {
   }
 
   /** Finds an append whose string a get shows more than once, and that no other write contains. */
-  private Optional<Finding> twice() {
-    for (ClientOperation read : complete) {
+  private Optional<Finding> findRepeatedAppend() {
+    for (ClientOperation read : completed) {
       if (!isRead(read)) {
         continue;
       }
-      for (ClientOperation write : on(key(read))) {
-        if (isAppend(write) && occursTwice(text(write), text(read)) && isAlone(write)) {
+      for (ClientOperation write : index.onSameKey(read)) {
+        if (isAppend(write)
+            && occursTwice(text(write), text(read))
+            && index.hasUniqueValue(write)) {
           return Optional.of(tookEffectAgain(write, read, "contains that write more than once"));
         }
       }
@@ -221,20 +230,13 @@ public final class StoreChecks extends AnswerChecks {
     return Optional.empty();
   }
 
-  private List<ClientOperation> on(String key) {
-    return byKey.getOrDefault(key, List.of());
-  }
-
-  /** Whether no other write contains its string, so that a get identifies it. */
-  private boolean isAlone(ClientOperation write) {
-    return on(key(write)).stream()
-        .noneMatch(o -> o != write && !isRead(o) && text(o).contains(text(write)));
-  }
-
-  /** Lists the instances that chose an operation, if there are several; one explains nothing. */
+  /**
+   * Returns a clause that lists the instances that chose an operation, if there are several. Adds
+   * their decisions to the evidence.
+   */
   @Override
-  protected String handling(ClientOperation again, List<TraceEvent> evidence) {
-    List<Result> instances = instancesOf(again);
+  protected String handling(ClientOperation repeated, List<TraceEvent> evidence) {
+    List<Result> instances = index.decisionsOf(repeated);
     evidence.addAll(instances);
     List<String> numbers = instances.stream().map(i -> String.valueOf(i.seq())).toList();
     int last = numbers.size() - 1;
@@ -244,159 +246,113 @@ public final class StoreChecks extends AnswerChecks {
             .formatted(String.join(", ", numbers.subList(0, last)), numbers.get(last));
   }
 
-  /** The call by which the server of a get was done with the second instance. */
+  /**
+   * Returns the call of {@code done} which shows that the wrong get's server had applied the second
+   * instance of the repeated operation, or null.
+   */
   @Override
-  protected @Nullable TraceEvent appliedAgain(ClientOperation again, ClientOperation misfit) {
-    Reply answer = answer(misfit);
-    List<Result> twice = instancesOf(again);
-    return answer == null || twice.size() < 2 ? null : log.done(answer, twice.get(1).seq());
-  }
-
-  /** The decisions whose values show an operation. Call this only at the end of the run. */
-  List<Result> instancesOf(ClientOperation one) {
-    return instances.computeIfAbsent(one, this::findInstances);
-  }
-
-  private List<Result> findInstances(ClientOperation one) {
-    List<Result> exactly =
-        hasDuplicateId(one)
-            ? List.of()
-            : instancesWith(
-                one.sends().stream()
-                    .map(send -> OperationMatcher.parts(send.msg()))
-                    .distinct()
-                    .toList());
-    // Servers that mistake a retry for a new operation may not log its client and number.
-    return !exactly.isEmpty() || isRead(one) || !isAlone(one)
-        ? exactly
-        : instancesWith(List.of(List.of(key(one), text(one))));
-  }
-
-  /** True if another operation has the same ids and key: a proposal may then be either one. */
-  boolean hasDuplicateId(ClientOperation one) {
-    return !one.sends().isEmpty()
-        && on(key(one)).stream()
-            .anyMatch(o -> o != one && !o.sends().isEmpty() && parts(o).equals(parts(one)));
-  }
-
-  private List<Result> instancesWith(List<List<Object>> any) {
-    return log.decisions().stream()
-        .filter(instance -> any.stream().anyMatch(parts -> log.isOf(instance.value(), parts)))
-        .toList();
+  protected @Nullable TraceEvent appliedAgain(ClientOperation repeated, ClientOperation wrongRead) {
+    Reply reply = answer(wrongRead);
+    List<Result> decisions = index.decisionsOf(repeated);
+    return reply == null || decisions.size() < 2 ? null : log.done(reply, decisions.get(1).seq());
   }
 
   /**
-   * The writes that the wrong get shows and that were chosen twice, unless it may just be stale.
+   * Returns the writes that the wrong get shows and that several instances chose, each mapped to
+   * one extra execution. Returns none if the get may simply be stale.
    */
   @Override
-  protected Map<ClientOperation, Integer> mayRepeat(ClientOperation misfit) {
-    Map<ClientOperation, Integer> result = new LinkedHashMap<>();
-    if (wasEarlierValue(misfit)) {
-      return result;
+  protected Map<ClientOperation, Integer> mayRepeat(ClientOperation wrongRead) {
+    Map<ClientOperation, Integer> extraExecutions = new LinkedHashMap<>();
+    if (!index.matchesLogPrefix(wrongRead)) {
+      writesVisibleTo(wrongRead)
+          .filter(write -> text(wrongRead).contains(text(write)))
+          .filter(write -> index.decisionsOf(write).size() > 1)
+          .forEach(write -> extraExecutions.put(write, 1));
     }
-    on(key(misfit)).stream()
-        .filter(o -> !isRead(o) && o.call().id() < misfit.result().id())
-        .filter(o -> !text(o).isEmpty() && text(misfit).contains(text(o)))
-        .filter(o -> instancesOf(o).size() > 1)
-        .forEach(o -> result.put(o, 1));
-    return result;
+    return extraExecutions;
   }
 
-  /** True if the key once had the value that a get returned, with each write done once. */
-  private boolean wasEarlierValue(ClientOperation read) {
-    List<ClientOperation> order =
-        on(key(read)).stream()
-            .filter(one -> !isRead(one) && !instancesOf(one).isEmpty())
-            .sorted(Comparator.comparingInt(one -> instancesOf(one).get(0).seq()))
-            .toList();
-    String value = "";
-    for (ClientOperation write : order) {
-      value = isAppend(write) ? value + text(write) : text(write);
-      if (value.equals(text(read))) {
-        return true;
-      }
-    }
-    return false;
+  /** Returns the non-empty writes to a get's key that were called before the get completed. */
+  private Stream<ClientOperation> writesVisibleTo(ClientOperation get) {
+    return index.onSameKey(get).stream()
+        .filter(other -> !isRead(other) && !text(other).isEmpty())
+        .filter(write -> write.call().id() < get.result().id());
   }
 
-  /** Also considers wrong replies to earlier operations, which may show only in a later get. */
+  /**
+   * Adds to a violation the first cause that applies. The bug may also be in the reply to an
+   * earlier operation on the key, which only this get exposes.
+   */
   @Override
-  protected Finding explained(Finding finding, ClientOperation misfit) {
-    Finding whole = withWriter(finding, misfit);
+  protected Finding explained(Finding finding, ClientOperation wrongRead) {
+    Finding violation = withLastWrite(finding, wrongRead);
+    int resultId = wrongRead.result().id();
     List<ClientOperation> others =
-        on(key(misfit)).stream()
-            .filter(one -> one != misfit && one.call().id() < misfit.result().id())
+        index.onSameKey(wrongRead).stream()
+            .filter(other -> other != wrongRead && other.call().id() < resultId)
             .toList();
-    List<ClientOperation> acknowledged =
+    List<ClientOperation> completedWrites =
         others.stream()
-            .filter(write -> !isRead(write) && write.isCompleteBy(misfit.result().id()))
+            .filter(other -> !isRead(other) && other.isCompleteBy(resultId))
             .sorted(Comparator.comparingInt(write -> write.result().id()))
             .toList();
-    return causes
-        .altered(whole, misfit)
-        .or(() -> early.done(whole, misfit.result()))
-        .or(() -> causes.unlearnt(whole, misfit, others))
-        .or(() -> causes.wrongOperation(whole, misfit))
-        .or(() -> first(acknowledged, write -> causes.wrongOperation(whole, write)))
-        .or(() -> first(acknowledged, write -> early(whole, write)))
-        .or(() -> causes.of(whole, misfit, others))
+    List<ClientOperation> readsInEvidence =
+        others.stream()
+            .filter(other -> isRead(other) && other.isCompleteBy(resultId))
+            .filter(read -> finding.evidence().contains(read.result().id()))
+            .toList();
+    return explainer
+        .explainAlteredReply(violation, wrongRead)
+        .or(() -> earlyReplies.done(violation, wrongRead.result()))
+        .or(() -> explainer.explainUnlearnedWrite(violation, wrongRead, others))
+        .or(() -> explainer.explainMixUp(violation, wrongRead))
+        .or(() -> firstCause(completedWrites, write -> explainer.explainMixUp(violation, write)))
+        .or(() -> firstCause(completedWrites, write -> explainEarlyReply(violation, write)))
+        .or(() -> explainer.explainMissingWrite(violation, wrongRead, others))
         .or(
             () ->
-                others.stream()
-                    .filter(one -> isRead(one) && one.isCompleteBy(misfit.result().id()))
-                    .filter(read -> finding.evidence().contains(read.result().id()))
-                    .flatMap(read -> causes.of(whole, read, others).stream())
-                    .findFirst())
-        .orElse(whole);
+                firstCause(
+                    readsInEvidence,
+                    read -> explainer.explainMissingWrite(violation, read, others)))
+        .orElse(violation);
   }
 
-  private static Optional<Finding> first(
-      List<ClientOperation> writes, Function<ClientOperation, Optional<Finding>> cause) {
-    return writes.stream().flatMap(write -> cause.apply(write).stream()).findFirst();
+  private static Optional<Finding> firstCause(
+      List<ClientOperation> suspects, Function<ClientOperation, Optional<Finding>> explain) {
+    return suspects.stream().flatMap(suspect -> explain.apply(suspect).stream()).findFirst();
   }
 
   /** Adds the last write that a get shows, so that the report says where the value came from. */
-  private Finding withWriter(Finding finding, ClientOperation read) {
-    return on(key(read)).stream()
-        .filter(o -> !isRead(o) && !text(o).isEmpty() && text(read).endsWith(text(o)))
-        .filter(o -> o.call().id() < read.result().id())
-        .reduce((earlier, later) -> later)
-        .map(
-            write ->
-                finding.shownBy(
-                    Stream.concat(finding.evidence().stream(), Stream.of(write.call().id()))
-                        .distinct()
-                        .sorted()
-                        .toList(),
-                    finding.where()))
-        .orElse(finding);
+  private Finding withLastWrite(Finding finding, ClientOperation get) {
+    Optional<ClientOperation> lastWrite =
+        writesVisibleTo(get)
+            .filter(write -> text(get).endsWith(text(write)))
+            .reduce((earlier, later) -> later);
+    if (lastWrite.isEmpty()) {
+      return finding;
+    }
+    List<Integer> evidence =
+        Stream.concat(finding.evidence().stream(), Stream.of(lastWrite.get().call().id()))
+            .distinct()
+            .sorted()
+            .toList();
+    return finding.shownBy(evidence, finding.where());
   }
 
-  private Optional<Finding> early(Finding finding, ClientOperation write) {
-    Reply answer = answer(write);
-    return answer == null || hasDuplicateId(write)
-        ? Optional.empty()
-        : early.explain(
-            finding,
-            call(write),
-            answer,
-            parts(write),
-            instancesOf(write).stream().findFirst().orElse(null));
+  private Optional<Finding> explainEarlyReply(Finding finding, ClientOperation write) {
+    Reply reply = answer(write);
+    if (reply == null || index.hasDuplicateId(write)) {
+      return Optional.empty();
+    }
+    Result decision = index.decisionsOf(write).stream().findFirst().orElse(null);
+    return earlyReplies.explain(
+        finding, call(write), reply, StoreOperationIndex.idFields(write), decision);
   }
 
   /** The reply that completed an operation, or null. */
-  public static @Nullable Reply answer(ClientOperation one) {
-    return one.received().stream().filter(StoreChecks::isDone).findFirst().orElse(null);
-  }
-
-  /** The parts of an operation that a server's own record of it holds as well. */
-  static List<Object> parts(ClientOperation one) {
-    return OperationMatcher.parts(one.sends().get(0).msg());
-  }
-
-  /** The number that a client gave to its operation. */
-  static Object number(ClientOperation one) {
-    return parts(one).get(0);
+  public static @Nullable Reply answer(ClientOperation operation) {
+    return operation.received().stream().filter(StoreChecks::isDoneReply).findFirst().orElse(null);
   }
 
   /** The name of the server at which an event happened. */
@@ -404,32 +360,36 @@ public final class StoreChecks extends AnswerChecks {
     return name(event.peer());
   }
 
-  /** Such as {@code c0's get(k) #2}; without the number if the client has changed it. */
-  String numbered(ClientOperation one) {
-    boolean same =
-        one.sends().stream()
-                .map(sent -> OperationMatcher.parts(sent.msg()).get(0))
-                .distinct()
-                .count()
-            == 1;
-    return describe(one) + (same ? " #" + number(one) : "");
+  /**
+   * Describes an operation as in {@code c0's get(k) #2}. Omits the opId unless all its requests
+   * have the same one.
+   */
+  String numbered(ClientOperation operation) {
+    long distinctOpIds =
+        operation.sends().stream()
+            .map(send -> OperationMatcher.parts(send.msg()).get(0))
+            .distinct()
+            .count();
+    return describe(operation)
+        + (distinctOpIds == 1 ? " #" + StoreOperationIndex.opId(operation) : "");
   }
 
-  /** An operation that an instance has chosen, if possible one with this number. */
-  Optional<ClientOperation> operationIn(Result decision, Object number) {
+  /** Returns an operation that a decision contains, if possible one with this opId. */
+  Optional<ClientOperation> operationIn(Result decision, Object opId) {
     return operations().stream()
-        .filter(one -> !one.sends().isEmpty() && log.isOf(decision.value(), parts(one)))
-        .filter(one -> !hasDuplicateId(one))
-        .max(Comparator.comparing(one -> number(one).equals(number)));
+        .filter(operation -> !operation.sends().isEmpty())
+        .filter(operation -> log.isOf(decision.value(), StoreOperationIndex.idFields(operation)))
+        .filter(operation -> !index.hasDuplicateId(operation))
+        .max(Comparator.comparing(operation -> StoreOperationIndex.opId(operation).equals(opId)));
   }
 
-  /** Reports an undecided history as a warning, because it is neither a pass nor a failure. */
+  /** Reports a history that was too hard to check as a warning, because it may be correct. */
   @Override
   protected Finding undecided(KeyVerdict.Unknown unknown) {
     String text =
         "it is unknown whether the results for key %s are linearizable: %s"
             .formatted(unknown.key(), unknown.reason());
-    ClientOperation last = complete.get(complete.size() - 1);
+    ClientOperation last = completed.get(completed.size() - 1);
     return finding(StoreRules.KV_LINEARIZABLE, last, null, text, List.of()).asAdvice();
   }
 }

@@ -17,139 +17,165 @@ import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
 /**
- * Finds out why a get returned a wrong value. A server's proposals, decisions and calls of done
- * distinguish stale state, a result meant for another operation, and a lost write.
+ * Finds out why a get of the key-value store returned a wrong value. A correct server proposes each
+ * operation to Paxos with {@code start}, applies the chosen operations in order, replies, and calls
+ * {@code done} for the instances that it has applied. This class compares those calls with the
+ * decisions and replies.
+ *
+ * <p>Each {@code explain} method tests for one kind of bug. It returns the violation with the cause
+ * put first, as in "s1 answered c0's get(k) #2, but instance 4 had chosen c1's get(k) #2. Then …",
+ * or empty if the run doesn't show that bug. The parameter {@code others} holds the other
+ * operations on the key that were called before the wrong get completed.
  */
-record WrongReadExplainer(StoreChecks store, ServerLog log) {
+record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, ServerLog log) {
   /** Explains the violation if the client returned something other than the server's reply. */
-  Optional<Finding> altered(Finding finding, ClientOperation get) {
-    Reply answer = StoreChecks.answer(get);
-    if (answer == null
-        || !(answer.msg() instanceof GetReply reply)
-        || reply.value().equals(StoreChecks.text(get))) {
+  Optional<Finding> explainAlteredReply(Finding finding, ClientOperation get) {
+    Reply reply = StoreChecks.answer(get);
+    if (reply == null
+        || !(reply.msg() instanceof GetReply getReply)
+        || getReply.value().equals(StoreChecks.text(get))) {
       return Optional.empty();
     }
     String text =
         "%s replied %s to %s"
             .formatted(
-                store.server(answer), Brief.of(new Value.Text(reply.value())), store.numbered(get));
-    String asked = get.sends().get(0).at();
-    return withReason(finding, answer, text, Cause.DONE_IGNORED)
-        .map(found -> found.at(found.at(), get.call().peer()).shownBy(found.evidence(), asked));
+                store.server(reply),
+                Brief.of(new Value.Text(getReply.value())),
+                store.numbered(get));
+    String clientLine = get.sends().get(0).at();
+    return withReason(finding, reply, text, Cause.DONE_IGNORED)
+        .map(
+            explained ->
+                explained
+                    .at(explained.at(), get.call().peer())
+                    .shownBy(explained.evidence(), clientLine));
   }
 
-  /** Explains the violation if the server replied with another operation's result. */
-  Optional<Finding> wrongOperation(Finding finding, ClientOperation one) {
-    Reply answer = StoreChecks.answer(one);
-    if (answer == null || store.hasDuplicateId(one) || !decidedBy(answer, one).isEmpty()) {
+  /**
+   * Explains the violation if the server replied before any instance had chosen the operation,
+   * because it mistook another operation's decision for it.
+   */
+  Optional<Finding> explainMixUp(Finding finding, ClientOperation operation) {
+    Reply reply = StoreChecks.answer(operation);
+    if (reply == null
+        || index.hasDuplicateId(operation)
+        || !decisionsKnownAt(reply, operation).isEmpty()) {
       return Optional.empty();
     }
-    Call start = log.start(answer, StoreChecks.parts(one));
-    Call done = log.doneWith(answer);
+    // The server waited for the instance in which it proposed, or else for the one it has just
+    // applied.
+    Call start = log.start(reply, StoreOperationIndex.idFields(operation));
+    Call done = log.doneWith(reply);
     int seq = -1;
     if (start != null) {
       seq = start.seq();
-    } else if (done != null && !log.isImmediate(answer)) {
+    } else if (done != null && !log.isImmediate(reply)) {
       seq = done.seq();
     }
-    Result decision = log.decision(seq, answer.t());
+    Result decision = log.decision(seq, reply.t());
     if (decision == null) {
       return Optional.empty();
     }
-    Optional<ClientOperation> other = store.operationIn(decision, StoreChecks.number(one));
-    if (start == null
-        && other.filter(o -> StoreChecks.number(o).equals(StoreChecks.number(one))).isEmpty()) {
-      return Optional.empty(); // The server's encoding of it may be unrecognized.
+    Object opId = StoreOperationIndex.opId(operation);
+    Optional<ClientOperation> chosen = store.operationIn(decision, opId);
+    boolean hasSameOpId = chosen.isPresent() && StoreOperationIndex.opId(chosen.get()).equals(opId);
+    if (start == null && !hasSameOpId) {
+      // The instance may have chosen this operation after all, in an encoding that isn't
+      // recognized.
+      return Optional.empty();
     }
     String text =
         "%s answered %s, but instance %d had chosen %s"
             .formatted(
-                store.server(answer),
-                store.numbered(one),
+                store.server(reply),
+                store.numbered(operation),
                 seq,
-                other.map(store::numbered).orElse("another value"));
-    return withReason(
-            finding, done == null ? answer : done, text, Cause.ANSWERS_ANOTHER, answer, decision)
-        .map(
-            found ->
-                found.marking(
-                    Stream.of(found.marks(), List.of(answer.id()))
-                        .flatMap(List::stream)
-                        .distinct()
-                        .sorted()
-                        .toList()));
+                chosen.map(store::numbered).orElse("another value"));
+    TraceEvent causeEvent = done == null ? reply : done;
+    return withReason(finding, causeEvent, text, Cause.ANSWERS_ANOTHER, reply, decision)
+        .map(explained -> highlight(explained, reply));
+  }
+
+  /** Adds an event to those that the report and the diagram point at. */
+  private static Finding highlight(Finding finding, TraceEvent event) {
+    return finding.marking(
+        Stream.concat(finding.marks().stream(), Stream.of(event.id()))
+            .distinct()
+            .sorted()
+            .toList());
   }
 
   /** Explains the violation if the get's server called done for a write that it had not learned. */
-  Optional<Finding> unlearnt(Finding finding, ClientOperation get, List<ClientOperation> others) {
-    Reply answer = StoreChecks.answer(get);
-    if (answer == null) {
+  Optional<Finding> explainUnlearnedWrite(
+      Finding finding, ClientOperation get, List<ClientOperation> others) {
+    Reply reply = StoreChecks.answer(get);
+    if (reply == null) {
       return Optional.empty();
     }
     for (ClientOperation write : others) {
-      Result decision =
-          StoreChecks.isRead(write) || write.sends().isEmpty()
-              ? null
-              : decidedBy(answer, write).stream().findFirst().orElse(null);
-      Call done = decision == null ? null : log.doneUnheard(answer, decision.seq());
+      if (StoreChecks.isRead(write) || write.sends().isEmpty()) {
+        continue;
+      }
+      Result decision = decisionsKnownAt(reply, write).stream().findFirst().orElse(null);
+      Call done = decision == null ? null : log.doneUnheard(reply, decision.seq());
       if (decision != null && done != null) {
         String text =
             "%s called done(%d) before it had learned the operation chosen in instance %d: %s";
         text =
-            text.formatted(store.server(answer), done.seq(), decision.seq(), store.numbered(write));
+            text.formatted(store.server(reply), done.seq(), decision.seq(), store.numbered(write));
         return withReason(finding, done, text, Cause.SERVER_DONE_EARLY, decision);
       }
     }
     return Optional.empty();
   }
 
-  private List<Result> decidedBy(Reply answer, ClientOperation one) {
-    return store.instancesOf(one).stream().filter(known -> known.t() <= answer.t()).toList();
+  /** Returns the decisions for an operation that some peer had reported by the time of a reply. */
+  private List<Result> decisionsKnownAt(Reply reply, ClientOperation operation) {
+    return index.decisionsOf(operation).stream()
+        .filter(decision -> decision.t() <= reply.t())
+        .toList();
   }
 
-  /**
-   * Explains why a get doesn't show a write, if the run proves a reason.
-   *
-   * @param others the operations on its key that were called before it was complete
-   */
-  Optional<Finding> of(Finding finding, ClientOperation get, List<ClientOperation> others) {
-    Reply answer = StoreChecks.answer(get);
-    if (answer == null) {
+  /** Explains the violation if the get's result lacks a write that had completed before the get. */
+  Optional<Finding> explainMissingWrite(
+      Finding finding, ClientOperation get, List<ClientOperation> others) {
+    Reply reply = StoreChecks.answer(get);
+    if (reply == null) {
       return Optional.empty();
     }
-    Read read = new Read(get, answer, decidedBy(answer, get));
-    Lost lost = lastLostWrite(read, others);
-    if (lost == null) {
+    Read read = new Read(get, reply, decisionsKnownAt(reply, get));
+    MissingWrite missing = lastMissingWrite(read, others);
+    if (missing == null) {
       return Optional.empty();
     }
-    for (ClientOperation one : others) {
-      if (StoreChecks.isAppend(one) && isShown(one, get)) {
-        Optional<Finding> explained = replaced(finding, lost, one);
+    for (ClientOperation other : others) {
+      if (StoreChecks.isAppend(other) && appearsIn(other, get)) {
+        Optional<Finding> explained = explainAppendAsPut(finding, missing, other);
         if (explained.isPresent()) {
           return explained;
         }
       }
     }
-    return of(finding, read, lost, others);
+    return explainStaleReply(finding, read, missing, others);
   }
 
   /** The last write that was complete and chosen before a get, but is missing from its result. */
-  private @Nullable Lost lastLostWrite(Read read, List<ClientOperation> others) {
-    Lost last = null;
-    for (ClientOperation one : others) {
+  private @Nullable MissingWrite lastMissingWrite(Read read, List<ClientOperation> others) {
+    MissingWrite last = null;
+    for (ClientOperation other : others) {
       boolean isEarlierWrite =
-          !StoreChecks.isRead(one) && one.isCompleteBy(read.operation().call().id());
-      if (!isEarlierWrite || isShown(one, read.operation())) {
+          !StoreChecks.isRead(other) && other.isCompleteBy(read.operation().call().id());
+      if (!isEarlierWrite || appearsIn(other, read.operation())) {
         continue;
       }
-      List<Result> decisions = decidedBy(read.answer(), one);
+      List<Result> decisions = decisionsKnownAt(read.reply(), other);
       if (decisions.isEmpty()) {
         continue;
       }
-      Lost lost = new Lost(one, decisions.get(0));
-      boolean isMissing = lost.seq() < read.seq() && !isHidden(lost, read, others);
-      if (isMissing && (last == null || lost.seq() > last.seq())) {
-        last = lost;
+      MissingWrite missing = new MissingWrite(other, decisions.get(0));
+      boolean isMissing = missing.seq() < read.seq() && !isOverwritten(missing, read, others);
+      if (isMissing && (last == null || missing.seq() > last.seq())) {
+        last = missing;
       }
     }
     return last;
@@ -160,70 +186,81 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
    *
    * @param decisions the instances that had chosen it by the time of the reply
    */
-  private record Read(ClientOperation operation, Reply answer, List<Result> decisions) {
-    /** The instance in which it took effect; after all others if none has chosen it. */
+  private record Read(ClientOperation operation, Reply reply, List<Result> decisions) {
+    /**
+     * The first instance that chose the get. If none did, it counts as later than all instances.
+     */
     int seq() {
       return decisions.isEmpty() ? Integer.MAX_VALUE : decisions.get(0).seq();
     }
 
-    /** True if it had taken effect before this server was asked, or took effect again. */
+    /** True if the get was chosen twice, or before its request reached the server that replied. */
     boolean isRepeated() {
       return decisions.size() > 1
-          || decisions.stream().anyMatch(known -> known.id() < answer.cause());
+          || decisions.stream().anyMatch(decision -> decision.id() < reply.cause());
     }
   }
 
-  /** A write that a get doesn't show, with the first decision on it. */
-  private record Lost(ClientOperation write, Result decision) {
+  /** A write that a get's result lacks, with the first decision that chose it. */
+  private record MissingWrite(ClientOperation write, Result decision) {
     int seq() {
       return decision.seq();
     }
   }
 
-  private static boolean isShown(ClientOperation write, ClientOperation read) {
+  private static boolean appearsIn(ClientOperation write, ClientOperation read) {
     return StoreChecks.text(read).contains(StoreChecks.text(write));
   }
 
-  private boolean isRepeatedPut(ClientOperation one, Read read) {
-    return !StoreChecks.isRead(one)
-        && !StoreChecks.isAppend(one)
-        && isShown(one, read.operation)
-        && decidedBy(read.answer, one).size() > 1;
+  private static boolean isPut(ClientOperation operation) {
+    return !StoreChecks.isRead(operation) && !StoreChecks.isAppend(operation);
+  }
+
+  private boolean isRepeatedPut(ClientOperation other, Read read) {
+    return isPut(other)
+        && appearsIn(other, read.operation)
+        && decisionsKnownAt(read.reply, other).size() > 1;
   }
 
   /** Whether a put took effect between a write and a get, and so overwrote the write. */
-  private boolean isHidden(Lost lost, Read read, List<ClientOperation> others) {
+  private boolean isOverwritten(MissingWrite missing, Read read, List<ClientOperation> others) {
     return others.stream()
-        .filter(one -> !StoreChecks.isRead(one) && !StoreChecks.isAppend(one))
-        .flatMap(put -> decidedBy(read.answer, put).stream().limit(1))
-        .anyMatch(put -> put.seq() > lost.seq() && put.seq() < read.seq());
+        .filter(WrongReadExplainer::isPut)
+        .flatMap(put -> decisionsKnownAt(read.reply, put).stream().limit(1))
+        .anyMatch(put -> put.seq() > missing.seq() && put.seq() < read.seq());
   }
 
-  private Optional<Finding> of(
-      Finding finding, Read read, Lost lost, List<ClientOperation> others) {
-    Reply answer = read.answer;
-    String write = store.numbered(lost.write);
+  /**
+   * Distinguishes three reasons for a missing write. The server passed the write's instance without
+   * applying it, or it read its local state without Paxos, or it proposed the get but read the
+   * value too early.
+   */
+  private Optional<Finding> explainStaleReply(
+      Finding finding, Read read, MissingWrite missing, List<ClientOperation> others) {
+    Reply reply = read.reply;
+    String write = store.numbered(missing.write);
     String get = store.numbered(read.operation);
-    Call done = log.done(answer, lost.seq());
-    if (read.isRepeated() || others.stream().anyMatch(one -> isRepeatedPut(one, read))) {
-      return Optional.empty(); // The write may have been applied. The report lists the instances.
+    Call done = log.done(reply, missing.seq());
+    if (read.isRepeated() || others.stream().anyMatch(other -> isRepeatedPut(other, read))) {
+      // The server may have applied the write correctly, and a repeated operation hides it.
+      return Optional.empty();
     } else if (done != null) {
       String text =
           "%s called done(%d), but its reply to the get doesn't reflect the operation chosen in instance %d:"
               + " %s";
-      text = text.formatted(store.server(answer), done.seq(), lost.seq(), write);
-      return withReason(finding, done, text, Cause.WRITE_LOST, lost.decision);
-    } else if (read.decisions.isEmpty() && log.isImmediate(answer)) {
+      text = text.formatted(store.server(reply), done.seq(), missing.seq(), write);
+      return withReason(finding, done, text, Cause.WRITE_LOST, missing.decision);
+    } else if (read.decisions.isEmpty() && log.isImmediate(reply)) {
       String text = "%s answered %s immediately, without the operation chosen in instance %d: %s";
-      text = text.formatted(store.server(answer), get, lost.seq(), write);
-      return withReason(finding, answer, text, Cause.LOCAL_READ, lost.decision);
+      text = text.formatted(store.server(reply), get, missing.seq(), write);
+      return withReason(finding, reply, text, Cause.LOCAL_READ, missing.decision);
     } else if (!read.decisions.isEmpty()) {
       String text =
           "%s's reply to %s, which was chosen in instance %d, doesn't reflect the operation"
               + " chosen in instance %d: %s";
-      text = text.formatted(store.server(answer), get, read.seq(), lost.seq(), write);
+      text = text.formatted(store.server(reply), get, read.seq(), missing.seq(), write);
       return withReason(
-          finding, answer, text, Cause.READ_TOO_SOON, lost.decision, read.decisions.get(0));
+          finding, reply, text, Cause.READ_TOO_SOON, missing.decision, read.decisions.get(0));
     }
     return Optional.empty();
   }
@@ -232,14 +269,16 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
    * Explains the violation if a server executed an append as a put of the whole value. It points to
    * the line that replies to an append, because the server handles appends there.
    */
-  private Optional<Finding> replaced(Finding finding, Lost lost, ClientOperation append) {
-    Result decision = store.instancesOf(append).stream().findFirst().orElse(null);
-    Call start = decision == null ? null : log.start(decision.seq(), StoreChecks.parts(append));
-    if (decision == null || start == null || decision.seq() < lost.seq()) {
+  private Optional<Finding> explainAppendAsPut(
+      Finding finding, MissingWrite missing, ClientOperation append) {
+    Result decision = index.decisionsOf(append).stream().findFirst().orElse(null);
+    Call start =
+        decision == null ? null : log.start(decision.seq(), StoreOperationIndex.idFields(append));
+    if (decision == null || start == null || decision.seq() < missing.seq()) {
       return Optional.empty();
     }
-    String whole = putInstead(start.value(), StoreChecks.text(append));
-    if (whole == null) {
+    String putValue = putValueEndingWith(start.value(), StoreChecks.text(append));
+    if (putValue == null) {
       return Optional.empty();
     }
     String text =
@@ -247,15 +286,20 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
             .formatted(
                 store.numbered(append),
                 store.server(start),
-                Brief.of(new Value.Text(whole)),
-                Brief.of(lost.write.call().value()));
-    Reply handled = StoreChecks.answer(StoreChecks.isAppend(lost.write) ? lost.write : append);
-    return withReason(finding, start, text, Cause.APPEND_AS_PUT, lost.decision, decision)
-        .map(found -> handled == null ? found : found.shownBy(found.evidence(), handled.at()));
+                Brief.of(new Value.Text(putValue)),
+                Brief.of(missing.write.call().value()));
+    Reply appendReply =
+        StoreChecks.answer(StoreChecks.isAppend(missing.write) ? missing.write : append);
+    return withReason(finding, start, text, Cause.APPEND_AS_PUT, missing.decision, decision)
+        .map(
+            explained ->
+                appendReply == null
+                    ? explained
+                    : explained.shownBy(explained.evidence(), appendReply.at()));
   }
 
-  /** The string that a proposal puts although the client asked only to append its end, or null. */
-  private static @Nullable String putInstead(@Nullable Value proposal, String end) {
+  /** If a proposal is a put, returns its first string that ends with the suffix; otherwise null. */
+  private static @Nullable String putValueEndingWith(@Nullable Value proposal, String suffix) {
     if (proposal == null || !OperationMatcher.isPut(proposal)) {
       return null;
     }
@@ -265,34 +309,39 @@ record WrongReadExplainer(StoreChecks store, ServerLog log) {
           texts.add(text);
           return text;
         });
-    return texts.stream().filter(text -> text.endsWith(end)).findFirst().orElse(null);
+    return texts.stream().filter(text -> text.endsWith(suffix)).findFirst().orElse(null);
   }
 
   /** Prefixes the violation with its reason, and adds the event that shows this reason. */
   static Optional<Finding> withReason(
-      Finding finding, TraceEvent shows, String reason, Cause cause, TraceEvent... more) {
+      Finding finding,
+      TraceEvent causeEvent,
+      String reason,
+      Cause cause,
+      TraceEvent... moreEvidence) {
     String text = "%s. Then %s".formatted(reason, finding.text());
     return Optional.of(
         shownAt(
-            shows,
-            finding.extended(text, new Finding.Step(shows.id(), reason)).headed(reason),
+            causeEvent,
+            finding.extended(text, new Finding.Step(causeEvent.id(), reason)).headed(reason),
             cause,
-            more));
+            moreEvidence));
   }
 
   /** Points the violation at the peer and the line of the event that shows its cause. */
-  static Finding shownAt(TraceEvent shows, Finding finding, Cause cause, TraceEvent... more) {
+  static Finding shownAt(
+      TraceEvent causeEvent, Finding finding, Cause cause, TraceEvent... moreEvidence) {
     List<Integer> evidence =
         Stream.concat(
                 finding.evidence().stream(),
-                Stream.concat(Stream.of(shows), Stream.of(more)).map(TraceEvent::id))
+                Stream.concat(Stream.of(causeEvent), Stream.of(moreEvidence)).map(TraceEvent::id))
             .distinct()
             .sorted()
             .toList();
     return finding
-        .at(finding.at(), shows.peer())
-        .shownBy(evidence, shows.at())
+        .at(finding.at(), causeEvent.peer())
+        .shownBy(evidence, causeEvent.at())
         .because(cause.id())
-        .marking(List.of(shows.id(), finding.at()));
+        .marking(List.of(causeEvent.id(), finding.at()));
   }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.check.TraceBuilder;
 import paxoslab.wire.Value;
 
-/** What a run has shown, for whoever asks. */
+/** Tests the state that {@link BallotBook} reconstructs from a run's events. */
 class BallotBookTest {
   private static BallotBook after(TraceBuilder built) {
     BallotBook book = new BallotBook(built.trace().header());
@@ -17,7 +17,7 @@ class BallotBookTest {
   }
 
   @Test
-  void acceptorsAreKnownByTheirAnswers() {
+  void acceptorStateIsReconstructedFromReplies() {
     TraceBuilder built = TraceBuilder.peers(3).start(0, "a").prepare(0, 1, 3);
     built.accept(0, 1, 3, "a").prepare(2, 1, 5, 3, "a").acceptRefused(0, 2, 3, "a");
     InstanceRecord instance = after(built).instance(0);
@@ -31,7 +31,7 @@ class BallotBookTest {
   }
 
   @Test
-  void ballotsTellWhoPromisedAndAcceptedThem() {
+  void ballotRecordsWhoPromisedAndAcceptedIt() {
     TraceBuilder built = TraceBuilder.peers(3).start(0, "a").start(2, "b");
     built.round(0, 3, "a", 0, 1).prepare(2, 1, 5, 3, "a");
     List<Ballot> ballots = List.copyOf(after(built).instance(0).ballots());
@@ -46,7 +46,7 @@ class BallotBookTest {
   }
 
   @Test
-  void oldAnswerThatIsSentAgainChangesNothing() {
+  void resentOldReplyChangesNothing() {
     TraceBuilder built = TraceBuilder.peers(3).start(0, "a");
     int old = built.prepare(0, 1, 3).sendAccept(0, 1, 3, "a");
     built.duplicate(old).deliver(old).accepted(old).prepare(2, 1, 5, 3, "a");
@@ -60,7 +60,7 @@ class BallotBookTest {
   }
 
   @Test
-  void instanceIsLetGoWhenEveryPeerHasForgottenIt() {
+  void instanceIsDiscardedWhenEveryPeerHasForgottenIt() {
     TraceBuilder built = TraceBuilder.peers(2).start(0, "a").done(0, 0).done(1, 0).min(0, 1);
     assertThat(after(built).instance(0)).isNotNull();
     built.min(1, 1);

@@ -8,11 +8,11 @@ import paxoslab.check.TraceBuilder;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 
-/** The bound on refused rounds, at which a run ends. */
+/** Tests the limit on rejected rounds, which ends a livelocked run. */
 class LostRoundsTest {
   private final TraceBuilder run = TraceBuilder.peers(3);
 
-  /** The refused rounds after which the bound was reached, or -1. */
+  /** The number of rejected rounds after which the limit was reached, or -1. */
   private int endsAfter(boolean able) {
     Trace trace = run.trace();
     Checks checks = new Checks(trace.header(), finding -> {});
@@ -35,21 +35,21 @@ class LostRoundsTest {
   }
 
   @Test
-  void hundredRefusedRoundsOfOneProposerAreTooMany() {
+  void hundredRejectedRoundsOfOneProposerAreALivelock() {
     run.prepare(1, 2, 1_000);
     refused(1, 120);
     assertThat(endsAfter(true)).isEqualTo(1 + LostRounds.ENDLESS);
   }
 
   @Test
-  void proposerWithoutAMajorityMayTryForAnyTime() {
+  void proposerWithoutAMajorityMayRetryForever() {
     run.prepare(1, 2, 1_000);
     refused(1, 120);
     assertThat(endsAfter(false)).isEqualTo(-1);
   }
 
   @Test
-  void eachNetworkIsAnotherChance() {
+  void partitionOrHealResetsTheCount() {
     run.prepare(1, 2, 1_000);
     refused(1, 60);
     run.partition("0 1 | 2");
@@ -60,7 +60,7 @@ class LostRoundsTest {
   }
 
   @Test
-  void refusalsOfOneRoundCountOnce() {
+  void rejectionsOfOneRoundCountOnce() {
     run.prepare(1, 2, 1_000);
     for (int i = 0; i < 120; i++) {
       run.prepareRefused(0, 2, 7);
@@ -69,7 +69,7 @@ class LostRoundsTest {
   }
 
   @Test
-  void rejectedDuplicatesAreNoLostRounds() {
+  void rejectedDuplicatesDoNotCount() {
     for (int n = 1; n <= 120; n++) {
       run.prepare(0, 2, n).prepareRefused(0, 2, n);
     }
@@ -94,14 +94,14 @@ class LostRoundsTest {
   }
 
   @Test
-  void refusalsForAForgottenInstanceAreRight() {
+  void rejectionsInAForgottenInstanceDoNotCount() {
     run.min(2, 1);
     refused(1, 120);
     assertThat(endsAfter(true)).isEqualTo(-1);
   }
 
   @Test
-  void refusalsWithoutAReasonCountMore() {
+  void groundlessRejectionsReachTheLimitSooner() {
     refused(1, 120);
     assertThat(endsAfter(true)).isEqualTo(LostRounds.ENDLESS / 10);
   }

@@ -24,12 +24,12 @@ class RoundFloodDetectorTest {
   }
 
   @Test
-  void roundsThatMultiplyAreEnded() {
+  void floodOfRoundsExceedsTheLimit() {
     assertThat(begins(1, 3)).isEqualTo(RoundFloodDetector.MOST_IN_A_SECOND + 1);
   }
 
   @Test
-  void proposerThatPausesAMillisecondMayGoOnForAnyTime() {
+  void proposerThatPausesAMillisecondStaysWithinTheLimit() {
     assertThat(begins(1_000, 3)).isEqualTo(10_000);
   }
 }

@@ -11,7 +11,7 @@ import paxoslab.check.ballots.BallotBook;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
-/** A peer that knows what no message told it is found out. */
+/** Tests the detection of a peer that uses information which no message brought it. */
 class CausalityTest {
   private final TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
 
@@ -36,7 +36,7 @@ class CausalityTest {
   }
 
   @Test
-  void roundAndItsNewsAreKnown() {
+  void decisionLearnedFromARoundOrAChooseIsLegal() {
     run.round(0, 3, "a", 0, 1).chosen(0, "a").choose(0, 2, "a").chosen(2, "a");
     assertThat(findings()).isEmpty();
   }
@@ -69,7 +69,7 @@ class CausalityTest {
   }
 
   @Test
-  void whatARefusalHoldsBesidesItsBallotIsNoNews() {
+  void placeholderValueInARejectionDoesNotCountAsReceived() {
     int rpc = run.sendPrepare(2, 1, 5);
     run.deliver(rpc)
         .reply(rpc, new PrepareReply(false, 7, -1, TraceBuilder.text("a")))
@@ -80,7 +80,7 @@ class CausalityTest {
   }
 
   @Test
-  void refusalMayNotTellWhatOnlyAnotherPeerCanKnow() {
+  void rejectionWithAValueThatOnlyAnotherPeerKnowsIsReported() {
     run.start(0, "secret");
     int rpc = run.sendPrepare(2, 1, 5);
     run.deliver(rpc).reply(rpc, new PrepareReply(false, 7, -1, TraceBuilder.text("secret")));
@@ -88,7 +88,7 @@ class CausalityTest {
   }
 
   @Test
-  void refusalMayTellOfAValueThatReachedTheAcceptor() {
+  void rejectionMayCarryAValueThatReachedTheAcceptor() {
     run.round(0, 3, "a", 0, 1);
     int rpc = run.sendPrepare(2, 1, 2);
     run.deliver(rpc).reply(rpc, new PrepareReply(false, 3, 3, TraceBuilder.text("a"))).receive(rpc);
@@ -97,13 +97,13 @@ class CausalityTest {
   }
 
   @Test
-  void requestThatWasLostTellsNobody() {
+  void lostRequestCarriesNoInformation() {
     run.round(0, 3, "a", 0, 2).lose(run.sendChoose(0, 1, "a")).chosen(1, "a");
     assertThat(only()).startsWith("p1 reports CHOSEN");
   }
 
   @Test
-  void decisionOfOnePeerHasNoMajorityInItsPast() {
+  void decisionWithoutAMajorityInItsCausalPastIsReported() {
     run.chosen(0, "a");
     assertThat(only())
         .isEqualTo(
@@ -111,9 +111,9 @@ class CausalityTest {
                 + " a majority is 2");
   }
 
-  /** The request left, its answer never came: p1 took part, and p0 can't know. */
+  /** Peer p1 handled the request, but p0 can't know that without the reply. */
   @Test
-  void answerThatNeverCameBringsNoNews() {
+  void undeliveredReplyDoesNotExtendTheCausalPast() {
     int rpc = run.sendAccept(0, 1, 3, "a");
     run.deliver(rpc).accepted(rpc).chosen(0, "a");
     assertThat(only()).contains("from only 1 of 3 peers");
@@ -121,20 +121,20 @@ class CausalityTest {
   }
 
   @Test
-  void anotherInstanceIsAnotherPast() {
+  void majorityInOneInstanceDoesNotJustifyDecidingAnother() {
     run.round(0, 3, "a", 0, 1).chosen(0, "a").instance(1).start(0, "c").chosen(0, "c");
     assertThat(only()).contains("instance 1");
   }
 
-  /** It has one set of variables for all instances, perhaps; no other peer told it anything. */
+  /** The peer may be mixing up its own instances, which doesn't show shared memory. */
   @Test
-  void valueOfAnotherInstanceIsNoSecret() {
+  void valueReceivedInAnotherInstanceIsNotTainted() {
     run.instance(1).prepare(1, 0, 5, 3, "a");
     assertThat(findings()).isEmpty();
   }
 
   @Test
-  void peerThatIsAloneDecidesAlone() {
+  void singlePeerMayDecideWithoutMessages() {
     assertThat(findings(TraceBuilder.peers(1).start(0, "a").chosen(0, "a"))).isEmpty();
   }
 }

@@ -23,7 +23,7 @@ import paxoslab.trace.TraceEvent.DiskOp;
 class CrashExplainerTest {
   private static final int NONE = TraceEvent.NONE;
 
-  /** A store's process gets no disk when it comes back, so what it wrote explains nothing. */
+  /** A store's process restarts without its disk, so what it wrote explains nothing. */
   @Test
   void storeOfRealProcessesIsNotExplainedByItsDisk() {
     List<Header.Node> nodes = List.of(new Header.Node("s0", "server"));
@@ -41,7 +41,7 @@ class CrashExplainerTest {
 
   /** The first crash did no harm; the second one came between a deletion and the write after it. */
   @Test
-  void recordThatALaterLifeDeletedBeforeItWroteTheNewOneIsNamed() {
+  void recordDeletedAfterARestartBeforeItsReplacementWasWrittenIsReported() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
     run.deliver(accept).disk(1, DiskOp.WRITE, "vote/0", NONE).accepted(accept);
@@ -61,7 +61,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void writeIsLostInTheCrashThatFollowsIt() {
+  void lostWriteIsAttributedToTheCrashThatFollowsIt() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
     run.deliver(accept).disk(1, DiskOp.WRITE, "vote/0", NONE).accepted(accept);
@@ -77,7 +77,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void recordThatWasDeletedAndWrittenAgainIsNotGone() {
+  void recordThatWasDeletedAndRewrittenIsNotReportedAsDeleted() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
     run.deliver(accept).disk(1, DiskOp.WRITE, "vote/0", NONE).accepted(accept);
@@ -87,9 +87,9 @@ class CrashExplainerTest {
     assertThat(forgotten(run).cause()).isEqualTo(Cause.WRITTEN_WRONG.id());
   }
 
-  /** No answer had left, so nothing was promised: but ballot and value belong together. */
+  /** The peer had not replied yet, but it must still save the ballot and the value atomically. */
   @Test
-  void crashBetweenTwoWritesOfOneHandlerIsNamed() {
+  void crashBetweenTwoWritesOfOneHandlerIsReported() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     run.deliver(run.sendAccept(0, 1, 3, "a"));
     run.disk(1, DiskOp.WRITE, "ballots/0", run.last());
@@ -124,7 +124,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void crashDuringAChooseIsToldWithoutABallot() {
+  void crashDuringAChooseIsReportedWithoutABallot() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").round(0, 3, "a", 0, 1);
     run.deliver(run.sendChoose(0, 2, "a"));
     run.disk(2, DiskOp.WRITE, "chosen/0", run.last());
@@ -135,7 +135,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void peerThatKeptItsMemoryHasOnlyBeenSlow() {
+  void peerThatResumesWithItsMemoryIsNotTreatedAsRestarted() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").instance(1).start(0, "b");
     run.done(0, 0).done(1, 0).done(2, 0).min(0, 1).prepare(0, 1, 3);
     run.kill(0).resume(0).sendPrepare(0, 1, 3);
@@ -147,7 +147,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void writeOfAnotherTaskExplainsNothing() {
+  void writeOfAnotherTaskIsNotBlamed() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int accept = run.sendAccept(0, 1, 3, "a");
     int handled = run.deliver(accept).last();
@@ -235,7 +235,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void laterWriteOfAnotherTaskIsNotWhatTheReplyShouldHaveAwaited() {
+  void laterWriteOfAnotherTaskIsNotReportedAsUnsynced() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3).prepare(0, 1, 3);
     int other = run.accept(0, 1, 3, "a").tick(1).last();
     int write = run.disk(1, DiskOp.WRITE, "done", other).last();
@@ -245,7 +245,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void crashIsNamedByItsEvent() {
+  void explanationGivesTheEventIdOfTheCrash() {
     TraceBuilder run = TraceBuilder.peers(3).updateDone(0, 1, 4);
     Finding late = new Finding("min-progress", Severity.BOUND, 1, 1, "Late.", List.of(1), null);
     int crash = run.kill(1).last();
@@ -256,7 +256,7 @@ class CrashExplainerTest {
   }
 
   @Test
-  void crashOfAnAcceptorThatKeptItsWordDoesNotExplainAProposer() {
+  void crashOfACorrectAcceptorIsNotBlamedForAProposersViolation() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b").round(0, 3, "a", 0, 1);
     run.kill(1).restart(1).prepare(2, 1, 5, 3, "a").prepare(2, 2, 5).sendAccept(2, 2, 5, "b");
 
@@ -266,7 +266,7 @@ class CrashExplainerTest {
 
   /** It had written its promise, so "nothing" would be wrong. */
   @Test
-  void acceptanceThatWasNotWrittenIsNamed() {
+  void unwrittenAcceptanceIsReported() {
     TraceBuilder run = TraceBuilder.peers(3).start(0, "a").prepare(0, 0, 3);
     int prepare = run.sendPrepare(0, 1, 3);
     int handled = run.deliver(prepare).last();

@@ -112,7 +112,7 @@ class LabDiskCluesTest {
   }
 
   @Test
-  void rejectionAndEarlierReplyAcknowledgeNoWrite() {
+  void rejectionOrReplyBeforeTheWriteDoesNotCountAsAcknowledgingIt() {
     arrives();
     int write = writes("log", "a");
     delivered(replies(false));

@@ -26,7 +26,7 @@ class StoreChecksTest {
   private final List<TraceEvent> events = new ArrayList<>();
 
   @Test
-  void appendThatAGetShowsTwiceTookEffectTwice() {
+  void appendThatAGetShowsTwiceIsReportedAsRepeated() {
     call(C0, "append", 0, "k", "(a)");
     int first = asks(C0, 0);
     int second = asks(C0, 1);
@@ -49,7 +49,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void instancesInWhichItWasChosenAreNamed() {
+  void repeatedOperationIsReportedWithTheInstancesThatChoseIt() {
     call(C0, "append", 0, "k", "(a)");
     asks(C0, 0);
     asks(C0, 1);
@@ -76,7 +76,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void lateCopyOfAnAppendThatComesBackAfterAPutTookEffectTwice() {
+  void appendThatReappearsAfterAPutIsReportedAsRepeated() {
     call(C0, "append", 0, "k", "(a)");
     int sent = asks(C0, 0);
     arrives(sent, 0);
@@ -105,7 +105,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void appendThatStandsOnceInAReadAndWasChosenOnceTookEffectOnce() {
+  void appendThatWasReadOnceAndChosenOnceIsNotReportedAsRepeated() {
     call(C0, "append", 0, "k", "(a)");
     asks(C0, 0);
     asks(C0, 1);
@@ -121,7 +121,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void instancesAreFoundInLinesOfTextAsWell() {
+  void instancesAreFoundIfOperationsAreEncodedAsStrings() {
     call(C0, "append", 0, "k", "(a)");
     asks(C0, 0);
     chosen(1, 0, new Value.Text("append\tc0\t1\tk\t(a)"));
@@ -137,7 +137,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void instancesAreFoundByTheTextWhereServersForgetTheClient() {
+  void instancesAreFoundByValueIfProposalsLackTheClientId() {
     call(C0, "append", 0, "k", "(a)");
     asks(C0, 0);
     chosen(3, 0, anonymous("(a)"));
@@ -161,7 +161,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void stalePutIsDoneAgainOnlyIfItWasChosenTwice() {
+  void stalePutIsReportedAsRepeatedOnlyIfItWasChosenTwice() {
     call(C0, "put", 0, "k", "old");
     done(C0, "put", 0, null);
     call(C0, "put", 1, "k", "new");
@@ -173,7 +173,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void oneInstanceExplainsNothing() {
+  void instanceIsNotListedIfTheRepeatedAppendWasChosenOnce() {
     call(C0, "append", 0, "k", "(a)");
     asks(C0, 0);
     chosen(3, 0, operation("c0", 1, "(a)"));
@@ -187,7 +187,7 @@ class StoreChecksTest {
             finding -> assertThat(finding.text()).endsWith("c0 sent append(k, \"(a)\") once."));
   }
 
-  /** Nobody accepted here what is chosen, which other rules see. */
+  /** These runs have decisions without accepts, so ignore the violations of other rules. */
   private List<Finding> once() {
     return findings().stream().filter(finding -> finding.rule().equals("kv-once")).toList();
   }
@@ -224,7 +224,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void equalAppendsOfOneMomentMayBothBeSeen() {
+  void equalSimultaneousAppendsMayBothBeSeen() {
     for (int number = 0; number < 2; number++) {
       Value text = new Value.Text("a");
       int id = events.size();
@@ -238,7 +238,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void textThatIsPartOfAnotherIsNotSeenTwice() {
+  void substringOfAnotherWriteIsNotReportedAsRepeated() {
     call(C0, "append", 0, "k", "a");
     done(C0, "append", 0, null);
     call(C0, "append", 1, "k", "bab");
@@ -273,7 +273,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void getBesideAPutMayReturnEither() {
+  void getConcurrentWithAPutMayReturnTheOldOrTheNewValue() {
     call(C0, "put", 0, "k", "new");
     call(C1, "get", 0, "k", null);
     done(C1, "get", 0, "");
@@ -294,7 +294,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void whatWasSeenOnceIsNotUnseen() {
+  void readingTheOldValueAfterTheNewOneIsNotLinearizable() {
     call(C0, "put", 0, "k", "new");
     call(C1, "get", 0, "k", null);
     done(C1, "get", 0, "new");
@@ -305,7 +305,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void keysAreJudgedApart() {
+  void keysAreCheckedIndependently() {
     call(C0, "put", 0, "k", "1");
     done(C0, "put", 0, null);
     call(C0, "get", 1, "other", null);
@@ -315,7 +315,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void whatCannotBeJudgedIsSaidAndIsNoFailure() {
+  void historyThatIsTooHardToCheckOnlyWarns() {
     int crowd = 70;
     for (int client = C0; client < C0 + crowd; client++) {
       call(client, "append", 0, "k", "(" + client + ")");
@@ -336,7 +336,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void appendThatTookEffectTwiceIsToldBeforeAWrongAnswerAboutAnotherKey() {
+  void repeatedAppendTakesPrecedenceOverAWrongResultForAnotherKey() {
     call(C0, "put", 0, "j", "new");
     done(C0, "put", 0, null);
     call(C0, "get", 1, "j", null);
@@ -350,7 +350,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void textThatTwoOthersMakeTogetherIsNotSeenTwice() {
+  void appendThatEqualsTwoOthersConcatenatedIsNotReportedAsRepeated() {
     int number = 0;
     for (String text : List.of("a", "b", "ab")) {
       call(C0, "append", number, "k", text);
@@ -377,7 +377,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void operationThatNoServerWasAskedForIsNotComplete() {
+  void operationThatCompletesWithoutARequestIsReported() {
     int call = call(C0, "put", 0, "k", "x");
     int end = done(C0, "put", 0, null);
 
@@ -396,7 +396,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void answerToAnEarlierOperationIsNone() {
+  void replyToAnEarlierOperationDoesNotCount() {
     call(C1, "get", 0, "k", null);
     answers(C1, 2, "");
     done(C1, "get", 0, "");
@@ -410,7 +410,7 @@ class StoreChecksTest {
   }
 
   @Test
-  void answerToASecondTryCounts() {
+  void replyToARetryCounts() {
     call(C1, "get", 0, "k", null);
     asks(C1, 0);
     answers(C1, 2, "");

@@ -37,7 +37,7 @@ class WrongReadExplainerTest {
   private long now;
 
   @Test
-  void answerThatWasMeantForAnotherClientIsToldWithBothOperations() {
+  void replyMeantForAnotherClientIsReportedWithBothOperations() {
     append(C0, 1, "(a)", 0, 0);
     append(C0, 2, "(b)", 0, 1);
     int asked = calls(C1, new GetArgs("k", "c1", 2), 1);
@@ -52,7 +52,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void getThatIsAnsweredDifferentlyWhenItComesAgainIsNamedWithItsInstances() {
+  void retriedGetWithADifferentResultIsReportedWithItsInstances() {
     append(C0, 1, "(a)", 0, 0);
     get(C0, 2, "(a)", 0, 1);
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
@@ -67,7 +67,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void appendThatWasProposedAsAPutIsToldWithTheTextThatItWipedOut() {
+  void appendProposedAsAPutIsReportedWithTheOverwrittenValue() {
     append(C0, 1, "(a)", 0, 0);
     int asked = calls(C1, new AppendArgs("k", "(b)", "c1", 1), 1);
     start(1, 1, op("put", "c1", 1, "(b)"));
@@ -83,7 +83,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void writeThatAServerWasDoneWithAndDoesNotShowIsLostThere() {
+  void writeMissingAfterItsServerCalledDoneIsReportedAsLost() {
     append(C0, 1, "(a)", 0, 0);
     get(C0, 2, "", 0, 1);
 
@@ -95,7 +95,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void serverThatWasDoneWithAnInstanceWhichItHadNotLearntIsNamed() {
+  void serverThatCalledDoneBeforeLearningTheDecisionIsBlamed() {
     append(C0, 1, "(a)", 0, 0);
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
     done(1, 0);
@@ -156,7 +156,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void getThatNobodyAgreedOnIsAnsweredFromACopy() {
+  void staleGetThatWasNeverChosenIsReportedAsALocalRead() {
     append(C0, 1, "(a)", 0, 0);
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
     answers(asked, 1, new GetReply(KvResult.DONE, ""));
@@ -169,7 +169,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void serversHaveTheNamesOfTheirRun() {
+  void explanationUsesTheServerNamesOfTheRun() {
     servers = List.of("north", "south");
     append(C0, 1, "(a)", 0, 0);
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
@@ -179,9 +179,9 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void doneWithNothingIsNotDoneTooEarly() {
+  void doneWithANegativeInstanceIsNotReportedAsEarly() {
     done(0, -1);
-    getThatNobodyAgreedOnIsAnsweredFromACopy();
+    staleGetThatWasNeverChosenIsReportedAsALocalRead();
   }
 
   @Test
@@ -202,7 +202,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void valueThatWasReadBeforeTheGetWasAgreedOnIsToldSo() {
+  void valueReadBeforeTheGetWasChosenIsReportedAsReadTooSoon() {
     append(C0, 1, "(a)", 0, 0);
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
     after(5);
@@ -219,7 +219,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void noCauseIsNamedWhereServersAgreeOnValuesThatNameNoOperation() {
+  void noCauseIsReportedIfChosenValuesMatchNoOperation() {
     int write = calls(C0, new AppendArgs("k", "(a)", "c0", 1), 0);
     chosen(0, 0, new Value.Scalar(17));
     done(0, 0);
@@ -250,7 +250,7 @@ class WrongReadExplainerTest {
   }
 
   @Test
-  void flagThatDeniesAPutIsNoPut() {
+  void recordWithAFalsePutFlagIsNotAPut() {
     Value.Field flag = new Value.Field("put", new Value.Scalar(false));
 
     assertThat(OperationMatcher.isPut(new Value.Struct("Write", List.of(flag)))).isFalse();
@@ -275,9 +275,9 @@ class WrongReadExplainerTest {
     return text.substring(text.indexOf("History"));
   }
 
-  /** One finding with this cause, whose sentence begins so. */
+  /** Expects one violation with this cause, whose text starts with the given one. */
   private void expect(String cause, String text, String where) {
-    // Nobody accepted here what is chosen, which other rules see.
+    // These runs have decisions without accepts, so ignore the violations of other rules.
     assertThat(checked().findings())
         .filteredOn(finding -> finding.rule().startsWith("kv-"))
         .singleElement()
